@@ -16,7 +16,7 @@ struct AnswerWitness {
     }
     counts["claims", default: 0] += answer.claims.count
     guard !answer.hasHappened else {
-      return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseShortage(answer, run) : "it has not happened"
+      return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseMissingFastQuorum(answer, run) : "it has not happened"
     }
     let meant = Self.meant(by: answer.subject, in: run.cluster) ?? answer.expected
     for way in answer.ways.prefix(3) {
@@ -77,16 +77,16 @@ struct AnswerWitness {
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
         }
-        // Ignore an entry that would have been overwritten anyway.
-        let standing = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
-        if standing.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
+        // An entry that was already doomed does not count.
+        let current = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
+        if current.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }
     }
     return nil
   }
 
   /// Checks that no proposal commits on the fast track if the answer says that none would.
-  private static func falseShortage(_ answer: WhyNot, _ run: Run) -> String? {
+  private static func falseMissingFastQuorum(_ answer: WhyNot, _ run: Run) -> String? {
     guard answer.subject == .fastTrack, answer.headline.contains("would not commit on it") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
       var after = run

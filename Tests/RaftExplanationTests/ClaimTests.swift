@@ -56,6 +56,12 @@ import Testing
       #expect(right.holds(in: cluster), "\(right)")
       #expect(!wrong.holds(in: cluster), "\(wrong)")
     }
+    let wrong: [Claim] = [
+      .lastLeaderDown(node: 1, term: 1), .noLeaderToFollow(node: 2), .unknownToRunningNodes(index: 1), .wouldDropProposal(leader: 1),
+      .replyMissing(node: 2, receiver: 1, quorum: .acknowledgements(index: 2)), .commitUnknown(node: 2, leader: 1, index: 1),
+      .learnerNotCounted(node: 2, leader: 1, index: 1), .needsSnapshot(node: 2, leader: 1, compacted: 0),
+    ]
+    #expect(wrong.filter { $0.holds(in: cluster) } == [])
   }
 
   @Test("A joint configuration whose exit is already in the log does not need another leave") func leaving() throws {
@@ -104,11 +110,18 @@ import Testing
     if let fault = remedy.faults.first(where: { !answer.claims.contains(.fault(fault: $0)) }) { return "\(fault) is not named" }
     var run = start
     for input in remedy.faults.flatMap(\.fix) { run.apply(input) }
-    let steps = zip(remedy.pauses, remedy.actions).flatMap { Array(repeating: Input.tick(nil), count: $0) + [$1] }
-    for input in steps + Array(repeating: .tick(nil), count: 70) {
+    for (pause, action) in zip(remedy.pauses, remedy.actions) {
+      for _ in 0..<pause {
+        AnswerWitness.deliverAll(&run)
+        run.apply(.tick(nil))
+      }
+      if pause > 0 { AnswerWitness.deliverAll(&run) }
+      run.apply(action)
+    }
+    for _ in 0..<70 {
       AnswerWitness.deliverAll(&run)
       if AnswerWitness.hasHappened(answer.subject, in: run.cluster) { return nil }
-      run.apply(input)
+      run.apply(.tick(nil))
     }
     return "the remedy does not help"
   }

@@ -26,7 +26,7 @@ import Testing
     #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its campaign for term 1: S1 is the leader of term 1")
   }
 
-  @Test("For a node that is not campaigning, the answer assumes a campaign and explains why it would fail") func notYetStood()
+  @Test("For a node that is not campaigning, the answer assumes a campaign and explains why it would fail") func notCampaigning()
     throws
   {
     let story = try Story("nodes=4 classic", "campaign 1\ndeliver 1>2 MsgVote")
@@ -77,7 +77,7 @@ import Testing
       answer.headline
         == "S1 is not the leader. It has started an election. It cannot win term 1: S2 and S4 are no longer free to vote for it."
     )
-    // Another campaign starts a new term, in which no node has voted.
+    // Another campaign asks in a new term, in which no node has voted.
     #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)
   }
 
@@ -130,8 +130,8 @@ import Testing
           }
         }
         let rules = lines.compactMap(\.rule) + answers.compactMap(\.rule)
-        let strangers = rules.filter { !$0.isOfRaft }
-        #expect(strangers.isEmpty, "seed \(seed), event \(run.cursor): \(strangers.map(\.name))")
+        let fastRules = rules.filter { !$0.isOfRaft }
+        #expect(fastRules.isEmpty, "seed \(seed), event \(run.cursor): \(fastRules.map(\.name))")
         cited.formUnion(rules)
       }
     }

@@ -14,7 +14,7 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       var witness = CountWitness()
       for _ in 0..<100 {
-        witness.see(run.act(inputs.next(run.cluster)))
+        witness.see(run.apply(inputs.next(run.cluster)))
         if let problem = witness.objection(to: run.viewBuilder, run.cluster, &seen) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return

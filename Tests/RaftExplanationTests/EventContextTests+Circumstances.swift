@@ -8,133 +8,133 @@ extension EventContextTests {
     // Ticks, and messages that are answered.
     Case(
       lines: "campaign 1; settle; tick 1", line: "all clocks tick",
-      said: ["S1 sends MsgHeartbeat to S2 and S3."], unsaid: ["run out", "No message"]),
-    Case(lines: "tick 1", line: "all clocks tick", said: ["No message is sent."]),
+      present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "No message"]),
+    Case(lines: "tick 1", line: "all clocks tick", present: ["No message is sent."]),
     Case(
       lines: "campaign 1; settle; tick 1; deliver 1>2", line: "receives MsgHeartbeat",
-      said: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], unsaid: ["No message"]),
+      present: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], absent: ["No message"]),
     // Non-voters do not campaign.
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; crash 4; restart 4", line: "restarts",
-      said: ["S4 is a learner, so it does not start elections."], unsaid: ["timeout"]),
+      present: ["S4 is a learner, so it does not start elections."], absent: ["timeout"]),
     Case(
       lines: "campaign 1; settle; remove 3; settle; crash 3; restart 3", line: "restarts",
-      said: ["S3 is not a member, as far as it knows, so it does not start elections."], unsaid: ["timeout"]),
+      present: ["S3 is not a member, as far as it knows, so it does not start elections."], absent: ["timeout"]),
     Case(
       lines: "campaign 1; settle; joint add 4 remove 3 explicit; settle; crash 3; restart 3", line: "restarts",
-      said: ["waits to hear from a leader"], unsaid: ["does not start elections"]),
+      present: ["waits to hear from a leader"], absent: ["does not start elections"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; tick 1; deliver 1>4", line: "receives MsgHeartbeat",
-      said: ["S4 is a learner, so it does not start elections."], unsaid: ["resets its election timer"]),
+      present: ["S4 is a learner, so it does not start elections."], absent: ["resets its election timer"]),
     // A node that does not know of its promotion yet.
     Case(
       cluster: "nodes=3 classic message=0 learners=1",
       lines: "campaign 1; settle; isolate 4; add 4; deliver all; deliver all; deliver all; campaign 4", line: "cannot campaign",
-      said: ["it is a voter in S1's configuration, but has not applied that change yet"], unsaid: ["not part of any quorum"]),
+      present: ["it is a voter in S1's configuration, but has not applied that change yet"], absent: ["not part of any quorum"]),
     Case(
       lines: "campaign 1; settle; add 4; isolate 4; settle; campaign 4", line: "cannot campaign",
-      said: ["it is a voter in S1's configuration, but has not applied that change yet"], unsaid: ["not eligible"]),
+      present: ["it is a voter in S1's configuration, but has not applied that change yet"], absent: ["not eligible"]),
     // A leader that does not know of its successor yet.
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; campaign 1", line: "does not campaign",
-      said: ["unaware that S2 was elected in term 2", "still believes that it is the leader"], unsaid: ["nobody has deposed"]),
+      present: ["unaware that S2 was elected in term 2", "still believes that it is the leader"], absent: ["nobody has deposed"]),
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; campaign 1", line: "does not campaign",
-      said: ["unaware that S2 was elected in term 2"]),
+      present: ["unaware that S2 was elected in term 2"]),
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; propose 1 x", line: "appends ‘x’",
-      said: ["S2 has since been elected in term 2, but S1 does not know that yet."], unsaid: ["will commit"]),
+      present: ["S2 has since been elected in term 2, but S1 does not know that yet."], absent: ["will commit"]),
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; transfer 3 from 1", line: "starts transferring leadership",
-      said: ["S2 has since been elected in term 2, but S1 does not know that yet."]),
+      present: ["S2 has since been elected in term 2, but S1 does not know that yet."]),
     // The node that applies a change need not be the leader.
     Case(
       cluster: "nodes=1 classic learners=1", lines: "campaign 1; settle; remove 1; settle", line: "keeps its configuration",
-      said: ["S2 keeps its configuration", "To shut it down, stop its nodes."], unsaid: ["remains the leader"]),
+      present: ["S2 keeps its configuration", "To shut it down, stop its nodes."], absent: ["remains the leader"]),
     // Answers to leaders of old terms.
     Case(
       cluster: "nodes=3 classic message=0 checkquorum", lines: "campaign 1; settle; remove 3; deliver all; campaign 3; settle",
-      line: "ignores MsgApp from S1", said: ["S3 is not a member of S1's configuration"],
-      unsaid: ["steps down"]),
+      line: "ignores MsgApp from S1", present: ["S3 is not a member of S1's configuration"],
+      absent: ["steps down"]),
     Case(
       cluster: "nodes=3 classic message=0 prevote",
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; heal; tick; deliver 1>2 MsgHeartbeat",
       line: "ignores MsgHeartbeat from S1",
-      said: ["If the reply arrives, S1 learns of the newer term and steps down."]),
+      present: ["If the reply arrives, S1 learns of the newer term and steps down."]),
     Case(
       cluster: "nodes=3 classic message=0 prevote",
       lines: "campaign 1; settle; tick 1; campaign 2; deliver all MsgPreVote; deliver all MsgPreVoteResp; deliver 2>3 MsgVote; crash 1; "
         + "deliver 1>3 MsgHeartbeat",
-      line: "ignores MsgHeartbeat from S1", said: ["S1 is down"], unsaid: ["steps down"]),
+      line: "ignores MsgHeartbeat from S1", present: ["S1 is down"], absent: ["steps down"]),
     Case(
       cluster: "nodes=4 classic message=0", lines: "campaign 1; settle; remove 1; settle",
       line: "ignores the reply: it is no longer the leader of term 1",
-      said: ["Only a leader uses these replies"], unsaid: ["is not the leader"]),
+      present: ["Only a leader uses these replies"], absent: ["is not the leader"]),
     // Forgetting the leader, with and without a lease.
     Case(
       lines: "campaign 1; settle; forget-leader 2", line: "forgets that S1 is the leader",
-      said: ["It only forgets where to send proposals and reads"], unsaid: ["lease expired", "may vote"]),
+      present: ["It only forgets where to send proposals and reads"], absent: ["lease expired", "may vote"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 3; forget-leader 2", line: "forgets that S1 is the leader",
-      said: ["may now vote for another", "until S1's lease expired in "]),
+      present: ["may now vote for another", "until S1's lease expired in "]),
     Case(
       cluster: "nodes=3 classic checkquorum learners=1", lines: "campaign 1; settle; forget-leader 4",
       line: "forgets that S1 is the leader",
-      said: ["S4 observes no lease."], unsaid: ["may vote"]),
+      present: ["S4 observes no lease."], absent: ["may vote"]),
     Case(
-      lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", said: ["does not know of a leader in term 1"],
-      unsaid: ["heard of none", "election"]),
+      lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", present: ["does not know of a leader in term 1"],
+      absent: ["heard of none", "election"]),
     Case(
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
-      said: ["The leader's identity is not stored on disk"],
-      unsaid: ["heard of no leader"]),
+      present: ["The leader's identity is not stored on disk"],
+      absent: ["heard of no leader"]),
     // Writes, self-counting and lying disks.
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "writes ‘x’ at index 2",
-      said: ["survive a crash.", "S2 sends MsgAppResp to S1."], unsaid: ["count"]),
+      present: ["survive a crash.", "S2 sends MsgAppResp to S1."], absent: ["count"]),
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "writes ‘x’ at index 2",
-      said: ["As the leader, S1 now counts itself as having the entries up to index 2."]),
-    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its vote", said: ["S1 can now count its own vote."]),
+      present: ["As the leader, S1 now counts itself as having the entries up to index 2."]),
+    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its vote", present: ["S1 can now count its own vote."]),
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
-      said: ["the next crash will lose it"],
-      unsaid: ["S2 has written", "survive"]),
+      present: ["the next crash will lose it"],
+      absent: ["S2 has written", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      said: ["This would be guaranteed if disks never lost", "S2's disk had not written"]),
+      present: ["This would be guaranteed if disks never lost", "S2's disk had not written"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
-      said: ["survive a crash"]),
+      present: ["survive a crash"]),
     // A disk that has lost an entry has lost no vote, and one that has lost a vote has lost it in that term only.
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
-      line: "becomes the leader", said: ["A quorum voted for S2 in term 2"], unsaid: ["would be guaranteed"]),
+      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["would be guaranteed"]),
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; crash 3; wipe 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
       line: "becomes the leader of term 2",
-      unsaid: ["would be guaranteed"]),
+      absent: ["would be guaranteed"]),
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
-      said: ["This would be guaranteed if disks never lost"]),
-    // The entries that fill a leader's uncommitted size limit.
+      present: ["This would be guaranteed if disks never lost"]),
+    // What a leader's full tail consists of.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
       lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",
-      said: ["are committed but not applied", "(fix: `apply 1 on`)"], unsaid: ["uncommitted"]),
+      present: ["are committed but not applied", "(fix: `apply 1 on`)"], absent: ["uncommitted"]),
     // Compaction.
     Case(
-      lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", said: ["covered by a snapshot"],
-      unsaid: ["gets the snapshot from S2"]),
-    Case(lines: "campaign 1; settle; snapshot 1; compact 1", line: "compacts its log", said: ["A leader sends its snapshot"]),
+      lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", present: ["covered by a snapshot"],
+      absent: ["gets the snapshot from S2"]),
+    Case(lines: "campaign 1; settle; snapshot 1; compact 1", line: "compacts its log", present: ["A leader sends its snapshot"]),
     // A rejected membership change.
     Case(
       lines: "campaign 1; settle; remove 3; add 3", line: "replaces the membership change",
-      said: ["an earlier change may still be pending"]),
+      present: ["an earlier change may still be pending"]),
     // Why a lease did not hold.
     Case(
       cluster: "nodes=3 classic message=0 checkquorum lease-reads",
@@ -142,31 +142,31 @@ extension EventContextTests {
         + "crash 2; crash 3; restart 2; restart 3; campaign 2; deliver all; deliver all; deliver all; deliver all; put 2 k new; "
         + "deliver all; "
         + "deliver all; read 1 k",
-      line: "the read is stale", said: ["S3 restarted, forgot the lease and voted for S2"],
-      unsaid: ["depends on accurate clocks"]),
+      line: "the read is stale", present: ["S3 restarted, forgot the lease and voted for S2"],
+      absent: ["depends on accurate clocks"]),
     Case(
       cluster: "nodes=3 classic message=0 checkquorum lease-reads",
       lines: lease
         + "tick 10 at 2; tick 10 at 3; campaign 2; deliver all; deliver all; deliver all; deliver all; put 2 k new; deliver all; "
         + "deliver all; "
         + "read 1 k",
-      line: "the read is stale", said: ["That depends on accurate clocks"], unsaid: ["forgot the lease"]),
+      line: "the read is stale", present: ["That depends on accurate clocks"], absent: ["forgot the lease"]),
     // Commands that change nothing.
-    Case(lines: "heal", line: "nothing happens", said: ["no link is cut or blocked"]),
-    Case(cluster: slow, lines: "stall 2 off", line: "nothing happens", said: ["the disk of S2 is not stalled"]),
-    Case(lines: "latency 1>2 0", line: "nothing happens", said: ["that link has no extra latency"]),
-    Case(lines: "clock 2 100", line: "nothing happens", said: ["the clock of S2 already runs at normal speed"]),
+    Case(lines: "heal", line: "nothing happens", present: ["no link is cut or blocked"]),
+    Case(cluster: slow, lines: "stall 2 off", line: "nothing happens", present: ["the disk of S2 is not stalled"]),
+    Case(lines: "latency 1>2 0", line: "nothing happens", present: ["that link has no extra latency"]),
+    Case(lines: "clock 2 100", line: "nothing happens", present: ["the clock of S2 already runs at normal speed"]),
     Case(lines: "latency 1>2 40; latency 1>2 0", line: "latency is back to normal on S1>S2"),
     // A pre-vote request is not a vote request.
     Case(
       cluster: "nodes=3 classic message=0 prevote",
       lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal; campaign 3; deliver all; deliver all",
       line: "receives MsgPreVoteResp",
-      said: ["pre-vote request"], unsaid: ["'s vote request"]),
+      present: ["pre-vote request"], absent: ["'s vote request"]),
   ]
 
   /// Lines that must not appear.
-  static let untold = [
+  static let absentLines = [
     Case(lines: "campaign 1; settle; remove 3; add 3; settle", line: "already has that membership"),
     Case(lines: "campaign 1; settle; joint add 2 explicit; settle", line: "already has that membership"),
     Case(lines: "campaign 1; settle; learner 3; add 3; settle", line: "already has that membership"),

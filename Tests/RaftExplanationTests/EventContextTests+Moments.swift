@@ -8,47 +8,47 @@ extension EventContextTests {
       cluster: "nodes=3 fast slow-disks",
       lines: uncontended
         + "persist 2; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 2>3 MsgFastProp; persist 3; deliver 3>1 MsgFastVote",
-      line: "puts ‘x’ at index 2", said: ["2 of 3 voters have voted, enough to choose", "and its own slot has ‘x’", "2 ≥ 2"],
-      unsaid: ["3 of 3", "because of event 32"]),
+      line: "puts ‘x’ at index 2", present: ["2 of 3 voters have voted, enough to choose", "and its own slot has ‘x’", "2 ≥ 2"],
+      absent: ["3 of 3", "because of event 32"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver 2>1 MsgFastProp",
       line: "puts ‘x’ at index 4",
-      said: ["Its own slot has ‘x’"], unsaid: ["1 of 1"]),
+      present: ["Its own slot has ‘x’"], absent: ["1 of 1"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver 2>1 MsgFastProp",
-      line: "notes that it has ‘x’ at index 4", said: ["the configuration is joint, so it does not wait for votes"],
-      unsaid: ["learns that S1"]),
+      line: "notes that it has ‘x’ at index 4", present: ["the configuration is joint, so it does not wait for votes"],
+      absent: ["learns that S1"]),
     // Enough votes, but the leader cannot act on them yet.
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended
         + "propose 2 y; deliver 2>1 MsgFastProp 3; deliver 2>1 MsgFastVote nth 2; deliver 2>3 MsgFastProp 3; deliver 3>1 MsgFastVote",
       line: "counts S3's vote for ‘y’ at index 3",
-      said: ["; index 2 has to be decided first", "That is enough, but index 2 has to be decided first."]),
+      present: ["; index 2 has to be decided first", "That is enough, but index 2 has to be decided first."]),
     Case(
       cluster: "nodes=3 fast", lines: uncontended + "transfer 3; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote",
       line: "counts S2's vote for ‘x’ at index 2",
-      said: ["; it cannot decide while it is transferring leadership to S3"]),
+      present: ["; it cannot decide while it is transferring leadership to S3"]),
     Case(
       cluster: "nodes=3 fast", lines: uncontended + "deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote",
       line: "counts S2's vote for ‘x’ at index 2",
-      said: ["2 of 2 to choose"], unsaid: ["That is enough, but", "first"]),
+      present: ["2 of 2 to choose"], absent: ["That is enough, but", "first"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 x 1 y; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote",
       line: "counts S2's vote for ‘x’ at index 2",
-      said: ["S1 has already put ‘y’ at that index"], unsaid: ["to choose"]),
+      present: ["S1 has already put ‘y’ at that index"], absent: ["to choose"]),
     // A node that stores a value without knowing the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
       line: "stores ‘a’ in slot 2",
-      said: ["but cannot vote until it knows the leader"], unsaid: ["votes for it"]),
+      present: ["but cannot vote until it knows the leader"], absent: ["votes for it"]),
     // What was committed and applied before, and what cannot be applied yet.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
       line: "learns from S1 that the log is committed up to index 2",
-      said: ["It had already applied the entries up to index 2"],
-      unsaid: ["may apply them", "can now apply"]),
+      present: ["It had already applied the entries up to index 2"],
+      absent: ["may apply them", "can now apply"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines:
@@ -56,52 +56,53 @@ extension EventContextTests {
         + "deliver 3>1 MsgAppResp; "
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
-      said: ["It only applies entries that are on its disk, where its log ends at index 1."],
-      unsaid: ["may apply", "can now apply"]),
+      present: ["It only applies entries that are on its disk, where its log ends at index 1."],
+      absent: ["may apply", "can now apply"]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",
-      line: "learns from S1 that the log is committed up to index 2", said: ["S2 has stopped applying entries"]),
+      line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
     Case(
       lines: "campaign 1; settle; propose 1 b; settle", line: "learns from S1 that the log is committed up to index 2",
-      said: ["It can now apply them."]),
+      present: ["It can now apply them."]),
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",
-      said: ["S1 was the leader of term 1 when it sent this. Its append continues from index 1"], unsaid: ["S1 is the leader"]),
+      present: ["S1 was the leader of term 1 when it sent this. Its append continues from index 1"], absent: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; crash 1; deliver 1>3 MsgApp",
-      line: "discards ‘b’", said: ["S1, the former leader of term 1, has put another value"], unsaid: [", the leader,", "S1 is the leader"]),
+      line: "discards ‘b’", present: ["S1, the former leader of term 1, has put another value"],
+      absent: [", the leader,", "S1 is the leader"]),
     // A duplicate append.
     Case(
       lines: "campaign 1; settle; propose 1 a; duplicate 1>2 MsgApp 2; deliver 1>2 MsgApp 2; deliver 1>2 MsgApp 2",
       line: "already has index 2 from S1",
-      said: ["The log does not change", "which the network duplicated"], unsaid: ["accepts"]),
+      present: ["The log does not change", "which the network duplicated"], absent: ["accepts"]),
     // Commands that do not apply to a leader.
     Case(
-      lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", said: ["A leader does not follow another node"],
-      unsaid: ["nothing to win", "leadership transfer"]),
-    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", unsaid: ["leadership transfer"]),
+      lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", present: ["A leader does not follow another node"],
+      absent: ["nothing to win", "leadership transfer"]),
+    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", absent: ["leadership transfer"]),
     Case(
-      lines: "campaign 1; settle; transfer 1", line: "is already the leader", said: ["so there is nothing to transfer"],
-      unsaid: ["the node"]),
+      lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
+      absent: ["the node"]),
     // A disabled rule does not delay replies.
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
-      line: "queues the no-op at index 1", said: ["So this is not guaranteed: a crash would lose this write"],
-      unsaid: ["have to wait"]),
+      line: "queues the no-op at index 1", present: ["So this is not guaranteed: a crash would lose this write"],
+      absent: ["have to wait"]),
     // Event numbers are given only for other events.
     Case(
-      lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", unsaid: ["(event"]),
+      lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(event"]),
     Case(
       lines: "campaign 1; settle; backup 2; propose 1 a; settle; crash 2; rollback 2",
       line: "S2's disk came back as it had been in event 14;",
-      unsaid: ["earlier"]),
+      absent: ["earlier"]),
     // Automatic snapshots.
     Case(
       lines: "campaign 1; settle; snapshot 1; compact 1; add 4; settle", line: "takes a new snapshot at index 2",
-      said: ["because the membership has changed", "rejects one that does not list it as a member"]),
+      present: ["because the membership has changed", "rejects one that does not list it as a member"]),
     // Proposals for an index that is already taken.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>2 MsgFastProp",
@@ -109,19 +110,19 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended + "deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp 2; deliver 2>3 MsgFastProp",
-      line: "already has ‘x’ at index 2", said: ["The proposal is late"], unsaid: ["is rejected", "rejects"]),
+      line: "already has ‘x’ at index 2", present: ["The proposal is late"], absent: ["is rejected", "rejects"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 3>1 MsgFastProp",
-      line: "rejects ‘y’ for index 2", said: ["the leader has put ‘x’ there"]),
+      line: "rejects ‘y’ for index 2", present: ["the leader has put ‘x’ there"]),
     // Why a message is lost, and how the protocol recovers.
     Case(
       lines: "campaign 1; settle; transfer 3; crash 3; tick 2", line: "MsgTimeoutNow",
-      said: ["S3 is down", "It is not resent. If S3 does not take over within an election timeout"], unsaid: ["A network may"]),
+      present: ["S3 is down", "It is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
     Case(
-      lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat", said: ["The link does not let this message through."],
-      unsaid: ["A network may"]),
-    Case(lines: "campaign 1; drop all", line: "MsgVote", said: ["A network may lose any message.", "starts another election"]),
+      lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat", present: ["The link does not let this message through."],
+      absent: ["A network may"]),
+    Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
     // The names of membership changes.
     Case(lines: "campaign 1; settle; remove 3", line: "appends the removal of S3"),
     Case(lines: "campaign 1; settle; learner 2", line: "appends the change that makes S2 a learner"),

@@ -11,8 +11,8 @@ import Testing
     /// How the line begins.
     let line: String
     /// Phrases that must, and must not, appear in the line or its explanation.
-    var said: [String] = []
-    var unsaid: [String] = []
+    var present: [String] = []
+    var absent: [String] = []
     var testDescription: String { line }
   }
 
@@ -23,77 +23,77 @@ import Testing
   static let cases = [
     // Messages from older terms, and replies to a former leader.
     Case(
-      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", said: ["sent this MsgApp in term 1, and S3 ignores it"],
-      unsaid: ["checks its own entry"]),
-    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", said: ["ignores it"], unsaid: ["already knew"]),
-    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", unsaid: ["counts it as active"]),
+      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", present: ["sent this MsgApp in term 1, and S3 ignores it"],
+      absent: ["checks its own entry"]),
+    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", present: ["ignores it"], absent: ["already knew"]),
+    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", absent: ["counts it as active"]),
     // An acknowledgement that commits the removal of its sender or its receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
-      unsaid: ["already knew"]),
+      absent: ["already knew"]),
     Case(
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
-      unsaid: ["already knew"]),
+      absent: ["already knew"]),
     // A pre-candidate ignores MsgTimeoutNow, and no snapshot is involved.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
-      line: "S2 ignores the request: it is already campaigning"),
+      line: "ignores the request: it is already campaigning"),
     // A crash comes before the write.
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "starts writing ‘a’ at index 2",
-      said: ["crashes before it has written"], unsaid: ["survive"]),
+      present: ["crashes before it has written"], absent: ["survive"]),
     // Why a proposal takes the classic track.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "forwards the proposal",
-      said: ["after 1 uncontended proposal in a row, and has had 0 so far"], unsaid: ["Others propose"]),
+      present: ["after 1 uncontended proposal in a row, and has had 0 so far"], absent: ["Others propose"]),
     Case(
       cluster: "nodes=3 fast proposals=1", lines: "campaign 1; settle; propose 2 b; propose 2 c", line: "forwards the proposal",
-      said: ["its limit of 1 pending fast proposal"], unsaid: ["window"]),
+      present: ["its limit of 1 pending fast proposal"], absent: ["window"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
-      said: ["ignores vote requests as long as it leads"], unsaid: ["more tick"]),
+      present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
     // Resends, discards and losses that no command asked for.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
-      said: ["does not know yet what is committed at index 2"]),
+      present: ["does not know yet what is committed at index 2"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
-      line: "discards ‘b’ from slot 2", said: ["S1 is the leader"]),
+      line: "discards ‘b’ from slot 2", present: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
-      line: "S3's disk had not written", said: ["its fast vote for ‘x’ at 2 is lost"], unsaid: ["ends at 1 now"]),
+      line: "S3's disk had not written", present: ["its fast vote for ‘x’ at 2 is lost"], absent: ["ends at 1 now"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
-      said: ["went to another value"], unsaid: ["may have been lost"]),
+      present: ["went to another value"], absent: ["may have been lost"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "stores ‘v’ in slot 2",
-      said: ["It is a learner, so its vote does not count"], unsaid: ["votes for it", "may vote"]),
+      present: ["It is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
-      line: "receives MsgPreVoteResp", said: ["refuses the pre-vote, in term 1"], unsaid: ["refuses its vote"]),
+      line: "receives MsgPreVoteResp", present: ["refuses the pre-vote, in term 1"], absent: ["refuses its vote"]),
     // Counts with a rule switched off.
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",
-      line: "counts S3's vote", said: ["3 for the same value to commit", "2 of 3 for a fast commit"]),
+      line: "counts S3's vote", present: ["3 for the same value to commit", "2 of 3 for a fast commit"]),
     Case(
       cluster: "nodes=3 classic break=electionByUnion",
       lines:
         "campaign 1; settle; joint add 4 add 5 remove 2 remove 3 explicit; deliver 1>2 MsgApp 2; deliver 2>1 MsgAppResp 2; "
         + "deliver 1>3 MsgApp 2; "
         + "deliver 1>3 MsgApp; deliver 1>2 MsgApp; campaign 2",
-      line: "counts its own vote", said: ["here a majority of both groups together is enough", "A correct node would need"],
-      unsaid: ["needs a majority of both"]),
+      line: "counts its own vote", present: ["here a majority of both groups together is enough", "A correct node would need"],
+      absent: ["needs a majority of both"]),
   ]
 
   @Test(
     "The line and its explanation match the event",
-    arguments: EventContextTests.cases + EventContextTests.circumstances + EventContextTests.moments) func told(
+    arguments: EventContextTests.cases + EventContextTests.circumstances + EventContextTests.moments) func wording(
       _ example: Case
     ) throws
   {
@@ -101,11 +101,11 @@ import Testing
     let line = try story.line { $0.hasPrefix(example.line) }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     let text = ([line.text] + why.lines).joined(separator: "\n")
-    for words in example.said { #expect(text.contains(words), "\(text)") }
-    for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
+    for words in example.present { #expect(text.contains(words), "\(text)") }
+    for words in example.absent { #expect(!text.contains(words), "\(text)") }
   }
 
-  @Test("A line that does not apply is absent", arguments: EventContextTests.untold) func notTold(_ example: Case) throws {
+  @Test("A line that does not apply is absent", arguments: EventContextTests.absentLines) func absence(_ example: Case) throws {
     let story = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n"))
     #expect(!story.texts.contains { $0.hasPrefix(example.line) })
   }

@@ -9,8 +9,8 @@ import Testing
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
-    let said: [String]
-    var unsaid: [String] = []
+    let present: [String]
+    var absent: [String] = []
     var testDescription: String { "\(cluster); \(lines)" }
   }
 
@@ -22,60 +22,61 @@ import Testing
     // Replies that a candidate does not count.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle",
-      said: ["ignores the reply: it has already won the pre-vote"], unsaid: ["election is over, and"]),
+      present: ["ignores the reply: it is already past the pre-vote"], absent: ["election is over, and"]),
     Case(
       cluster: "nodes=5 fast message=0",
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
-      said: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], unsaid: ["election is over"]),
+      present: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
     // A snapshot that arrives, but whose confirmation cannot.
     Case(
       lines: snapshot,
-      said: [
+      present: [
         "gets no confirmation of its snapshot from S3", "The snapshot covers all of them up to index 2",
         "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
-      ], unsaid: ["did not reach"]),
+      ], absent: ["did not reach"]),
     // A follower commits only as far as its log is known to match.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      said: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match up to index 1"],
-      unsaid: ["reported commits up to index 1. S4"]),
+      present: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match up to index 1"],
+      absent: ["reported commits up to index 1. S4"]),
     // An empty append.
     Case(
-      lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle", said: ["sent no entries and only checked"]),
+      lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle",
+      present: ["An append without entries checks where the logs match"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      said: ["nothing was committed there. The most reports win, and ties go to the lowest identifier"]),
+      present: ["nothing was committed there. The most reports win, and ties go to the lowest identifier"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
-      said: ["S1 cannot compact its log yet: a snapshot at 2 can only be used once the commit index, now 1, reaches it"],
-      unsaid: ["nothing to compact"]),
+      present: ["S1 cannot compact its log yet: a snapshot at 2 can only be used once the commit index, now 1, reaches it"],
+      absent: ["nothing to compact"]),
     // A proposer that yields sends its retry to the leader alone.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",
-      said: ["to S1 only (attempt 2)", "sent this proposal to the leader only"], unsaid: ["to all nodes (attempt 2)"]),
+      present: ["to S1 only (attempt 2)", "sent this proposal to the leader only"], absent: ["to all nodes (attempt 2)"]),
     // Votes are counted out of all voters, not out of those that have voted.
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 x; deliver 2>3 MsgFastProp; deliver 2>4 MsgFastProp; deliver all MsgFastVote",
-      said: ["puts ‘x’ at index 2: 3 of 5 voters have voted"], unsaid: ["3 of 3 vote"]),
+      present: ["puts ‘x’ at index 2: 3 of 5 voters have voted"], absent: ["3 of 3 vote"]),
     // A membership change has no content identifier to look up.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; remove 3; propose 2 x; deliver 2>1 MsgFastVote",
-      said: ["S1 has already put the removal of S3 at that index"], unsaid: ["‘none’"]),
+      present: ["S1 has already put the removal of S3 at that index"], absent: ["‘none’"]),
     // A snapshot replaces the whole log, including entries that conflict with it.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 a; drop all; campaign 2; play until commit 3 2; compact 2; heal; drop all; settle",
-      said: ["replaces its log with the snapshot at index 2 (term 2) and discards ‘a’ at index 2"]),
+      present: ["replaces its log with the snapshot at index 2 (term 2) and discards ‘a’ at index 2"]),
   ]
 
   @Test("The explanation describes the specific event", arguments: cases) func reasons(example: Case) throws {
     let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
     let text = (1...run.cursor).flatMap { run.answer(.event($0, part: nil)).lines }.joined(separator: "\n")
-    for words in example.said { #expect(text.contains(words), "\(text)") }
-    for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
+    for words in example.present { #expect(text.contains(words), "\(text)") }
+    for words in example.absent { #expect(!text.contains(words), "\(text)") }
   }
 }

@@ -46,7 +46,7 @@ import Testing
       paragraph: "Only the members of a node's configuration"),
   ]
 
-  @Test("The explanation names the actual cause", arguments: cases) func told(_ cause: Case) throws {
+  @Test("The explanation names the actual cause", arguments: cases) func wording(_ cause: Case) throws {
     let story = try Story(cause.cluster, cause.lines)
     let line = try story.line { $0.hasPrefix(cause.line) }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))

@@ -94,8 +94,8 @@ struct RandomRun {
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)
-    // In the extra seeds, a remedy depends on its timing, and an election needs two campaigns and other messages.
-    for seed in Array(Seeds.range(usual: 8)) + [187, 432] {
+    // In the extra seeds, a remedy depends on its timing, an election needs two campaigns, and a winner loses its own entry.
+    for seed in Array(Seeds.range(usual: 8)) + [187, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }
       for subject in random.questions {

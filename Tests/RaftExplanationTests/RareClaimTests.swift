@@ -52,12 +52,12 @@ import Testing
       (.takes([.reportUnreachable(1)]), .unreachable(1), .unreachable(3)),
       (.takes([.suspendFastProposals(true)]), .fastProposalsSwitched(false), .fastProposalsSwitched(true)),
       (.takes([.ready, .advance]), .worked, .lost(count: 1, to: 2)),
-      (.obeys("heal", links: nil), .ordered("heal"), .ordered("cut 1 2")),
+      (.faultApplied("heal", links: nil), .faultApplied("heal"), .faultApplied("cut 1 2")),
       (.ends("it stopped"), .ends(reason: "it stopped"), .ends(reason: "it crashed")),
     ]
     var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 classic recorded"))
     for (event, right, wrong) in steps {
-      let record = run.act(.recorded(RecordedStep(node: 2, time: 0, event: event)))
+      let record = run.apply(.recorded(RecordedStep(node: 2, time: 0, event: event)))
       #expect(record.facts.contains(.recorded(2, right)), "\(record.facts)")
       expect(try transition(run), right: .fact(.recorded(2, right)), wrong: [.fact(.recorded(2, wrong))])
     }

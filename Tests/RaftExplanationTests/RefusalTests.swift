@@ -105,7 +105,7 @@ import Testing
       .oneChange),
   ]
 
-  @Test("Each names its reason and cites its rule", arguments: cases) func told(_ refusal: Case) throws {
+  @Test("Each names its reason and cites its rule", arguments: cases) func wording(_ refusal: Case) throws {
     let story = try Story(refusal.cluster, refusal.lines)
     let line = try story.line { $0 == refusal.text }
     #expect(line.rule == refusal.rule, "\(line.rule?.name ?? "no rule")")
@@ -113,7 +113,7 @@ import Testing
     #expect(why.paragraph.hasSuffix(".") && !why.paragraph.contains("raft proposal dropped"))
   }
 
-  @Test("In random runs, every request is followed by a line about its outcome") func nothingUnsaid() {
+  @Test("In random runs, every request is followed by a line about its outcome") func everyRequest() {
     for seed in Seeds.range(usual: 12) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.preVote, settings.checkQuorum, settings.hasSlowDisks) = (seed % 3 == 0, seed % 2 == 0, seed % 4 == 1)

@@ -14,8 +14,8 @@ struct StateWitness {
     var term: Term
   }
 
-  /// The state on which a guard is evaluated.
-  private struct Scene {
+  /// What a guard is evaluated on.
+  private struct Context {
     let node: NodeID
     let before: Replica
     let message: Message?
@@ -23,10 +23,10 @@ struct StateWitness {
     let record: EventRecord
 
     var voterCount: Int { before.tracker.config.voters.incoming.voters.count }
-    /// The node's term after it has checked the message's term.
+    /// The node's term after it has processed the message's term.
     var term: Term { max(before.term, message.map { $0.from == noNode ? 0 : $0.term } ?? 0) }
 
-    /// The nodes that the leader knew to hold a value at an index, including the sender of the new vote.
+    /// The voters known to have a value at an index, with the vote that arrived.
     func voters(for content: ContentID, at index: LogIndex) -> Set<NodeID> {
       var voters = Set(before.fastTallies.first { $0.index == index }?.candidates.first { $0.content == content }?.voters ?? [])
       if let message, message.kind == .fastVote, message.entries.contains(where: { $0.index == index && $0.content == content }) {
@@ -36,7 +36,7 @@ struct StateWitness {
       return voters
     }
 
-    /// The nodes that the leader knew to have voted at an index.
+    /// The voters known to have voted at an index.
     func heard(at index: LogIndex) -> Set<NodeID> {
       Set(before.fastTallies.first { $0.index == index }?.candidates.flatMap(\.voters) ?? [])
     }
@@ -53,9 +53,9 @@ struct StateWitness {
     if case .requested? = record.facts.first { isOwnProposal = true }
     for fact in record.facts {
       guard case .decision(let node, let decision) = fact, let replica = before.node(node)?.raft?.replica else { continue }
-      let scene = Scene(
+      let context = Context(
         node: node, before: replica, message: message?.to == node ? message : nil, isOwnProposal: isOwnProposal, record: record)
-      if let problem = voting(decision, scene) ?? fast(decision, scene) ?? commit(decision, scene) ?? log(decision, scene) {
+      if let problem = voting(decision, context) ?? fast(decision, context) ?? commit(decision, context) ?? log(decision, context) {
         return "\(nodeName(node)) \(decision): \(problem)"
       }
     }
@@ -69,11 +69,11 @@ struct StateWitness {
 }
 
 extension StateWitness {
-  private mutating func voting(_ decision: Decision, _ scene: Scene) -> String? {
-    let before = scene.before
+  private mutating func voting(_ decision: Decision, _ context: Context) -> String? {
+    let before = context.before
     switch decision {
     case .voteGranted(let candidate, let term, let preVote, let candidateLast, let ownLast, _):
-      guard let message = scene.message, message.kind == .vote || message.kind == .preVote else { return nil }
+      guard let message = context.message, message.kind == .vote || message.kind == .preVote else { return nil }
       let asked = EntryPosition(term: message.logTerm, index: message.index)
       let own = before.log.lastPosition
       let mayVote = before.term < message.term || before.vote == noNode && before.leader == noNode || before.vote == candidate || preVote
@@ -82,7 +82,7 @@ extension StateWitness {
         (candidateLast == asked && ownLast == own, "the logs end at \(asked) and \(own)"),
         ((asked.term, asked.index) >= (own.term, own.index), "the candidate's log is older (R8)"), (mayVote, "its vote was given"))
     case .voteRefused(let candidate, _, _, let reason, _, _):
-      guard let message = scene.message else { return nil }
+      guard let message = context.message else { return nil }
       let asked = EntryPosition(term: message.logTerm, index: message.index)
       let own = before.log.lastPosition
       switch reason {
@@ -94,7 +94,7 @@ extension StateWitness {
       default: return nil
       }
     case .pollCounted(let voter, let granted, _, let count):
-      guard let message = scene.message, message.kind == .voteResponse || message.kind == .preVoteResponse, before.role != .follower
+      guard let message = context.message, message.kind == .voteResponse || message.kind == .preVoteResponse, before.role != .follower
       else { return nil }
       var ballots: [NodeID: Bool] = [:]
       for id in before.tracker.voterNodes { ballots[id] = before.campaignVote(of: id) }
@@ -103,38 +103,38 @@ extension StateWitness {
         "polled", (voter == message.from && granted == !message.reject, "the answer is of \(message.from)"),
         (halves(count, of: before) { ballots[$0] }, "the ballots are \(ballots)"))
     case .recovered(let index, let content, let reports, let grants, let byMajority):
-      return recovered(index, content, reports, grants, byMajority, scene)
+      return recovered(index, content, reports, grants, byMajority, context)
     case .recoveryEnded(let index, let grants):
-      let held = grants.compactMap { self.report(of: $0, at: index, scene) }
+      let held = grants.compactMap { self.report(of: $0, at: index, context) }
       return hold("recovery ended", (held.isEmpty, "somebody reported \(held)"))
     default: return nil
     }
   }
 
-  /// The entry that a voter's grant reported at an index. The candidate's own slots come from the previous state.
-  private func report(of voter: NodeID, at index: LogIndex, _ scene: Scene) -> Entry? {
-    if voter == scene.node { return scene.before.slots.entry(at: index) }
-    return reported[Campaign(candidate: scene.node, term: scene.before.term)]?[voter]?.first { $0.index == index }
+  /// What a voter's grant said that it holds at an index; the candidate's own slots come from the previous state.
+  private func report(of voter: NodeID, at index: LogIndex, _ context: Context) -> Entry? {
+    if voter == context.node { return context.before.slots.entry(at: index) }
+    return reported[Campaign(candidate: context.node, term: context.before.term)]?[voter]?.first { $0.index == index }
   }
 
   private mutating func recovered(
-    _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool, _ scene: Scene
+    _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool, _ context: Context
   ) -> String? {
-    let held = grants.map { self.report(of: $0, at: index, scene)?.content ?? ContentID.none }
+    let held = grants.map { self.report(of: $0, at: index, context)?.content ?? ContentID.none }
     let supporters = held.count { $0 == content }
     let most = Set(held.filter { !$0.isNone }).map { value in held.count { $0 == value } }.max() ?? 0
     return hold(
-      "recovered", (index > scene.before.log.lastIndex, "the candidate's own log reaches \(index)"),
-      (reports.map(\.content) == held, "the grants reported \(held)"), (grants.count > scene.voterCount / 2, "too few grants"),
+      "recovered", (index > context.before.log.lastIndex, "the candidate's own log reaches \(index)"),
+      (reports.map(\.content) == held, "the grants reported \(held)"), (grants.count > context.voterCount / 2, "too few grants"),
       (byMajority == (2 * supporters > grants.count), "\(supporters) of \(grants.count) reported it"),
       (supporters > 0 && (byMajority || supporters == most), "another value has more reports"))
   }
 }
 
 extension StateWitness {
-  private mutating func fast(_ decision: Decision, _ scene: Scene) -> String? {
-    let before = scene.before
-    let isProposal = scene.message?.kind == .fastProposal || scene.isOwnProposal
+  private mutating func fast(_ decision: Decision, _ context: Context) -> String? {
+    let before = context.before
+    let isProposal = context.message?.kind == .fastProposal || context.isOwnProposal
     switch decision {
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term) where isProposal:
       let own = before.log.lastPosition.term
@@ -142,11 +142,11 @@ extension StateWitness {
         "filled", (own == before.term, "the gate is closed: \(own) and \(before.term) (R2)"),
         (lastLeaderTerm == own && term == before.term, "the terms are \(own) and \(before.term)"),
         (before.slots.entry(at: index) == nil && index > before.log.lastIndex, "the slot is not free"),
-        (scene.isOwnProposal || scene.message?.entries.contains { $0.content == content } == true, "nobody proposed it"))
+        (context.isOwnProposal || context.message?.entries.contains { $0.content == content } == true, "nobody proposed it"))
     case .slotTaken(let index, let held, let proposed) where isProposal:
       return hold(
         "taken", (before.slots.entry(at: index)?.content == held, "the slot holds something else"),
-        (scene.message.map { $0.entries.contains { $0.content == proposed } } ?? true, "nobody proposed it"))
+        (context.message.map { $0.entries.contains { $0.content == proposed } } ?? true, "nobody proposed it"))
     case .slotRefused(let index, _, let reason) where isProposal:
       switch reason {
       case .covered(let last, _): return hold("not filled", (before.log.lastIndex == last && index <= last, "the log ends elsewhere"))
@@ -154,21 +154,21 @@ extension StateWitness {
       case .beyondWindow(let last): return hold("not filled", (index > last, "it is within the window"))
       }
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
-      guard let message = scene.message, message.kind == .fastVote, voter == message.from else { return nil }
+      guard let message = context.message, message.kind == .fastVote, voter == message.from else { return nil }
       // The leader's own vote may or may not have been counted yet.
-      let heard = scene.heard(at: index).subtracting([scene.node])
-      let same = scene.voters(for: content, at: index)
+      let heard = context.heard(at: index).subtracting([context.node])
+      let same = context.voters(for: content, at: index)
       return hold(
         "counted", (message.term == before.term, "the vote is of term \(message.term)"), (!heard.contains(voter), "it voted before"),
         (message.entries.contains { $0.index == index && $0.content == content }, "the message does not say so"),
         (votes == heard.count + 1 || votes == heard.count + 2, "\(heard.sorted()) had voted"),
         (votesForContent == same.count || votesForContent == same.count - 1, "\(same.sorted()) hold it"),
-        (voters == scene.voterCount, "there are \(scene.voterCount) voters"))
+        (voters == context.voterCount, "there are \(context.voterCount) voters"))
     case .decided(let index, _, _, let votes, _, _, .quorum(let quorum)):
-      guard scene.message?.kind == .fastVote else { return nil }
-      let known = scene.heard(at: index).union([scene.node, scene.message?.from ?? scene.node])
+      guard context.message?.kind == .fastVote else { return nil }
+      let known = context.heard(at: index).union([context.node, context.message?.from ?? context.node])
       return hold(
-        "decided", (quorum == scene.voterCount / 2 + 1 && votes >= quorum, "no classic quorum of votes (R4)"),
+        "decided", (quorum == context.voterCount / 2 + 1 && votes >= quorum, "no classic quorum of votes (R4)"),
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
@@ -183,7 +183,7 @@ extension StateWitness {
       default: return nil
       }
     case .fastVoteIgnored(let voter, let index, .repeated):
-      return hold("ignored", (scene.voters(for: .none, at: index).union(scene.heard(at: index)).contains(voter), "it had not voted"))
+      return hold("ignored", (context.voters(for: .none, at: index).union(context.heard(at: index)).contains(voter), "it had not voted"))
     default: return nil
     }
   }
@@ -198,32 +198,32 @@ extension StateWitness {
     return count.halves.allSatisfy { half in
       let agreeing = half.voters.filter { agrees($0) == true }
       let opposing = half.voters.filter { agrees($0) == false }
-      let isTold = isSame ? half.agreeing == agreeing && half.opposing == opposing : Set(agreeing).isSuperset(of: half.agreeing)
-      return isTold && half.needed == half.voters.count / 2 + 1
+      let isMatch = isSame ? half.agreeing == agreeing && half.opposing == opposing : Set(agreeing).isSuperset(of: half.agreeing)
+      return isMatch && half.needed == half.voters.count / 2 + 1
     }
   }
 
-  private mutating func commit(_ decision: Decision, _ scene: Scene) -> String? {
-    let before = scene.before
+  private mutating func commit(_ decision: Decision, _ context: Context) -> String? {
+    let before = context.before
     switch decision {
     case .committedFast(let index, let content, let holders, _, let quorum, let voters):
-      let own = scene.voters(for: content, at: index)
-      let needed = (3 * scene.voterCount + 3) / 4
+      let own = context.voters(for: content, at: index)
+      let needed = (3 * context.voterCount + 3) / 4
       return hold(
-        "committed fast", (quorum == needed && voters == scene.voterCount, "a fast quorum is \(needed)"),
+        "committed fast", (quorum == needed && voters == context.voterCount, "a fast quorum is \(needed)"),
         (holders.count >= needed && own.isSuperset(of: holders), "only \(own.sorted()) are known to hold it (R5)"),
         (index > before.log.frontier, "it was committed before"))
     case .committedClassic(_, let to, let count):
       var matching = Set(before.tracker.voterNodes.filter { (before.tracker.progress[$0]?.match ?? 0) >= to })
-      matching.insert(scene.node)
-      if let message = scene.message, message.kind == .appendResponse, !message.reject, message.index >= to {
+      matching.insert(context.node)
+      if let message = context.message, message.kind == .appendResponse, !message.reject, message.index >= to {
         matching.insert(message.from)
       }
       return hold(
         "committed classic", (halves(count, of: before, isSame: false) { matching.contains($0) ? true : nil }, "the halves are others"),
         (count.isReached && matching.isSuperset(of: count.agreeing), "only \(matching.sorted()) are known to have it (R6)"))
     case .frontiersLearned(_, let commit, let fast):
-      guard let message = scene.message, message.kind == .append || message.kind == .heartbeat else { return nil }
+      guard let message = context.message, message.kind == .append || message.kind == .heartbeat else { return nil }
       // A late message may advance one frontier and leave the other unchanged.
       let (knownCommit, knownFast) = (before.log.committed, before.log.fast)
       return hold(
@@ -236,11 +236,11 @@ extension StateWitness {
     }
   }
 
-  private mutating func log(_ decision: Decision, _ scene: Scene) -> String? {
-    let before = scene.before
+  private mutating func log(_ decision: Decision, _ context: Context) -> String? {
+    let before = context.before
     switch decision {
     case .appendAccepted(_, let previous, _, let entries):
-      guard let message = scene.message, message.kind == .append else { return nil }
+      guard let message = context.message, message.kind == .append else { return nil }
       let own = before.log.termOrZero(at: message.index)
       return hold(
         "accepted", (previous == EntryPosition(term: message.logTerm, index: message.index), "the message says \(message.index)"),

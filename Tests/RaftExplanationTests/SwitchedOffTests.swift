@@ -56,7 +56,7 @@ import Testing
       paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
   ]
 
-  @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func told(_ reason: Case) throws {
+  @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func wording(_ reason: Case) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(reason.name)).scenario(), file: reason.name)
     runner.runToEnd()
     let lines = runner.run.lines(of: 1...runner.run.eventCount)
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test("With any one rule disabled, every comparison in an explanation is true") func comparisons() throws {
-    var told = 0
+    var comparisonCount = 0
     for (position, mutant) in Mutant.all.enumerated() {
       let isClassic = mutant.rules.allSatisfy { !mutant.rule.hasPrefix("R") || $0 == .inheritedConfChangesForgotten } && position % 2 == 0
       var settings = ClusterSettings(nodeCount: 3, seed: UInt64(position + 1), fastPath: !isClassic)
@@ -110,11 +110,11 @@ import Testing
       for _ in 1...30 { run.apply(inputs.next(run.cluster)) }
       for line in run.lines(of: 1...run.cursor) where line.kind != .neutral {
         let why = try #require(run.explainWhy(event: line.event, part: line.part))
-        told += why.arithmetic.count
+        comparisonCount += why.arithmetic.count
         for text in why.arithmetic where !Comparison.holds(text) { Issue.record("\(mutant.name): \(text) in \(why.headline)") }
       }
     }
-    #expect(told > 300, "\(told) comparisons")
+    #expect(comparisonCount > 300, "\(comparisonCount) comparisons")
   }
 }
 

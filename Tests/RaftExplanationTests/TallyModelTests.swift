@@ -15,7 +15,7 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       var witness = VoteWitness()
       for _ in 0..<100 {
-        witness.see(run.act(inputs.next(run.cluster)))
+        witness.see(run.apply(inputs.next(run.cluster)))
         let view = run.viewBuilder
         if let problem = witness.objection(to: view, of: run.cluster) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")

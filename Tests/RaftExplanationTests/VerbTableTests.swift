@@ -7,7 +7,7 @@ import Testing
 @testable import RaftExplanation
 
 @Suite("The table of verbs") struct VerbTableTests {
-  /// An example of each kind of input. The switch is exhaustive, so a new kind must be added here.
+  /// An input of each kind, in turn. A missing kind does not compile.
   private static func next(after input: Input?) -> Input? {
     switch input {
     case nil: .propose(node: 1, value: "two words")

@@ -6,157 +6,160 @@ extension WhyNotEndTests {
     // A healthy cluster transfers leadership, regardless of leases.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle", subject: .elect(2),
-      said: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
+      present: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
     Case(
-      cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), said: ["After `transfer 4`"]),
+      cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), present: ["After `transfer 4`"]),
     // A vote lasts for one term.
     Case(
-      lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3), said: ["After `campaign 3` twice", "S3 is elected"]),
+      lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3),
+      present: ["After `campaign 3` twice", "S3 is elected"]),
     Case(
-      lines: "campaign 2; campaign 3; settle; crash 1; campaign 2; campaign 3; deliver all", subject: .elect(3), said: ["S3 is elected"]),
-    // A lease expires.
+      lines: "campaign 2; campaign 3; settle; crash 1; campaign 2; campaign 3; deliver all", subject: .elect(3), present: ["S3 is elected"]),
+    // A lease ends.
     Case(
       cluster: "nodes=3 seed=3 classic checkquorum", lines: "campaign 1; settle; crash 1", subject: .elect(3),
-      said: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
+      present: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
     Case(
-      cluster: "nodes=5 classic checkquorum prevote", lines: "campaign 1; settle; crash 1", subject: .elect(5), said: ["S5 is elected"]),
+      cluster: "nodes=5 classic checkquorum prevote", lines: "campaign 1; settle; crash 1", subject: .elect(5), present: ["S5 is elected"]),
     // Pre-votes are summarized like votes.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
-      said: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], unsaid: ["everything"]),
+      present: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], absent: ["everything"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
-      said: ["S3 is elected", "S3: would hear from S1, the leader of term 1"], unsaid: ["too many", "everything"]),
+      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"], absent: ["too many", "everything"]),
   ]
 
   private static let prices = [
     Case(
       lines: "campaign 1; settle; propose 1 a", subject: .elect(2),
-      said: ["‘a’ at index 2 would still commit", "After `transfer 2`"], unsaid: ["may be lost"]),
+      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["may be lost"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
-      said: ["lacks ‘a’ at index 2, which may be lost", "After `deliver 13` and `campaign 2`"]),
+      present: ["lacks ‘a’ at index 2, which may be lost", "After `deliver 13` and `campaign 2`"]),
     // Held messages can be released, and then the leader can transfer leadership.
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; propose 1 d; hold all to 3; deliver all to 2; deliver all to 1",
-      subject: .elect(3), said: ["release", "transfer 3"], unsaid: ["may be lost"]),
+      subject: .elect(3), present: ["release", "transfer 3"], absent: ["may be lost"]),
     Case(
       cluster: "nodes=3 classic break=logsNotCompared", lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal",
-      subject: .elect(3), said: ["lacks the committed ‘x’ at index 2", "After `transfer 3`"]),
+      subject: .elect(3), present: ["lacks the committed ‘x’ at index 2", "After `transfer 3`"]),
     Case(
       cluster: "nodes=3 classic break=logsNotCompared",
       lines: "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; crash 1; heal",
-      subject: .elect(3), said: ["lacks the committed ‘x’ at index 2, which violates safety"]),
+      subject: .elect(3), present: ["lacks the committed ‘x’ at index 2, which violates safety"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; cut 1 2; propose 1 a", subject: .elect(2),
-      said: ["S2 is elected, but the new leader lacks ‘a’ at index 2"]),
+      present: ["S2 is elected, but the new leader lacks ‘a’ at index 2"]),
   ]
 
   private static let waysBack = [
     Case(
       lines: "campaign 1; settle; cut 1>2; cut 3>2", subject: .elect(2), isPossible: false,
-      said: ["S1: would grant S2 its vote for term 2; the link S1>S2 is cut (fix: `mend 1>2`)", "the link S3>S2 is cut (fix: `mend 3>2`)"]),
+      present: [
+        "S1: would grant S2 its vote for term 2; the link S1>S2 is cut (fix: `mend 1>2`)", "the link S3>S2 is cut (fix: `mend 3>2`)",
+      ]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2), isPossible: false,
-      said: ["the link S1>S2 blocks MsgVoteResp (fix: `unblock 1>2 MsgVoteResp`)"]),
+      present: ["the link S1>S2 blocks MsgVoteResp (fix: `unblock 1>2 MsgVoteResp`)"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 2>1 MsgVote; block 2>3 MsgVote", subject: .elect(2),
-      isPossible: false, said: ["pre-vote for term 2; the link S2>S1 blocks MsgVote"]),
+      isPossible: false, present: ["pre-vote for term 2; the link S2>S1 blocks MsgVote"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2),
-      isPossible: false, said: ["the link S1>S2 blocks MsgVoteResp"]),
+      isPossible: false, present: ["the link S1>S2 blocks MsgVoteResp"]),
     // A silent node is not blamed on a link.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
-      subject: .elect(2), said: ["S1: ignores vote requests while it is the leader"], unsaid: ["would grant"]),
+      subject: .elect(2), present: ["S1: ignores vote requests while it is the leader"], absent: ["would grant"]),
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
-      subject: .elect(2), isPossible: false, said: ["S3: ignores vote requests until S1's lease expires"]),
-    // A rejection is reported with its reason.
+      subject: .elect(2), isPossible: false, present: ["S3: ignores vote requests until S1's lease expires"]),
+    // A refusal keeps its reason.
     Case(
       lines:
         "campaign 1; settle; cut 1 2; propose 1 a; deliver S1>S3 MsgApp 2; campaign 2; deliver S2>S3 MsgVote; deliver S3>S2 MsgVoteResp",
       subject: .elect(2), isPossible: false,
-      said: ["has refused to vote for S2; has a newer log: it ends at index 2 (term 1), while S2's ends at index 1"]),
+      present: ["has refused to vote for S2; has a newer log: it ends at index 2 (term 1), while S2's ends at index 1"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; campaign 3; deliver all; deliver all", subject: .elect(2),
-      said: ["has refused to vote for S2; voted for itself in term 2", "After `campaign 2`"]),
+      present: ["has refused to vote for S2; voted for itself in term 2", "After `campaign 2`"]),
     // A link is not blamed for a message that was never sent.
     Case(
-      lines: "campaign 1; settle; loss 1 2 50", subject: .elect(2), said: ["the link S2>S1 loses 50% of its messages"],
-      unsaid: ["was lost"]),
+      lines: "campaign 1; settle; loss 1 2 50", subject: .elect(2), present: ["the link S2>S1 loses 50% of its messages"],
+      absent: ["was lost"]),
   ]
 
   private static let others = [
     // A node that has applied less has an older view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
-      said: ["is not a member of the cluster", "`add 2`"], unsaid: ["not applied", "too many"]),
+      present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "too many"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; joint add 4 remove 3 explicit; deliver all; deliver all; crash 1",
-      subject: .elect(4), isPossible: false, said: ["is a learner", "the addition of S4 and the removal of S3"]),
+      subject: .elect(4), isPossible: false, present: ["is a learner", "the change that adds S4 and removes S3"]),
     // Many unrelated messages are in flight.
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; cut 1 3; cut 1>2; propose 1 b",
-      subject: .commit(index: 3, content: nil), isPossible: false, said: ["S2: the link S1>S2 is cut"]),
+      subject: .commit(index: 3, content: nil), isPossible: false, present: ["S2: the link S1>S2 is cut"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver S2>S1 MsgFastProp",
-      subject: .commit(index: 4, content: nil), said: ["S2: MsgApp 37 S1>S2"]),
+      subject: .commit(index: 4, content: nil), present: ["S2: MsgApp 37 S1>S2"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; add 4; read 3 k", subject: .fastTrack,
-      said: ["S3: MsgApp 14 S1>S3"], unsaid: ["MsgReadIndex"]),
+      present: ["S3: MsgApp 14 S1>S3"], absent: ["MsgReadIndex"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 1; deliver S1>S2 MsgHeartbeat; deliver S2>S1 MsgHeartbeatResp",
-      subject: .commit(index: 2, content: nil), said: ["S2: has not written ‘a’ at index 2 to disk yet"]),
+      subject: .commit(index: 2, content: nil), present: ["S2: has not written ‘a’ at index 2 to disk yet"]),
     Case(
-      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), said: ["MsgApp 14 S1>S3"],
-      unsaid: ["S1>S2", "MsgHeartbeat"]),
+      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp 14 S1>S3"],
+      absent: ["S1>S2", "MsgHeartbeat"]),
     // One proposal is on its way to one index.
     Case(
-      lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 5, content: nil), isPossible: false, unsaid: ["‘d’"]),
+      lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 5, content: nil), isPossible: false, absent: ["‘d’"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["MsgProp 13 S2>S1 (‘d’) cannot be delivered"]
+      present: ["MsgProp 13 S2>S1 (‘d’) cannot be delivered"]
     ),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; propose 1 b; deliver S1>S2 MsgApp 2",
       subject: .elect(2),
-      isPossible: false, said: ["(1 write queued)"], unsaid: ["2 writes"]),
+      isPossible: false, present: ["(1 write queued)"], absent: ["2 writes"]),
   ]
 
   private static let leaderless = [
     Case(
       lines: "campaign 1; settle; crash 1; crash 3", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["Votes after `campaign 2`: 1 of the 2 needed (S2)", "S1: is down", "S3: is down"]),
+      present: ["Votes after `campaign 2`: 1 of the 2 needed (S2)", "S1: is down", "S3: is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; cut 2 3", subject: .lag(3), isPossible: false,
-      said: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),
+      present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),
     Case(
       lines: "campaign 1; settle; campaign 2; hold S2>S1 MsgVote; deliver S2>S3 MsgVote; drop S3>S2 MsgVoteResp",
-      subject: .commit(index: 2, content: nil), said: ["MsgVote 13 S2>S1 is held back", "has started an election"],
-      unsaid: ["not enough"]),
+      subject: .commit(index: 2, content: nil), present: ["MsgVote 13 S2>S1 is held back", "has started an election"],
+      absent: ["not enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .commit(index: 2, content: nil),
-      said: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], unsaid: ["too many"]),
+      present: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], absent: ["too many"]),
     Case(
       lines: "campaign 1; settle; remove 1; deliver all; deliver all; deliver all; deliver all", subject: .lag(1), isPossible: false,
-      said: ["is not a member of the cluster", "`add 1`"]),
+      present: ["is not a member of the cluster", "`add 1`"]),
   ]
 
   private static let fastTracks = [
-    // The proposal must reach the voter, and its vote must reach the leader.
-    Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, unsaid: ["would not commit"]),
+    // A voter has to hear the proposer, and the leader the voter.
+    Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, absent: ["would not commit"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; cut 1>2; cut 1>3; cut 1>4; cut 1>5", subject: .fastTrack,
-      unsaid: ["would not commit"]
+      absent: ["would not commit"]
     ),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; block 3>1 MsgFastVote", subject: .fastTrack,
-      said: ["only S1 and S2 would be counted", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
+      present: ["only S1 and S2 would be counted", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; fast off", subject: .fastTrack,
-      said: ["Fast proposals are switched off (fix: `fast on`)"]),
+      present: ["Fast proposals are switched off (fix: `fast on`)"]),
   ]
 }

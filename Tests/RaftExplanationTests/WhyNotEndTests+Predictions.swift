@@ -5,41 +5,41 @@ extension WhyNotEndTests {
   static let predictionCases = [
     Case(
       cluster: "nodes=4 fast", lines: "campaign 1; settle; propose 2 x; deliver all MsgFastProp; deliver 2>1 MsgFastVote",
-      subject: .commit(index: 2, content: nil), said: ["S3: MsgFastVote 24 S3>S1 (a vote for ‘x’ at index 2) is in flight"],
-      unsaid: ["no proposal or vote"]),
+      subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote 24 S3>S1 (a vote for ‘x’ at index 2) is in flight"],
+      absent: ["no proposal or vote"]),
     Case(
       cluster: "nodes=4 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil),
-      said: ["It will count itself for the value it chooses", "‘x’ commits at index 2 on the fast track"],
-      unsaid: ["cannot commit", "S1: voted"]),
+      present: ["It will count itself for the value it chooses", "‘x’ commits at index 2 on the fast track"],
+      absent: ["cannot commit", "S1: voted"]),
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
-      said: [
+      present: [
         "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
         "S3: once earlier messages arrive, S3 would refuse: its log, which ends at index 2 (term 1), is newer",
       ],
-      unsaid: ["overwritten", "lost"]),
+      absent: ["overwritten", "lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 2; crash 3", subject: .fastTrack,
-      said: ["would not commit on it", "S2: is down", "S3: is down"]),
+      present: ["would not commit on it", "S2: is down", "S3: is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
-      said: ["is already in term 2, which is higher than term 1", "`campaign 2` 3 times"], unsaid: ["MsgVote 6"]),
+      present: ["is already in term 2, which is higher than term 1", "`campaign 2` 3 times"], absent: ["MsgVote 6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
-      said: ["would not commit on it", "S3: cannot vote", "the link S1>S3 blocks MsgApp"]),
+      present: ["would not commit on it", "S3: cannot vote", "the link S1>S3 blocks MsgApp"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; propose 1 b", subject: .commit(index: 2, content: nil),
-      said: ["S2: lacks index 2: the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
+      present: ["S2: lacks index 2: the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
     Case(
       lines:
         "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1; drop all; campaign 2; deliver 2>3 MsgVote; "
         + "deliver 3>2 MsgVoteResp", subject: .commit(index: 2, content: nil),
-      said: ["Index 2 is committed", "S2, does not know yet", "will treat it as committed once index 3 commits"]),
+      present: ["Index 2 is committed", "S2, does not know yet", "will treat it as committed once index 3 commits"]),
     // A grant that is in flight counts, even if its sender has moved on to a higher term.
     Case(
       lines: "crash 3; campaign 1; deliver 1>2; campaign 2; drop 2>1 MsgVote; restart 3; campaign 3; drop 3>1 MsgVote", subject: .elect(1),
-      said: ["It would win"], unsaid: ["cannot win"]),
+      present: ["It would win"], absent: ["cannot win"]),
   ]
 }

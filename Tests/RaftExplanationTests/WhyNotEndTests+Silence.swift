@@ -5,94 +5,95 @@ extension WhyNotEndTests {
   private static let filters = [
     Case(
       lines: "campaign 1; settle; crash 1; cut 3>2 MsgVoteResp; campaign 2; deliver all", subject: .elect(2), isPossible: false,
-      said: ["MsgVoteResp 15 S3>S2 (a grant) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"],
-      unsaid: [") is in flight"]),
+      present: ["MsgVoteResp 15 S3>S2 (a grant) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"],
+      absent: [") is in flight"]),
     Case(
       lines: "campaign 1; settle; crash 1; loss 3>2 100; campaign 2; deliver all", subject: .elect(2), isPossible: false,
-      said: ["(a grant) was lost on the link"], unsaid: [") is in flight"]),
+      present: ["(a grant) was lost on the link"], absent: [") is in flight"]),
     Case(
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
-      subject: .commit(index: 2, content: nil), isPossible: false, said: ["MsgAppResp 15 S2>S1 (acknowledges index 2) cannot be delivered"]),
-    // A read is confirmed by heartbeats.
+      subject: .commit(index: 2, content: nil), isPossible: false,
+      present: ["MsgAppResp 15 S2>S1 (acknowledges index 2) cannot be delivered"]),
+    // A read is about heartbeats.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
-      said: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], unsaid: ["no heartbeat"]),
+      present: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], absent: ["no heartbeat"]),
     Case(
       lines: "campaign 1; settle; block 2>1 MsgHeartbeatResp; block 3>1 MsgHeartbeatResp; read 1 k; deliver all", subject: .read(1),
-      isPossible: false, said: ["cannot be delivered", "blocks MsgHeartbeatResp"]),
+      isPossible: false, present: ["cannot be delivered", "blocks MsgHeartbeatResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k", subject: .read(1), isPossible: false,
-      said: ["MsgReadIndex 13 S2>S1 is in flight", "the link S1>S2 blocks MsgReadIndexResp"]),
+      present: ["MsgReadIndex 13 S2>S1 is in flight", "the link S1>S2 blocks MsgReadIndexResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k; deliver 2>1", subject: .read(1), isPossible: false,
-      said: ["needs a quorum to confirm", "blocks MsgReadIndexResp"]),
+      present: ["needs a quorum to confirm", "blocks MsgReadIndexResp"]),
   ]
 
   private static let senders = [
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver all MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      said: ["S2: MsgAppResp 15 S2>S1", "S3: MsgAppResp 16 S3>S1"], unsaid: ["is down"]),
+      present: ["S2: MsgAppResp 15 S2>S1", "S3: MsgAppResp 16 S3>S1"], absent: ["is down"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      said: ["S2: MsgAppResp 15 S2>S1", "S3: is down"]),
+      present: ["S2: MsgAppResp 15 S2>S1", "S3: is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; deliver all; crash 3", subject: .elect(2),
-      said: ["S3: MsgVoteResp 15 S3>S2 (a grant) is in flight"], unsaid: ["S3: is down"]),
+      present: ["S3: MsgVoteResp 15 S3>S2 (a grant) is in flight"], absent: ["S3: is down"]),
     Case(
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
-      said: ["MsgHeartbeatResp 15 S2>S1 is in flight"],
-      unsaid: ["S2: is down"]),
+      present: ["MsgHeartbeatResp 15 S2>S1 is in flight"],
+      absent: ["S2: is down"]),
     // A disk that is stalled and has nothing to write yet.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .lag(3), isPossible: false,
-      said: ["has a stalled disk (fix: `stall 3 off`)"], unsaid: [") is in flight"]),
+      present: ["has a stalled disk (fix: `stall 3 off`)"], absent: [") is in flight"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .commit(index: 2, content: nil),
-      said: ["S3: has a stalled disk"]),
-    // A fast vote that was already sent counts, but new ones need a working link to the leader.
+      present: ["S3: has a stalled disk"]),
+    // A fast vote that was given counts, and new ones need a way to the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
-      said: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),
+      present: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),
     // No request is sent before the candidate's own vote is written.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
-      said: ["has to write its own vote to disk before it can ask for votes"], unsaid: ["no vote request"]),
+      present: ["has to write its own vote to disk before it can ask for votes"], absent: ["no vote request"]),
   ]
 
   private static let windows = [
     Case(
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all",
       subject: .lag(2), isPossible: false,
-      said: ["has filled its window for S2 with 2 unacknowledged appends", "the append that carried it was lost", "after 1 tick"],
-      unsaid: ["(‘a’ at index 2) is in flight"]),
+      present: ["has filled its window for S2 with 2 unacknowledged appends", "the append that carried it was lost", "after 1 tick"],
+      absent: ["(‘a’ at index 2) is in flight"]),
     Case(
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c", subject: .lag(2),
-      said: ["has filled its window for S2", "is waiting for a reply"]),
+      present: ["has filled its window for S2", "is waiting for a reply"]),
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all; cut 1>2 MsgHeartbeat", subject: .lag(2),
       isPossible: false,
-      said: ["the link S1>S2 blocks MsgHeartbeat"]),
+      present: ["the link S1>S2 blocks MsgHeartbeat"]),
   ]
 
   private static let waits = [
     // A leader that checks its quorum steps down, and the next one commits what it has sent.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x",
-      subject: .commit(index: 2, content: nil), isPossible: false, said: ["Waiting is enough"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      unsaid: ["Waiting is enough"]),
+      absent: ["Waiting is enough"]),
     // Messages that cannot reach the reading node are irrelevant.
     Case(
       lines:
         "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; "
         + "transfer 2 from 1; tick 10",
-      subject: .read(1), isPossible: false, unsaid: ["too many messages", "No way forward"]),
+      subject: .read(1), isPossible: false, absent: ["too many messages", "No way forward"]),
   ]
 
   private static let idleQuestions = [
-    Case(lines: "", subject: .read(1), isPossible: false, said: ["There is no read 1"], unsaid: ["not enough"]),
-    Case(lines: "campaign 1; settle", subject: .fastTrack, isPossible: false, said: ["has no fast track"], unsaid: ["not enough"]),
+    Case(lines: "", subject: .read(1), isPossible: false, present: ["There is no read 1"], absent: ["not enough"]),
+    Case(lines: "campaign 1; settle", subject: .fastTrack, isPossible: false, present: ["has no fast track"], absent: ["not enough"]),
   ]
 }

@@ -14,8 +14,8 @@ import Testing
     /// Whether some set of deliveries and writes reaches the goal.
     var isPossible = true
     /// Phrases that must, and must not, appear in the answer.
-    var said: [String] = []
-    var unsaid: [String] = []
+    var present: [String] = []
+    var absent: [String] = []
     var testDescription: String { "\(cluster); \(lines): \(subject)" }
   }
 
@@ -23,81 +23,82 @@ import Testing
     // There is no leader yet, but the messages in flight elect one.
     Case(lines: "campaign 1", subject: .commit(index: 1, content: nil)),
     Case(
-      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .commit(index: 1, content: nil), unsaid: ["has started an election"]
+      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .commit(index: 1, content: nil), absent: ["has started an election"]
     ),
     Case(
-      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .elect(1), said: ["S1 is elected"],
-      unsaid: ["has started an election"]),
+      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .elect(1), present: ["S1 is elected"],
+      absent: ["has started an election"]),
     Case(cluster: "nodes=5 fast", lines: "campaign 1", subject: .fastTrack),
     Case(lines: "campaign 1", subject: .lag(2)),
     Case(
       lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
-      said: ["Waiting is enough"]),
+      present: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["a no-op commits at index 2 instead of ‘a’"], unsaid: ["Waiting is enough"]),
+      present: ["a no-op commits at index 2 instead of ‘a’"], absent: ["Waiting is enough"]),
     // Committing a different value does not count.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["a no-op commits at index 2 instead of ‘x’", "To unblock it, run `mend 1"], unsaid: ["Waiting is enough"]),
+      present: ["a no-op commits at index 2 instead of ‘x’", "To unblock it, run `mend 1"], absent: ["Waiting is enough"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, said: ["instead of ‘a’"], unsaid: ["Waiting is enough"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["instead of ‘a’"], absent: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
-      isPossible: false, said: ["instead of ‘x’"]),
+      isPossible: false, present: ["instead of ‘x’"]),
     // Entries in flight make a log new enough for an election, or complete a transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
-      said: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
+      present: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1", subject: .elect(3),
-      said: ["After `deliver 14` and `campaign 3`"]),
+      present: ["After `deliver 14` and `campaign 3`"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
-      said: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
+      present: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
     // Queued writes are part of a way, however many there are.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
-      said: [
+      present: [
         "After `campaign 2` and `persist 2` twice", "run `persist 3` and deliver the reply", "run `persist 1` twice and deliver the reply",
       ]),
-    // An election timeout can also elect a leader.
+    // A timeout can elect a leader too.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
-      subject: .elect(3), isPossible: false, said: ["Waiting is enough"]),
+      subject: .elect(3), isPossible: false, present: ["Waiting is enough"]),
     // Partial progress does not count.
     Case(
-      lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3), said: ["S3 catches up with S1 at index 3"]
+      lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3),
+      present: ["S3 catches up with S1 at index 3"]
     ),
     Case(
       cluster: "nodes=1 classic learners=1 slow-disks", lines: "campaign 1; settle; propose 1 b; read 2 k", subject: .read(1),
-      said: ["S2 answers that ‘k’ has no value"], unsaid: ["catches up"]),
+      present: ["S2 answers that ‘k’ has no value"], absent: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      said: ["S2: is already in term 2, which is higher than term 1"]),
-    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, unsaid: ["after 1 tick"]),
-    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, said: ["Waiting is enough"]),
+      present: ["S2: is already in term 2, which is higher than term 1"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["after 1 tick"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
     // A message to another node triggers the one that helps.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
-      said: ["MsgHeartbeat 14 S1>S3"]),
-    // The answer takes into account which fast commits a node knows about.
+      present: ["MsgHeartbeat 14 S1>S3"]),
+    // A node's knowledge of fast commits counts.
     Case(
       cluster: "nodes=3 fast",
       lines:
         "campaign 1; settle; propose 3 x; deliver 3>1 MsgFastProp; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastVote; deliver "
         + "2>1 MsgFastVote; "
         + "deliver 1>2 MsgApp; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
-      subject: .lag(2), unsaid: ["has not caught up"]),
+      subject: .lag(2), absent: ["has not caught up"]),
     Case(
       lines: "campaign 1; settle; cut 3>1; propose 1 x; deliver 1>3 MsgApp", subject: .lag(3), isPossible: false,
-      said: ["S1 has not received its acknowledgement", "the link S3>S1 is cut"], unsaid: ["between"]),
+      present: ["S1 has not received its acknowledgement", "the link S3>S1 is cut"], absent: ["between"]),
   ]
 
   @Test(
     "Every suggested way works, and if none is suggested, none exists",
-    arguments: cases + standingCases + silenceCases + adviceCases + predictionCases
+    arguments: cases + lookaheadCases + silenceCases + adviceCases + predictionCases + causeCases
   )
   func ends(_ example: Case) throws {
     let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
@@ -108,8 +109,8 @@ import Testing
 
     #expect(ClaimTests.incompleteness(of: answer, in: run) == nil, "\(text)")
     #expect(answer.hasHappened || answer.ways.isEmpty != example.isPossible, "\(text)")
-    for words in example.said { #expect(text.contains(words), "\(text)") }
-    for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
+    for words in example.present { #expect(text.contains(words), "\(text)") }
+    for words in example.absent { #expect(!text.contains(words), "\(text)") }
   }
 
   @Test("Every answer holds in random runs") func random() {
@@ -129,7 +130,7 @@ import Testing
       }
     }
     #expect(witness.counts["sets", default: 0] > 5 && witness.counts["none", default: 0] > 0, "\(witness.counts)")
-    print("answers taken at their word: \(witness.counts.sorted { $0.key < $1.key })")
+    print("answers checked: \(witness.counts.sorted { $0.key < $1.key })")
   }
 
   private static func subject(_ turn: Int, in cluster: Cluster) -> WhyNot.Subject {

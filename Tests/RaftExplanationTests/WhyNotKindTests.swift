@@ -110,7 +110,7 @@ import Testing
 
   @Test("A paused application is named") func heldApplication() throws {
     let lag = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle", .lag(2))
-    #expect(lag.headline == "S2 has not caught up. It knows of commits up to index 2 and has applied up to index 1.")
+    #expect(lag.headline == "S2 has not caught up. It knows that index 2 is committed, but has only applied up to index 1.")
     #expect(lag.obstacles.first?.text.contains("(fix: `apply 2 on`)") == true)
   }
 

@@ -37,7 +37,7 @@ extension EventRecord {
       && facts.allSatisfy { fact in
         switch fact {
         case .ticked: true
-        case .recorded(_, let said): said.isRoutine
+        case .recorded(_, let recorded): recorded.isRoutine
         case .delivered(let item): item.isHeartbeat
         default: false
         }

@@ -57,16 +57,24 @@ extension EntryValue {
     switch self {
     case .noop: "the no-op"
     case .membership("leave"): "the exit from the joint configuration"
-    case .membership(let changes): list(changes.split(separator: ",").map(Self.phrase(forChange:)))
+    case .membership(let changes) where changes.contains(","):
+      "the change that " + list(changes.split(separator: ",").map(Self.verb(forChange:)))
+    case .membership(let change): Self.phrase(forChange: change[...])
     case .text, .put, .bytes: quoted
     }
+  }
+
+  private static func verb(forChange change: Substring) -> String {
+    change.first == "l"
+      ? "makes \(change.dropFirst()) a learner"
+      : "\(change.first == "+" ? "adds" : change.first == "-" ? "removes" : "updates") \(change.dropFirst())"
   }
 
   private static func phrase(forChange change: Substring) -> String {
     switch change.first {
     case "+": "the addition of \(change.dropFirst())"
     case "-": "the removal of \(change.dropFirst())"
-    case "l": "the change that makes \(change.dropFirst()) a learner"
+    case "l": "the change that \(verb(forChange: change))"
     case "u": "the update of \(change.dropFirst())"
     default: "a membership change"
     }
@@ -107,7 +115,7 @@ extension StorageWrite {
   }
 
   /// Whether other nodes rely on the write once they hear of it. Nothing depends on a stored commit index.
-  var promises: Bool { snapshot != nil || !entries.isEmpty || !slotWrites.isEmpty || hardState?.term ?? 0 > 0 }
+  var isReliedOn: Bool { snapshot != nil || !entries.isEmpty || !slotWrites.isEmpty || hardState?.term ?? 0 > 0 }
 }
 
 extension String {
@@ -151,6 +159,22 @@ extension VoteRefusal {
     case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
     case .leaseNotExpired: "the leader's lease has not expired"
     case .staleTerm: "it is already in a higher term"
+    }
+  }
+}
+
+extension ClassicReason {
+  /// Why a node does not propose on the fast track, and the rule behind that.
+  var words: (text: String, rule: Rule?) {
+    switch self {
+    case .off: ("fast proposals are switched off", .r17)
+    case .gateClosed: ("it has no entry from the current term yet", .r2)
+    case .windowFull: ("its window of slots is full", .l5)
+    case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
+    case .confChange: ("membership changes never use the fast track", .r13)
+    case .contention(let quiet, let caution):
+      ("it tries the fast track after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
+    case .noLeader: ("it does not know of a leader", nil)
     }
   }
 }

@@ -31,10 +31,10 @@ extension Cluster {
   func tally(at index: LogIndex, of leader: NodeID) -> FastTally? { running(leader)?.fastStatus.tallies.first { $0.index == index } }
 
   /// The leader, unless it has lost its quorum to a higher term. Its successor may be down, so it may not know yet.
-  var actingLeader: NodeID? { leader.flatMap { deserters(of: $0).isEmpty ? $0 : nil } }
+  var actingLeader: NodeID? { leader.flatMap { votersInHigherTerm(of: $0).isEmpty ? $0 : nil } }
 
   /// The voters that are in a higher term than the leader. Empty as long as the others still form a quorum.
-  func deserters(of leader: NodeID) -> [NodeID] {
+  func votersInHigherTerm(of leader: NodeID) -> [NodeID] {
     guard let replica = replica(of: leader) else { return [] }
     let count: QuorumCount = replica.count { voter in (node(voter)?.currentHardState.term ?? 0) > replica.term ? false : nil }
     return count.isOutOfReach ? count.opposing : []
@@ -73,7 +73,6 @@ extension Cluster {
   /// The node's entries that conflict with the leader's log or with committed entries. On the fast track a value may be stored under
   /// different terms, so only the payloads are compared.
   func conflictingEntries(of node: SimulatedNode, with leader: NodeID?) -> [Entry] {
-    if node.id == leader { return [] }
     let entries: [Entry] = node.logEntries(from: node.currentHardState.commit + 1)
     let leading: SimulatedNode? = leader.flatMap(self.node)
     func rival(of entry: Entry) -> Entry? { leading?.logEntry(at: entry.index) ?? commits[entry.index]?.entry }
@@ -123,7 +122,7 @@ extension Cluster {
   }
 
   /// The leader that has queued the read. It may have been deposed without knowing it.
-  func holder(of read: ReadRequest) -> NodeID? {
+  func leader(queuing read: ReadRequest) -> NodeID? {
     nodes.map(\.id).first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
   }
 
@@ -131,6 +130,12 @@ extension Cluster {
 
   /// Whether writes are queued for the node's disk, stalled or not.
   func hasWaitingWrites(_ id: NodeID) -> Bool { settings.hasSlowDisks && node(id)?.waitingWrites.isEmpty == false }
+
+  /// What would happen at once if a client proposed a value at the node.
+  func facts(proposingAt id: NodeID) -> [Fact] {
+    var next: Cluster = self
+    return next.apply(.propose(node: id, value: "new")).facts
+  }
 
   func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }
 }

@@ -28,7 +28,7 @@ public struct WhyNot: Hashable, Sendable {
     public var writeCount: Int = 0
     /// Whether every message that the step triggers is delivered too, recursively.
     public var isFollowed: Bool = false
-    /// Whether the step stands for everything in flight and all that follows from it.
+    /// Whether the step delivers everything in flight and all that follows from it.
     public var isEverything: Bool = false
     /// What is written, if it is a single write.
     var write: StorageWrite?

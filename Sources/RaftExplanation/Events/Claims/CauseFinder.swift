@@ -15,16 +15,16 @@ struct CauseFinder {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }
     var causes: [(event: Int, fact: Fact, message: MessageNumber?)] = found.reversed().filter { $0.record.number < record.number }.map {
-      ($0.record.number, $0.fact, Self.sender(behind: $0.fact) == $0.record.delivered?.sender ? $0.record.delivered?.number : nil)
+      ($0.record.number, $0.fact, Self.voter(in: $0.fact) == $0.record.delivered?.sender ? $0.record.delivered?.number : nil)
     }
     if let item = record.delivered, item.sentByEvent > 0 {
-      let brought: Fact? = found.first { $0.record.number == record.number && Self.sender(behind: $0.fact) == item.sender }?.fact
+      let brought: Fact? = found.first { $0.record.number == record.number && Self.voter(in: $0.fact) == item.sender }?.fact
       causes.append((item.sentByEvent, brought ?? .delivered(item), item.number))
     }
     return causes.sorted { $0.event < $1.event }.map { .cause(event: $0.event, fact: $0.fact, message: $0.message) }
   }
 
-  private static func sender(behind fact: Fact) -> NodeID? {
+  private static func voter(in fact: Fact) -> NodeID? {
     switch fact {
     case .decision(_, .fastVoteCounted(_, let voter, _, _, _, _)), .decision(_, .pollCounted(let voter, _, _, _)),
       .progressed(_, let voter, _, _):

@@ -60,8 +60,8 @@ enum Contrast: Hashable, Sendable {
   private static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
     var copy: Run = Run(settings: run.settings)
     let commands: [Command] = (1...event).compactMap(run.input).map { input in
-      defer { copy.act(input) }
-      return copy.lastingCommand(for: input)
+      defer { copy.apply(input) }
+      return copy.stableCommand(for: input)
     }
     return (copy, commands)
   }
@@ -70,7 +70,7 @@ enum Contrast: Hashable, Sendable {
     for event in 1...broken.eventCount {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
-      // A disabled rule changes the wording of the same facts, so both runs are rendered with the same wording before they are compared.
+      // A disabled rule changes the wording of the same facts, so both runs are compared using the wording of one.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)

@@ -20,7 +20,7 @@ struct EventAnalysis {
         continue
       case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
       // No message waits for a write that holds only the commit index.
-      case .writeWaits(_, let write, _) where !write.promises: break
+      case .writeWaits(_, let write, _) where !write.isReliedOn: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
       default: lines.append(LineClaims(subject: .fact(fact), facts: prefix + [fact], details: details(of: fact, at: position)))
       }

@@ -154,7 +154,7 @@ extension Transition {
     case .fastProposalsSwitched(let isOn): inputs.contains(.suspendFastProposals(!isOn))
     case .snapshotRead(let index): takes { if case .snapshotRead(let snapshot) = $0 { snapshot.index == index } else { nil } }
     case .worked: takes { $0.isFollowUp(at: id) }
-    case .ordered(let text): if case .obeys(text, _) = step.event { true } else { false }
+    case .faultApplied(let text): if case .faultApplied(text, _) = step.event { true } else { false }
     case .lost(let count, let receiver):
       before.network.messages.count {
         $0.message.to == receiver && !$0.isHeartbeat && after.network.message($0.number) == nil && !inputs.contains(.step($0.message))

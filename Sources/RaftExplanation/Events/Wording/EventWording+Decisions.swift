@@ -44,7 +44,7 @@ extension EventWording {
       let matching: String = "\(name) has the entry at \(logPosition(previous)). Logs that share an entry are identical up to it."
       if count == 0 {
         return line(node, "confirms that its log matches \(nodeName(leader))'s up to \(logPosition(previous))", .neutral, .r7)
-          .because("\(nodeName(leader)) sent no entries and only checked where the logs match.")
+          .because("An append without entries checks where the logs match and passes on the commit index.")
           .inGeneral(previous.index > 0 ? matching : "")
       }
       let entries: String = "\(indexRange(previous.index + 1, last)) from \(nodeName(leader))"

@@ -243,14 +243,14 @@ extension EventWording {
       return line(node, text, .fault, .r11).because("\(sentence(.lyingDisk(node: node))). \(nodeName(node)) cannot detect that.")
     }
     let why: String =
-      write.promises
+      write.isReliedOn
       ? "The write will now survive a crash."
       : write.hardState?.incarnation ?? 0 > 0
         ? "A node counts its starts and puts that number in the identifier of each proposal, so no identifier is reused after a crash."
         : "No other node depends on this write."
     return line(node, "writes \(write.phrase) to disk\(rest)", .neutral, .r11)
       .because(why)
-      .inGeneral(write.promises ? "Messages that depend on a write are sent only after it completes." : "")
+      .inGeneral(write.isReliedOn ? "Messages that depend on a write are sent only after it completes." : "")
   }
 
   private func leaseOverrun(_ overrun: LeaseOverrun) -> Line {

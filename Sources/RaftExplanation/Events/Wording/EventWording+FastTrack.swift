@@ -21,17 +21,7 @@ extension EventWording {
     let what: String =
       leader.map { $0 == node ? "takes the classic track as the leader" : "forwards the proposal to \(nodeName($0)) on the classic track" }
       ?? "cannot propose"
-    let (cause, rule): (String, Rule?) =
-      switch reason {
-      case .off: ("fast proposals are switched off", .r17)
-      case .gateClosed: ("it has no entry from the current term yet", .r2)
-      case .windowFull: ("its window of slots is full", .l5)
-      case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
-      case .confChange: ("membership changes never use the fast track", .r13)
-      case .contention(let quiet, let caution):
-        ("it tries the fast track after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
-      case .noLeader: ("it does not know of a leader", nil)
-      }
+    let (cause, rule): (String, Rule?) = reason.words
     return line(node, "\(what): \(cause)", rule == nil ? .refused : .neutral, rule)
       .because("On the classic track, the leader appends a proposal and replicates it.")
   }

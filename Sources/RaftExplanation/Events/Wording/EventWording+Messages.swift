@@ -6,7 +6,7 @@ extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
     let text: String = "receives \(item.message.kind) \(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
     guard let last = claims.facts.last, case .progressed(_, _, let from, let to) = last else {
-      return line(item.message.to, text).because(meaning(of: item))
+      return line(item.message.to, text).because(purpose(of: item))
     }
     var line: Line = self.line(for: last)
     (line.text, line.rule) = ("\(text) (\(Self.change(from, to)))", nil)
@@ -23,8 +23,8 @@ extension EventWording {
     return parts.isEmpty ? "match \(to.match), next \(to.next)" : parts.joined(separator: ", ")
   }
 
-  /// Describes the sender's intent. Other claims describe how the receiver handles the message.
-  private func meaning(of item: InFlightMessage) -> String {
+  /// What the sender meant. What the receiver makes of it is the subject of other claims.
+  private func purpose(of item: InFlightMessage) -> String {
     let message: Message = item.message
     let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
     for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts {
@@ -104,7 +104,7 @@ extension EventWording {
       let cause: String =
         switch role {
         case .leader: "it has already won term \(term)"
-        case .candidate: isPreVote ? "it has already won the pre-vote" : "it has already counted \(voter)"
+        case .candidate: isPreVote ? "it is already past the pre-vote" : "it has already counted \(voter)"
         case .preCandidate: "it is a duplicate or belongs to an earlier round"
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
         }

@@ -35,7 +35,7 @@ struct CountBuilder {
   private func state(of voter: NodeID, countedBy counter: NodeID, isReply: (Message) -> Bool) -> Ballot.State {
     let messages: [InFlightMessage] = cluster.network.messages
     guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),
-      cluster.network.passage(of: messages[position]) == .inFlight
+      cluster.network.linkStatus(of: messages[position]) == .inFlight
     else { return .noReply }
     return messages[position].message.reject ? .refusalInFlight : .agreementInFlight
   }

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Describes the most common events in terms that suit a newcomer. Every number comes from a decision that the core recorded.
+/// Describes the most common events for a newcomer. Every number comes from a decision that the core recorded.
 struct HeadlineBuilder {
   let cluster: Cluster
   let view: ClusterView

@@ -16,6 +16,16 @@ extension Claim {
       return !cluster.network.messages.contains {
         quorum.concerns($0, of: node, at: receiver, in: cluster) && cluster.network.linkStatus(of: $0) == .inFlight
       }
+    case .replyMissing(let id, let receiver, let quorum):
+      guard let node = cluster.node(id), node.waitingWrites.isEmpty, !quorum.hasCounted(id, at: receiver, in: cluster),
+        !cluster.network.messages.contains(where: { $0.link == Link(from: id, to: receiver) && quorum.isReply($0.message) })
+      else { return false }
+      return switch quorum {
+      case .acknowledgements(let index):
+        node.logEntry(at: index).map { $0.term == cluster.node(receiver)?.logEntry(at: index)?.term } == true
+      case .fastVotes(let index): node.slotEntries.contains { $0.index == index }
+      case .votes, .confirmations: false
+      }
     case .pendingWrites(let id, let count, let first):
       guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
       return first.map((0..<count).map(node.news).contains) ?? true
@@ -23,9 +33,11 @@ extension Claim {
 
     case .leads(let node, let term): return cluster.running(node).map { $0.role == .leader && $0.term == term } ?? false
     case .noLeader: return cluster.leader == nil
+    case .lastLeaderDown(let node, let term):
+      return cluster.latestLeader.map { $0 == (node, term) } == true && cluster.faults(of: node).contains(.down(node))
     case .knowsNoLeader(let node): return cluster.replica(of: node)?.leader == noNode
     case .deposed(let node, let term, let others):
-      return Claim.leads(node: node, term: term).holds(in: cluster) && !others.isEmpty && cluster.deserters(of: node) == others
+      return Claim.leads(node: node, term: term).holds(in: cluster) && !others.isEmpty && cluster.votersInHigherTerm(of: node) == others
     case .higherTerm(let node, let term, let other): return cluster.node(node)?.currentHardState.term == term && term > other
     case .campaigning(let nodes, let isPreVote):
       return !nodes.isEmpty && nodes.allSatisfy { cluster.running($0)?.role == (isPreVote ? .preCandidate : .candidate) }
@@ -58,6 +70,9 @@ extension Claim {
     case .unaware(let leader, let first, let last):
       return first <= last && last <= cluster.commits.lastIndex
         && cluster.running(leader).map { $0.role == .leader && $0.frontier < first } == true
+    case .unknownToRunningNodes(let index):
+      return cluster.commits[index] != nil
+        && !cluster.nodes.contains { $0.isUnknown || $0.isAlive && max($0.knownCommit, $0.application.appliedIndex) >= index }
     case .earlierUncommitted(let first, let last): return first <= last && first > cluster.commits.lastIndex
     case .olderTerm(let leader, let index, let term, let own):
       guard let replica = cluster.replica(of: leader), replica.role == .leader else { return false }
@@ -81,6 +96,9 @@ extension Claim {
       let entries: [Entry] = cluster.node(id).map { cluster.conflictingEntries(of: $0, with: cluster.actingLeader) } ?? []
       return !cluster.isAlive(request) && entries.contains { $0.index == index && EntryValue($0) == request.value }
 
+    case .noLeaderToFollow: return cluster.actingLeader == nil
+    case .commitUnknown(let node, let leader, let index):
+      return cluster.node(leader)?.knownCommit == index && cluster.node(node).map { $0.knownCommit < index } == true
     case .caughtUp(let node, let leader, let last):
       return Goal(subject: .lag(node)).isDecided(in: cluster) && cluster.actingLeader == leader
         && cluster.node(leader)?.lastLogIndex == last
@@ -91,7 +109,7 @@ extension Claim {
         && cluster.progress(of: node, at: leader).map { $0.match < last } == true
     case .conflict(let node, let leader, let index): return cluster.firstConflict(of: node, with: leader) == index
     case .unapplied(let node, let commit, let applied):
-      return cluster.node(node).map { $0.knownCommit == commit && $0.application.appliedIndex == applied } ?? false
+      return cluster.node(node).map { $0.knownCommit == commit && $0.application.appliedIndex == applied } == true && applied < commit
     case .progress(let leader, let node, let state, let match, let next, let isPaused):
       return cluster.progress(of: node, at: leader).map { ($0.state, $0.match, $0.next, $0.isPaused) == (state, match, next, isPaused) }
         ?? false
@@ -101,14 +119,23 @@ extension Claim {
     case .diskLostEntries(let node, let leader, let last, let match):
       return last < match && cluster.node(node)?.lastLogIndex == last && cluster.progress(of: node, at: leader)?.match == match
     case .needsSnapshot(let node, let leader, let compacted):
-      return cluster.replica(of: leader)?.log.firstIndex == compacted + 1 && cluster.node(node).map { $0.knownCommit < compacted } == true
-        && cluster.progress(of: node, at: leader).map { $0.next <= compacted } == true
+      guard cluster.replica(of: leader)?.log.firstIndex == compacted + 1, let follower = cluster.node(node),
+        follower.knownCommit < compacted,
+        let progress = cluster.progress(of: node, at: leader)
+      else { return false }
+      // The leader may not have noticed yet that the entries it sent were lost.
+      return progress.next <= compacted
+        || follower.lastLogIndex < compacted
+          && !cluster.network.messages.contains { $0.message.to == node && $0.message.carries(index: compacted) }
     case .snapshotPredates(let node, let leader, let index):
       return cluster.node(leader).map { $0.disk.snapshot().index == index && !$0.disk.snapshot().confState.names(node) } ?? false
     case .snapshotUnpublished(let node, let index): return cluster.node(node)?.unpublishedSnapshot?.index == index
 
     case .notMember(let node, let viewer): return cluster.running(viewer) != nil && cluster.progress(of: node, at: viewer) == nil
     case .learner(let node): return cluster.replica(of: node)?.isLearner == true
+    case .learnerNotCounted(let node, let leader, let index):
+      return cluster.progress(of: node, at: leader).map { $0.match >= index } == true && !cluster.isVoter(node, at: leader)
+        && !cluster.settings.mutants.broken.contains(.learnersAcknowledge)
     case .voterElsewhere(let node, let viewer):
       // Only a node that has applied more of the log has a newer configuration.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
@@ -130,7 +157,7 @@ extension Claim {
         && Claim.notYet(subject: .read(read)).holds(in: cluster)
     case .readDropped(let number, let ticks):
       guard let read = cluster.pendingRead(number), read.index == nil, ticks == cluster.settings.electionTicks else { return false }
-      return cluster.holder(of: read) == nil && !cluster.network.messages.contains { $0.message.carries(read) }
+      return cluster.leader(queuing: read) == nil && !cluster.network.messages.contains { $0.message.carries(read) }
     case .readAwaitsApply(let number, let node, let index, let applied):
       return cluster.pendingRead(number).map { $0.node == node && $0.index == index } == true && applied < index
         && cluster.node(node)?.application.appliedIndex == applied
@@ -168,6 +195,10 @@ extension Claim {
     case .wouldWin(let candidates, let winner):
       let forecast: Forecast = Forecast(cluster)
       return forecast.isComplete && forecast.winner(among: candidates) == winner
+    case .wouldDropProposal(let leader):
+      return cluster.facts(proposingAt: leader).contains { if case .denied(leader, .tailFull) = $0 { true } else { false } }
+    case .wouldProposeClassic(let node, let reason):
+      return cluster.facts(proposingAt: node).contains { if case .decision(node, .classicProposed(_, reason)) = $0 { true } else { false } }
     case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
     case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
     case .noFastCommit(let leader, let voters, let needed):
@@ -183,13 +214,9 @@ extension Claim {
       return !goal.isReached(in: end)
     case .wait(let goal, let wait):
       var end: Cluster = cluster
-      end.deliverEverything()
-      for _ in 0..<wait.ticks {
-        end.apply(.tick(nil))
-        end.deliverEverything()
-      }
+      end.run(ticks: wait.ticks)
       return goal.outcome(from: cluster, to: end) == wait.result
-    case .remedy(let goal, let remedy): return remedy.replayed(on: cluster, goal: goal) == remedy
+    case .remedy(let goal, let remedy): return remedy.replay(on: cluster, goal: goal) == remedy.outcome
     }
   }
 }

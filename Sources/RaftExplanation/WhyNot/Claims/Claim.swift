@@ -17,6 +17,8 @@ indirect enum Claim: Hashable, Sendable {
   case undeliverable(message: InFlightMessage)
   /// No deliverable request or reply for the quorum is in flight between the two nodes.
   case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
+  /// The node has stored its entry at the index, but its reply has not been counted and is neither in flight nor waiting for a write.
+  case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
   /// `first` is the first queued write that holds anything new.
   case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
   case count(receiver: NodeID, count: Quorum.Count)
@@ -25,6 +27,7 @@ indirect enum Claim: Hashable, Sendable {
 
   case leads(node: NodeID, term: Term)
   case noLeader
+  case lastLeaderDown(node: NodeID, term: Term)
   case knowsNoLeader(node: NodeID)
   case deposed(node: NodeID, term: Term, by: [NodeID])
   case higherTerm(node: NodeID, term: Term, than: Term)
@@ -45,6 +48,7 @@ indirect enum Claim: Hashable, Sendable {
 
   case committed(index: LogIndex, value: EntryValue, track: CommitTrack, by: NodeID, event: Int)
   case unaware(leader: NodeID, first: LogIndex, last: LogIndex)
+  case unknownToRunningNodes(index: LogIndex)
   case earlierUncommitted(first: LogIndex, last: LogIndex)
   /// The entry is from an older term, so it commits along with the leader's own entry at `with`.
   case olderTerm(leader: NodeID, index: LogIndex, term: Term, with: LogIndex)
@@ -56,6 +60,8 @@ indirect enum Claim: Hashable, Sendable {
 
   // MARK: Followers that lag
 
+  case noLeaderToFollow(node: NodeID)
+  case commitUnknown(node: NodeID, leader: NodeID, index: LogIndex)
   case caughtUp(node: NodeID, leader: NodeID, last: LogIndex)
   case unacknowledged(node: NodeID, leader: NodeID, last: LogIndex)
   case lacks(node: NodeID, leader: NodeID, first: LogIndex, last: LogIndex)
@@ -72,6 +78,7 @@ indirect enum Claim: Hashable, Sendable {
 
   case notMember(node: NodeID, viewer: NodeID)
   case learner(node: NodeID)
+  case learnerNotCounted(node: NodeID, leader: NodeID, index: LogIndex)
   case voterElsewhere(node: NodeID, viewer: NodeID)
   case pendingChange(node: NodeID, index: LogIndex, change: EntryValue, isCommitted: Bool)
   case votersAfterChange(leader: NodeID, incoming: [NodeID], outgoing: [NodeID])
@@ -106,6 +113,9 @@ indirect enum Claim: Hashable, Sendable {
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)
+  /// The leader has reached its limit of uncommitted bytes.
+  case wouldDropProposal(leader: NodeID)
+  case wouldProposeClassic(node: NodeID, reason: ClassicReason)
   case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the most that would vote for one.

@@ -78,6 +78,7 @@ struct Outcome: Hashable, Sendable {
 
   fileprivate mutating func noteLosses(from start: Cluster, to end: Cluster, leader: NodeID) {
     let former: NodeID? = start.actingLeader
+    // That includes the leader's own earlier entries, which another leader may have overwritten on the way.
     for node in start.nodes {
       let doomed: [Entry] = start.conflictingEntries(of: node, with: former)
       for entry in end.conflictingEntries(of: node, with: leader) where !entry.data.isEmpty && entry.index > start.commits.lastIndex {

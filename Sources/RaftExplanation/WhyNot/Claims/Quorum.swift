@@ -53,6 +53,8 @@ enum Quorum: Hashable, Sendable {
     }
   }
 
+  func isReply(_ message: Message) -> Bool { replies.contains(message.kind) && concerns(message) }
+
   /// Whether a message in flight is a request to the voter or its reply. Any node can send a fast proposal, and a heartbeat's reply may
   /// belong to an earlier read.
   func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {

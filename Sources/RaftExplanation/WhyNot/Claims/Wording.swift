@@ -56,6 +56,8 @@ struct Wording {
     case .undeliverable(let item): (nil, "\(name(item)) \(item.isSwallowed ? "was lost on the link" : "cannot be delivered")")
     case .nothingInFlight(let node, let receiver, let quorum):
       (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
+    case .replyMissing(let node, let receiver, let quorum):
+      (node, "has stored \(Self.stored(quorum)) has not reached \(nodeName(receiver)) and is not in flight")
     case .pendingWrites(let node, let count, let first):
       (
         node,
@@ -65,6 +67,7 @@ struct Wording {
 
     case .leads(let node, let term): (node, "is the leader of term \(term)")
     case .noLeader: (nil, "there is no leader")
+    case .lastLeaderDown(let node, let term): (nil, "\(nodeName(node)), which led term \(term), is down")
     case .knowsNoLeader(let node): (node, "does not know of a leader")
     case .deposed(let node, let term, let others):
       (node, "has lost its quorum for term \(term) without knowing it: \(subject(others, "is", "are")) in a higher term")
@@ -94,6 +97,7 @@ struct Wording {
       (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
     case .unaware(let leader, let first, let last):
       (nil, "the leader, \(nodeName(leader)), does not know yet that \(indexRange(first, last)) \(first < last ? "are" : "is") committed")
+    case .unknownToRunningNodes: (nil, "no running node knows that yet")
     case .earlierUncommitted(let first, let last): (nil, "\(indexRange(first, last)) must commit first")
     case .olderTerm(let leader, let index, let term, let own):
       (
@@ -113,6 +117,8 @@ struct Wording {
           + "conflicts with another leader's entries, so the client may have to propose it again"
       )
 
+    case .noLeaderToFollow(let node): (node, "has no working leader to catch up with")
+    case .commitUnknown(let node, _, let index): (node, "does not know yet that index \(index) is committed")
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
     case .lacks(let node, _, let first, let last): (node, "lacks \(indexRange(first, last))")
     case .unacknowledged(let node, let leader, let last):
@@ -120,7 +126,7 @@ struct Wording {
     case .conflict(let node, let leader, let index):
       (node, "has entries that conflict with \(nodeName(leader))'s log from index \(index) on")
     case .unapplied(let node, let commit, let applied):
-      (node, "knows of commits up to index \(commit) and has applied up to index \(applied)")
+      (node, "knows that index \(commit) is committed, but has only applied up to index \(applied)")
     case .progress(let leader, let node, let state, let match, let next, let isPaused):
       (leader, "is \(Self.activity(state, nodeName(node))) (match \(match), next \(next))\(isPaused ? " and is waiting for a reply" : "")")
     case .windowFull(let leader, let node, let messages, let bytes):
@@ -141,6 +147,7 @@ struct Wording {
     case .notMember(let node, let viewer):
       (node, "is not a member of \(node == viewer ? "the cluster, as far as it knows" : "\(nodeName(viewer))'s configuration")")
     case .learner(let node): (node, "is a learner, and only voters can be elected")
+    case .learnerNotCounted(let node, _, let index): (node, "has acknowledged index \(index), but is a learner and does not count")
     case .voterElsewhere(let node, let viewer):
       (node, "is a voter in \(nodeName(viewer))'s configuration, but has not applied that change yet")
     case .pendingChange(let node, let index, let change, let isCommitted):
@@ -161,7 +168,10 @@ struct Wording {
     case .noSuchRead(let read): (nil, "there is no read \(read)")
     case .readLost(let read): (nil, "read \(read) was lost when the node that received it crashed")
     case .readDropped(_, let ticks):
-      (nil, "the request was dropped: no leader has it and no message carries it. The client retries every \(counted(ticks, "tick"))")
+      (
+        nil,
+        "the request or its reply was dropped: no leader has it and no message carries it. The client retries every \(counted(ticks, "tick"))"
+      )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
     case .readAwaitsNoop(_, let leader, let noop): (leader, "cannot serve reads until its no-op at index \(noop) is committed")
@@ -175,7 +185,7 @@ struct Wording {
       (
         leader,
         "has not chosen a value for index \(index) yet"
-          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and \(needed) are enough to choose" : "")
+          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and normally chooses at \(needed)" : "")
           + ". It will count itself for the value it chooses"
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
@@ -183,7 +193,7 @@ struct Wording {
       (leader, "cannot commit index \(index) on the fast track: too many nodes have voted for different values")
 
     case .after(let inputs, .count(_, let count)): (nil, "\(count.title) after \(commands(inputs)): \(count.progress)")
-    case .after(_, .wouldCommit(let entry, let commits)): (nil, "in that case " + clause(.wouldCommit(entry: entry, commits: commits)))
+    case .after(_, .wouldCommit(let entry, let commits)): phrase(.wouldCommit(entry: entry, commits: commits))
     case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
@@ -194,7 +204,13 @@ struct Wording {
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
-    case .wouldCommit(let entry, let commits): (nil, "\(valuesAt([entry])) would \(commits ? "still commit" : "be overwritten")")
+    case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
+    case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
+    case .wouldCommit(let entry, let commits):
+      (
+        nil,
+        "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
+      )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
     case .noFastCommit(_, let voters, let needed):
       (
@@ -206,13 +222,12 @@ struct Wording {
               + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would be counted")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
-    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering what is in flight is not enough")
+    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering everything in order is not enough")
     case .wait(_, let wait) where wait.ticks == 0: (nil, "if \(wait.condition), \(wait.outcome)")
     case .wait(_, let wait):
       (
         nil,
-        "waiting \(wait.isEnough ? "is enough" : "does not help"): after \(counted(wait.ticks, "tick")) \(wait.outcome), if "
-          + "\(wait.condition)"
+        "waiting \(wait.isEnough ? "is enough" : "does not help"): if \(wait.condition), then after \(counted(wait.ticks, "tick")) \(wait.outcome)"
       )
     case .remedy(_, let remedy): (nil, "to unblock it, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
     }
@@ -231,9 +246,15 @@ extension Wording {
         inputs.append(input)
       }
     }
-    let fixes: [String] = inputs.isEmpty ? [] : ["run \(commands(inputs))"]
-    let actions: [String] = zip(remedy.pauses, remedy.actions).map { "wait \(counted($0, "tick")), run \(commands([$1]))" }
-    return (fixes + actions).joined(separator: ", ")
+    var steps: [String] = []
+    for (pause, action) in zip(remedy.pauses, remedy.actions) {
+      if pause > 0 {
+        steps += (inputs.isEmpty ? [] : ["run \(commands(inputs))"]) + ["wait \(counted(pause, "tick"))"]
+        inputs = []
+      }
+      inputs.append(action)
+    }
+    return (steps + ["run \(commands(inputs))"]).joined(separator: ", ")
   }
 
   private static func phrase(_ fault: Fault) -> Phrase {
@@ -287,7 +308,15 @@ extension Wording {
     case .acknowledgements(let index): "append or acknowledgement of index \(index)"
     case .fastVotes(let index): "proposal or vote for index \(index)"
     case .votes: "vote request or reply"
-    case .confirmations: "heartbeat for this read"
+    case .confirmations: "heartbeat or reply for this read"
+    }
+  }
+
+  private static func stored(_ quorum: Quorum) -> String {
+    switch quorum {
+    case .acknowledgements(let index): "index \(index), but its acknowledgement"
+    case .fastVotes(let index): "a value in slot \(index), but its vote"
+    case .votes, .confirmations: "the request, but its reply"
     }
   }
 
@@ -345,8 +374,9 @@ extension Outcome {
       case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) at index \(last)"
       }
     if let replaced { return "\(what) instead of \(replaced.phrase)" }
-    if !lost.isEmpty { return "\(what), but the new leader lacks the committed \(valuesAt(lost)), which violates safety" }
-    return endangered.isEmpty ? what : "\(what), but the new leader lacks \(valuesAt(endangered)), which may be lost"
+    let leader: String = if case .elected = result { "the new leader" } else { "the leader" }
+    if !lost.isEmpty { return "\(what), but \(leader) lacks the committed \(valuesAt(lost)), which violates safety" }
+    return endangered.isEmpty ? what : "\(what), but \(leader) lacks \(valuesAt(endangered)), which may be lost"
   }
 
   static func reading(_ key: String, _ value: String?) -> String { "‘\(key)’ \(value.map { "is ‘\($0)’" } ?? "has no value")" }

@@ -60,6 +60,8 @@ struct CommitQuestion: Question {
       findings.summary.append(unaware)
       findings.rule = .r6
       addAcknowledgements(at: leader, to: &findings)
+    } else {
+      findings.summary += facts(.unknownToRunningNodes(index: index))
     }
     return findings
   }
@@ -77,13 +79,14 @@ struct CommitQuestion: Question {
       findings.rule = .r6
     }
     addQuorum(.acknowledgements(index: counted), at: leader, to: &findings)
+    for id in cluster.nodes.map(\.id) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
 
   /// The leader has no entry at the index yet.
   private func missing(_ findings: Findings, at leader: NodeID, isVoting: Bool) -> Findings {
     var findings: Findings = findings
     let transfer: [Claim] = transfer(at: leader)
-    findings.summary += transfer + facts(.notMember(node: leader, viewer: leader))
+    findings.summary += transfer + facts(.notMember(node: leader, viewer: leader), .wouldDropProposal(leader: leader))
     if !transfer.isEmpty { findings.rule = .leadershipTransfer }
     guard isVoting, let replica = cluster.replica(of: leader) else {
       findings.needs.append(.nothingAt(leader: leader, index: index))

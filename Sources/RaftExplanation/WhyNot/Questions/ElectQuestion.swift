@@ -16,7 +16,7 @@ struct ElectQuestion: Question {
       return findings
     }
     if replica.role == .leader {
-      return Findings(goal: goal, status: .happened, summary: [.leads(node: id, term: replica.term)] + deposal(of: id), rule: .r1)
+      return Findings(goal: goal, status: .happened, summary: [.leads(node: id, term: replica.term)] + lostLeadership(of: id), rule: .r1)
     }
     if replica.role == .follower && !cluster.isVoter(id, at: id) { return nonVoter(findings) }
     if replica.role == .follower, addTransfer(to: &findings) { return findings }
@@ -28,8 +28,8 @@ struct ElectQuestion: Question {
       findings.search = goal.search(in: cluster)
       return findings
     }
-    findings.search = gentlestSearch(opening.inputs)
-    addProspects(to: &findings)
+    findings.search = safestSearch(opening.inputs)
+    addPrediction(to: &findings)
     addBallots(to: &findings)
     if findings.search.opening.contains(.transfer(to: id)) && findings.rule != .jointQuorums { findings.rule = .leadershipTransfer }
     return findings
@@ -77,8 +77,8 @@ struct ElectQuestion: Question {
   private var opening: Script {
     var script: Script = Script(cluster)
     if cluster.running(id)?.role == .follower {
-      let order: InFlightMessage? = timeoutNow.flatMap { cluster.network.linkStatus(of: $0) == .inFlight ? $0 : nil }
-      let start: Input = order.map { .deliver($0.number) } ?? .campaign(id)
+      let request: InFlightMessage? = timeoutNow.flatMap { cluster.network.linkStatus(of: $0) == .inFlight ? $0 : nil }
+      let start: Input = request.map { .deliver($0.number) } ?? .campaign(id)
       // A node may have to finish writing, for example a snapshot, before it can campaign.
       if cluster.applying([start]).running(id)?.role == .follower { script.flushDisk(of: id) }
       script.take(start)
@@ -88,30 +88,30 @@ struct ElectQuestion: Question {
   }
 
   /// Adds how the election would go if nothing else were done.
-  private func addProspects(to findings: inout Findings) {
+  private func addPrediction(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
     let script: Script = isRunning ? Script(cluster) : opening
-    func supposing(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
+    func afterOpening(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
     findings.summary += facts(
       .notCampaigning(node: id), .campaigning(nodes: [id], isPreVote: false), .campaigning(nodes: [id], isPreVote: true),
       .ownVoteUnwritten(node: id))
     let forecast: Forecast = Forecast(script.state)
     let opponents: [NodeID] = script.state.opponents(of: id)
     if !opponents.isEmpty, let term = script.state.running(id)?.term {
-      findings.summary.append(supposing(.cannotWin(node: id, term: term, opponents: opponents)))
+      findings.summary.append(afterOpening(.cannotWin(node: id, term: term, opponents: opponents)))
       findings.rule = .oneVote
     } else if forecast.isComplete && script.state.running(id)?.role != .leader {
-      findings.summary.append(supposing(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
+      findings.summary.append(afterOpening(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
     }
     // A leader of the same term ends a campaign even if every voter would grant it.
     if forecast.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
       for case .follows(let leader, term) in forecast.verdicts(of: id).prefix(1) {
-        findings.add([supposing(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
+        findings.add([afterOpening(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
       }
     }
     // A successful campaign can overwrite entries that the candidate lacks.
     if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
-      return findings.summary.append(supposing(.wouldEnd(goal: goal, outcome: outcome)))
+      return findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
     guard !isRunning, let leader = cluster.actingLeader.flatMap(cluster.node), let node = cluster.node(id),
       let entry = leader.logEntries(from: cluster.commits.lastIndex + 1).first(where: {
@@ -119,7 +119,7 @@ struct ElectQuestion: Question {
       }),
       let commits = forecast.commits(entry)
     else { return }
-    findings.summary.append(supposing(.wouldCommit(entry: entry, commits: commits)))
+    findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
 
   /// Adds the votes that the node has, and what each other voter does with its request. A follower is assumed to campaign now.
@@ -127,11 +127,11 @@ struct ElectQuestion: Question {
     let isRunning: Bool = cluster.running(id)?.role != .follower
     let script: Script = opening
     let state: Cluster = isRunning ? cluster : script.state
-    func supposing(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
+    func afterOpening(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
     findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id).filter { $0 != .pausedApplication(id) }), to: id)
     guard let candidate = state.replica(of: id), candidate.role == .candidate || candidate.role == .preCandidate else { return }
     let counts: [Quorum.Count] = Quorum.votes.counts(at: id, in: state)
-    findings.needs += counts.map { supposing(.count(receiver: id, count: $0)) }
+    findings.needs += counts.map { afterOpening(.count(receiver: id, count: $0)) }
     if candidate.tracker.config.voters.isJoint && findings.rule == .r1 { findings.rule = .jointQuorums }
     let term: Term = candidate.role == .preCandidate ? candidate.term + 1 : candidate.term
     let forecast: Forecast = Forecast(state)
@@ -148,7 +148,7 @@ struct ElectQuestion: Question {
       }
       let verdicts: [Claim] =
         reply == nil ? verdicts(of: voter, term: term, in: state, forecast, request: messages.first { $0.sender == id }) : []
-      var row: [Claim] = facts(.refused(node: voter, candidate: id)) + (reply.map(claims(about:)) ?? []) + verdicts.map(supposing)
+      var row: [Claim] = facts(.refused(node: voter, candidate: id)) + (reply.map(claims(about:)) ?? []) + verdicts.map(afterOpening)
       if verdicts.isEmpty { row += reasonsToRefuse(voter, term: term) }
       row += obstacles(at: voter, .votes, receiver: id, term: term)
       if row.isEmpty && isRunning && !Claim.ownVoteUnwritten(node: id).holds(in: cluster) {
@@ -181,11 +181,11 @@ struct ElectQuestion: Question {
 
   private func reasonsToRefuse(_ voter: NodeID, term: Term) -> [Claim] {
     guard let node = cluster.node(voter), !node.isUnknown, let last = cluster.node(id)?.lastLogPosition else { return [] }
-    let standing: NodeStateSummary? = node.raft.map { NodeStateSummary($0.replica) }
+    let summary: NodeStateSummary? = node.raft.map { NodeStateSummary($0.replica) }
     return facts(
       node.currentHardState.vote.flatMap { $0 == id ? nil : .votedFor(node: voter, candidate: $0, term: term) },
       node.isAlive ? .newerLog(node: voter, last: node.lastLogPosition, candidate: id, candidateLast: last) : nil,
-      standing.flatMap { standing in standing.leaseTicks.map { .lease(node: voter, leader: standing.leader, ticks: $0) } })
+      summary.flatMap { summary in summary.leaseTicks.map { .lease(node: voter, leader: summary.leader, ticks: $0) } })
   }
 }
 
@@ -196,16 +196,16 @@ extension ElectQuestion {
     /// Release the messages held between the leader and the node first.
     var releasesHeld: Bool = false
     /// Deliver the appends in flight to the node first, so that its log is as new as the others'.
-    var takesEntries: Bool = false
+    var deliversAppends: Bool = false
     /// Let the other nodes' leases expire first.
-    var outlastsLeases: Bool = false
+    var waitsForLeases: Bool = false
     var campaignCount: Int = 0
 
-    var maySaveEntries: Bool { takesEntries || campaignCount == 0 }
+    var maySaveEntries: Bool { deliversAppends || campaignCount == 0 }
   }
 
   /// Of the approaches that win, the one that endangers the fewest entries.
-  private func gentlestSearch(_ opening: [Input]) -> SearchResult {
+  private func safestSearch(_ opening: [Input]) -> SearchResult {
     var best: SearchResult = leastHarmful(goal.ways(in: cluster, after: opening, candidates: ballotSteps))
     // Enough campaigns to reach a term in which no node has voted yet.
     let highest: UInt64 = cluster.nodes.map(\.currentHardState.term.value).max() ?? 0
@@ -225,14 +225,14 @@ extension ElectQuestion {
     }
     attempt([
       Approach(), Approach(isTransfer: true), Approach(isTransfer: true, releasesHeld: true),
-      Approach(takesEntries: true, campaignCount: 1),
-      Approach(campaignCount: 1), Approach(campaignCount: fresh), Approach(takesEntries: true, campaignCount: fresh),
+      Approach(deliversAppends: true, campaignCount: 1),
+      Approach(campaignCount: 1), Approach(campaignCount: fresh), Approach(deliversAppends: true, campaignCount: fresh),
     ])
     if best.ways.isEmpty { best.wait = goal.wait(in: cluster) }
     guard best.isStuck else { return best }
     attempt([
-      Approach(outlastsLeases: true, campaignCount: 1), Approach(takesEntries: true, outlastsLeases: true, campaignCount: 1),
-      Approach(outlastsLeases: true, campaignCount: fresh),
+      Approach(waitsForLeases: true, campaignCount: 1), Approach(deliversAppends: true, waitsForLeases: true, campaignCount: 1),
+      Approach(waitsForLeases: true, campaignCount: fresh),
     ])
     return best
   }
@@ -240,7 +240,7 @@ extension ElectQuestion {
   /// An election, at a node that has the expected entry or is about to get it, after which that entry commits.
   static func electionThatCommits(_ goal: Goal, in cluster: Cluster) -> SearchResult? {
     guard cluster.isQuorumAlive, let expected = goal.expected else { return nil }
-    for approach in [Approach(campaignCount: 1), Approach(takesEntries: true, campaignCount: 1)] {
+    for approach in [Approach(campaignCount: 1), Approach(deliversAppends: true, campaignCount: 1)] {
       for id in cluster.nodes.map(\.id) where cluster.isVoter(id, at: id) {
         guard let script = ElectQuestion(cluster: cluster, id: id).script(for: approach),
           script.state.node(id)?.entry(at: expected.index)?.data == expected.data, goal.isReached(in: Forecast(script.state).end)
@@ -264,7 +264,7 @@ extension ElectQuestion {
       script.take(.transfer(to: id))
       return script.state.replica(of: leader)?.transferee == id ? script : nil
     }
-    if approach.takesEntries {
+    if approach.deliversAppends {
       for item in cluster.network.messages where item.message.to == id && [.append, .snapshot].contains(item.message.kind) {
         let after: EntryPosition? = script.state.applying([.deliver(item.number)]).node(id)?.lastLogPosition
         if after != script.state.node(id)?.lastLogPosition { script.take(.deliver(item.number)) }
@@ -272,7 +272,7 @@ extension ElectQuestion {
       if script.inputs.isEmpty { return nil }
       script.flushDisk(of: id)
     }
-    if approach.outlastsLeases {
+    if approach.waitsForLeases {
       let leases: [Int] = cluster.nodes.filter { $0.id != id }.compactMap { $0.raft.flatMap { NodeStateSummary($0.replica).leaseTicks } }
       guard let ticks = leases.max() else { return nil }
       for _ in 0..<ticks { script.take(.tick(nil)) }

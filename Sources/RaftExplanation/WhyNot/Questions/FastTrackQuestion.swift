@@ -15,7 +15,7 @@ struct FastTrackQuestion: Question {
     var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule ?? .r3)
     guard let closure else {
       findings.status = .happened
-      addShortage(at: leader, raft.replica, to: &findings)
+      addMissingFastQuorum(at: leader, raft.replica, to: &findings)
       findings.summary += facts(.fastProposalsOff) + transfer(at: leader)
       return findings
     }
@@ -35,11 +35,16 @@ struct FastTrackQuestion: Question {
   func action(in state: Cluster) -> Input? { state.leader.flatMap { Claim.explicitJoint(leader: $0).holds(in: state) ? .leaveJoint : nil } }
 
   /// Makes trial proposals. If none commits on the fast track, explains the one that came closest.
-  private func addShortage(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
+  private func addMissingFastQuorum(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
     let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
     let voters: [NodeID] = replica.tracker.voterNodes
     findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: replica.fastCommitQuorum(voters: voters.count)))
+    for proposer in probes.map(\.proposer) where best.voters.allSatisfy({ $0 == leader }) {
+      for case .decision(proposer, .classicProposed(_, let reason)) in cluster.facts(proposingAt: proposer) {
+        findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
+      }
+    }
     for voter in voters where !best.voters.contains(voter) {
       let refusal: Verdict? = best.forecast.verdicts(of: voter).last { if case .refusesProposal = $0 { true } else { false } }
       findings.add(refusal.map { [.after(inputs: [best.input], claim: $0.claim(about: voter, in: cluster))] } ?? [], to: voter)

@@ -16,6 +16,7 @@ struct LagQuestion: Question {
     findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
     let change: [Claim] = pendingChange(at: cluster.referenceNode) { entry, _ in entry.changesMembership(of: id) }
     guard let leader = cluster.actingLeader, let leading = cluster.node(leader) else {
+      findings.summary[0] = .noLeaderToFollow(node: id)
       findings.summary += facts(cluster.referenceNode.map { .notMember(node: id, viewer: $0) })
       findings.rule = .throughLeader
       return leaderless(findings)
@@ -38,6 +39,7 @@ struct LagQuestion: Question {
         cluster.firstConflict(of: id, with: leader).map { .conflict(node: id, leader: leader, index: $0) },
         .lacks(node: id, leader: leader, first: node.lastLogIndex + 1, last: last),
         .unacknowledged(node: id, leader: leader, last: last),
+        progress.match == last && lost.isEmpty ? .commitUnknown(node: id, leader: leader, index: leading.knownCommit) : nil,
         progress.match == last && lost.isEmpty
           ? .unapplied(node: id, commit: node.knownCommit, applied: node.application.appliedIndex) : nil)
     findings.summary += differences + change
@@ -56,7 +58,8 @@ struct LagQuestion: Question {
         + cluster.faults(on: Link(from: id, to: leader), [.heartbeatResponse])
       findings.add(claims(cluster.faults(of: id) + links), to: id)
     }
-    findings.add(pendingWrites(of: id), to: id)
+    findings.add(
+      pendingWrites(of: id) + facts(.higherTerm(node: id, term: node.currentHardState.term, than: leading.currentHardState.term)), to: id)
     return findings
   }
 

@@ -18,14 +18,18 @@ extension Question {
       if voter == receiver {
         findings.add(pendingWrites(of: voter) + facts(.fault(fault: .stalledDisk(voter))), to: voter)
       } else {
-        findings.add(lostAppend(to: voter, from: receiver, quorum) + row(of: voter, quorum, at: receiver, helpful, forecast), to: voter)
+        let (lost, row): ([Claim], [Claim]) = (
+          lostAppend(to: voter, from: receiver, quorum), row(of: voter, quorum, at: receiver, helpful, forecast)
+        )
+        findings.add(
+          lost + row.filter { lost.isEmpty || $0 != .nothingInFlight(node: voter, receiver: receiver, quorum: quorum) }, to: voter)
       }
     }
   }
 
   /// Prefers what the search found, so that a row cannot contradict the ways below it.
   private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
-    let steps: [WhyNot.Step] = helpful.filter { $0.speaks(for: voter, to: receiver) }
+    let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
     let term: Term = cluster.running(receiver)?.term ?? 0
     let related: [InFlightMessage] = cluster.network.messages.filter { quorum.concerns($0, of: voter, at: receiver, in: cluster) }
@@ -44,15 +48,18 @@ extension Question {
     {
       return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
     }
-    if forecast.origins[voter] != nil { return pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)] }
+    let missing: [Claim] = facts(.replyMissing(node: voter, receiver: receiver, quorum: quorum))
+    if forecast.origins[voter] != nil {
+      return missing + pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)]
+    }
     let obstacles: [Claim] =
       (reply.map { [.undeliverable(message: $0)] } ?? []) + obstacles(at: voter, quorum, receiver: receiver, term: term)
     if !obstacles.isEmpty { return obstacles }
     let item: InFlightMessage? = related.first { cluster.network.linkStatus(of: $0) == .inFlight } ?? related.first
-    return item.map(claims(about:)) ?? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)]
+    return item.map(claims(about:)) ?? (missing.isEmpty ? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)] : missing)
   }
 
-  /// The obstacles between a voter and the receiver: the voter's own state, and faults on the links in both directions.
+  /// What keeps a voter's reply from the receiver: the voter's own state, and faults on the links in both directions.
   func obstacles(at voter: NodeID, _ quorum: Quorum, receiver: NodeID, term: Term) -> [Claim] {
     var needsDisk: Bool = true
     if case .confirmations = quorum { needsDisk = false }

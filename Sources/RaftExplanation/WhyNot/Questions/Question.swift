@@ -83,12 +83,12 @@ extension Question {
     facts(cluster.replica(of: leader).map { .transferring(leader: leader, to: $0.transferee) })
   }
 
-  /// The claim that a leader has been superseded without knowing it.
-  func deposal(of id: NodeID) -> [Claim] {
+  /// That a leader has been superseded without knowing it.
+  func lostLeadership(of id: NodeID) -> [Claim] {
     guard let term = cluster.running(id)?.term else { return [] }
     let successor: NodeID? = cluster.leader == id ? nil : cluster.leader
     return facts(
-      .deposed(node: id, term: term, by: cluster.deserters(of: id)),
+      .deposed(node: id, term: term, by: cluster.votersInHigherTerm(of: id)),
       successor.flatMap { node in cluster.running(node).map { .leads(node: node, term: $0.term) } })
   }
 
@@ -103,7 +103,8 @@ extension Question {
   /// The answer to any question that needs a leader, while there is none.
   func leaderless(_ findings: Findings) -> Findings {
     var findings: Findings = findings
-    findings.summary += (cluster.leader.map(deposal) ?? [.noLeader]) + elections
+    findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections
+    if case .lag = findings.goal.subject { findings.summary.removeAll { $0 == .noLeader } }
     if findings.search.ways.isEmpty { findings.search = findings.goal.search(in: cluster) }
     guard findings.search.isStuck && !cluster.isTooBusyToSearch else { return findings }
     if let election = ElectQuestion.electionThatCommits(findings.goal, in: cluster) {
@@ -118,6 +119,11 @@ extension Question {
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
     }
     return findings
+  }
+
+  private func lastLeader(unlessIn summary: [Claim]) -> [Claim] {
+    guard let (node, term) = cluster.latestLeader, !summary.contains(.fault(fault: .down(node))) else { return [] }
+    return facts(.lastLeaderDown(node: node, term: term))
   }
 
   private var elections: [Claim] {

@@ -28,7 +28,7 @@ struct ReadQuestion: Question {
       findings.summary += claims(about: item)
       findings.search = goal.search(in: cluster) { steps(in: $0, to: item.message.to, [.readIndex, .readIndexResponse]) }
       if item.message.kind == .readIndex { addReturnPath(from: item.message.to, to: node.id, &findings) }
-    } else if let leader = cluster.holder(of: read) {
+    } else if let leader = cluster.leader(queuing: read) {
       addQueued(read, at: leader, to: &findings)
       addReturnPath(from: leader, to: node.id, &findings)
     } else {
@@ -51,12 +51,12 @@ struct ReadQuestion: Question {
   private func addQueued(_ read: ReadRequest, at leader: NodeID, to findings: inout Findings) {
     guard let round = cluster.round(confirming: read, at: leader) else {
       let noop: LogIndex = cluster.replica(of: leader)?.leadership?.fast.noop ?? 0
-      findings.summary += facts(.readAwaitsNoop(read: number, leader: leader, noop: noop)) + deposal(of: leader)
+      findings.summary += facts(.readAwaitsNoop(read: number, leader: leader, noop: noop)) + lostLeadership(of: leader)
       findings.rule = .noop
       findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
       return addQuorum(.acknowledgements(index: noop), at: leader, to: &findings)
     }
-    findings.summary += [.readAwaitsQuorum(read: number, leader: leader)] + deposal(of: leader)
+    findings.summary += [.readAwaitsQuorum(read: number, leader: leader)] + lostLeadership(of: leader)
     findings.search = findings.goal.search(in: cluster) { state in
       CandidateSteps(cluster: state, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { next in
         guard let replica = next.replica(of: leader), let reads = replica.leadership?.readOnly else { return [] }

@@ -116,7 +116,7 @@ extension WhyNot.Step {
   func peer(of receiver: NodeID) -> NodeID { link.to == receiver ? link.from : link.to }
 
   /// Whether the step leads to a reply from the node to the receiver.
-  func speaks(for node: NodeID, to receiver: NodeID) -> Bool {
+  func producesReply(from node: NodeID, to receiver: NodeID) -> Bool {
     if isEverything { return false }
     if message == nil { return link.from == node }
     if isFollowed { return link.joins(node, receiver) }
@@ -124,5 +124,5 @@ extension WhyNot.Step {
   }
 
   /// Whether both steps complete writes of the same node.
-  func isWrite(beside other: WhyNot.Step) -> Bool { writeCount > 0 && other.writeCount > 0 && link.from == other.link.from }
+  func isWrite(onSameDiskAs other: WhyNot.Step) -> Bool { writeCount > 0 && other.writeCount > 0 && link.from == other.link.from }
 }

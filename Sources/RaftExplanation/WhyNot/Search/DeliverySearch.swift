@@ -11,7 +11,7 @@ struct DeliverySearch {
   /// The same for pre-votes, each of which may lead to a whole election.
   static let ballotEventCountMax: Int = 1500
   /// How many deliveries and writes may follow from one step.
-  static let followerCountMax: Int = 2000
+  static let cascadeEventCountMax: Int = 2000
   /// With more messages and writes than this, nothing is tried: every trial copies them all, and the user is waiting.
   static let waitingCountMax: Int = 400
 
@@ -20,7 +20,7 @@ struct DeliverySearch {
   let goal: Goal
   let isBroad: Bool
   var isComplete: Bool = true
-  var isDeliveryFutile: Bool = false
+  var isDeliveryInsufficient: Bool = false
 
   /// The smallest sets first. A few messages that are enough by themselves explain the most. Failing that, each message is tried with
   /// all that follows from it: first one, then all of them, then several.
@@ -38,11 +38,11 @@ struct DeliverySearch {
     let direct: [[WhyNot.Step]] = single.filter { $0.allSatisfy(isDirect) }
     if !single.isEmpty { return direct.isEmpty ? single : direct }
     var end: Cluster = start
-    let comesToRest: Bool = end.deliverEverything()
-    if comesToRest && goal.isReached(in: end) { return [[WhyNot.Step(link: Link(from: noNode, to: noNode), isEverything: true)]] }
-    isDeliveryFutile = comesToRest
+    let quiesces: Bool = end.deliverEverything()
+    if quiesces && goal.isReached(in: end) { return [[WhyNot.Step(link: Link(from: noNode, to: noNode), isEverything: true)]] }
+    isDeliveryInsufficient = quiesces && end.eventCount > start.eventCount
     let several: [[WhyNot.Step]] = all.count > 1 ? followed.find(sizes: 2...all.count) : []
-    isComplete = isComplete && comesToRest && !followed.hasGivenUp
+    isComplete = isComplete && quiesces && !followed.hasGivenUp
     return several
   }
 
@@ -68,12 +68,12 @@ struct DeliverySearch {
 }
 
 /// Something that steps can be applied to: a cluster, or a run that records them.
-protocol StepTaker {
+protocol StepTarget {
   var state: Cluster { get }
   mutating func take(_ input: Input)
 }
 
-extension StepTaker {
+extension StepTarget {
   /// Applies a step, including the reply if the step asks for it.
   ///
   /// - Returns: false if the step is not possible.
@@ -92,7 +92,7 @@ extension StepTaker {
     func triggered(in state: Cluster) -> [InFlightMessage] {
       state.network.messages.filter { $0.sentByEvent >= first && state.network.status(of: $0) == .inFlight }
     }
-    for _ in 0..<(step.isFollowed ? DeliverySearch.followerCountMax : 0) {
+    for _ in 0..<(step.isFollowed ? DeliverySearch.cascadeEventCountMax : 0) {
       guard let next = triggered(in: state).first else { break }
       deliver(next.number, to: next.message.to)
     }
@@ -106,7 +106,7 @@ extension StepTaker {
   /// - Returns: false if the nodes never stop exchanging messages.
   @discardableResult
   mutating func deliverEverything() -> Bool {
-    for _ in 0..<DeliverySearch.followerCountMax {
+    for _ in 0..<DeliverySearch.cascadeEventCountMax {
       let next: Input = state.nextStepInput
       if next == .tick(nil) { return true }
       take(next)
@@ -127,7 +127,7 @@ extension StepTaker {
   }
 }
 
-extension Cluster: StepTaker {
+extension Cluster: StepTarget {
   var state: Cluster { self }
   var isTooBusyToSearch: Bool { waitingCount > DeliverySearch.waitingCountMax }
 
@@ -135,7 +135,7 @@ extension Cluster: StepTaker {
 }
 
 /// Records the inputs that it applies to a cluster.
-struct Script: StepTaker {
+struct Script: StepTarget {
   private(set) var state: Cluster
   private(set) var inputs: [Input] = []
 
@@ -147,7 +147,7 @@ struct Script: StepTaker {
   }
 }
 
-extension Run: StepTaker {
+extension Run: StepTarget {
   var state: Cluster { cluster }
 
   mutating func take(_ input: Input) { apply(input) }

@@ -5,9 +5,10 @@ import RaftSimulation
 struct Forecast {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
+  private var sent: [(kind: MessageKind, link: Link)] = []
   /// For each voter that gets counted, the delivery or write available now that sets off the chain leading to its reply.
   private(set) var origins: [NodeID: Input] = [:]
-  /// False if the cluster did not settle within the budget.
+  /// False if the cluster was too busy to quiesce.
   private(set) var isComplete: Bool = false
 
   /// - Parameter first: a message that overtakes all others.
@@ -17,7 +18,7 @@ struct Forecast {
 
     var waiting: [NodeID] = start.nodes.map(\.id).filter { quorum?.hasCounted($0, at: receiver, in: start) == false }
     var originOfEvent: [Int: Input] = [:]
-    for count in 0..<DeliverySearch.followerCountMax {
+    for count in 0..<DeliverySearch.cascadeEventCountMax {
       let input: Input = count == 0 ? first.map(Input.deliver) ?? end.nextStepInput : end.nextStepInput
       isComplete = input == .tick(nil)
       if isComplete { return }
@@ -28,15 +29,29 @@ struct Forecast {
       } else if let previous = originOfEvent[end.eventCount], case .deliver = previous {
         origin = previous
       }
-      facts += end.apply(input).facts
+      let record: EventRecord = end.apply(input)
+      facts += record.facts
+      sent += record.context.sent.map { ($0.kind, $0.link) }
       originOfEvent[end.eventCount] = origin
       for voter in waiting where quorum?.hasCounted(voter, at: receiver, in: end) == true { origins[voter] = origin }
       waiting.removeAll { origins[$0] != nil }
     }
   }
 
+  /// How the node responds. An answer to a vote request does not count if the node crashes before it is sent.
   func verdicts(of node: NodeID) -> [Verdict] {
-    facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
+    let verdicts: [Verdict] = facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
+    if end.node(node)?.isAlive == true { return verdicts }
+    return verdicts.filter {
+      switch $0 {
+      case .refuses(_, _, .leaseNotExpired, _, _): true
+      case .grants(let candidate, _, let isPreVote):
+        sent.contains { $0.link == Link(from: node, to: candidate) && $0.kind == (isPreVote ? .preVoteResponse : .voteResponse) }
+      case .refuses(let candidate, _, _, _, _):
+        sent.contains { $0.link == Link(from: node, to: candidate) && Quorum.votes.replies.contains($0.kind) }
+      default: true
+      }
+    }
   }
 
   func winner(among candidates: [NodeID]) -> NodeID? {
@@ -93,6 +108,15 @@ struct FastProbe {
 extension Cluster {
   /// One timeout ends a silent leader's term, votes may split, and a leader that checks its quorum takes up to two more to step down.
   private static let electionTimeoutsMax: Int = 6
+
+  /// Ticks all clocks, delivering everything before and after each tick.
+  mutating func run(ticks: Int) {
+    deliverEverything()
+    for _ in 0..<ticks {
+      apply(.tick(nil))
+      deliverEverything()
+    }
+  }
 
   /// Ticks all clocks, delivering everything between two ticks, until the condition holds.
   ///

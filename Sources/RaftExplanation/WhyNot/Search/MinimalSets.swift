@@ -29,7 +29,7 @@ struct MinimalSets {
     for position in positions(after: chosen, size: size) {
       let set = chosen + [position]
       // A node's write steps are prefixes of one another, so a set needs at most one.
-      if chosen.contains(where: { steps[$0].isWrite(beside: steps[position]) }) { continue }
+      if chosen.contains(where: { steps[$0].isWrite(onSameDiskAs: steps[position]) }) { continue }
       if found.contains(where: { known in known.allSatisfy { isPart($0, of: set) } }) { continue }
       if hasGivenUp { return }
       var next = state
@@ -53,6 +53,6 @@ struct MinimalSets {
   }
 
   private func isPart(_ position: Int, of set: [Int]) -> Bool {
-    set.contains { $0 == position || steps[$0].isWrite(beside: steps[position]) && steps[position].writeCount < steps[$0].writeCount }
+    set.contains { $0 == position || steps[$0].isWrite(onSameDiskAs: steps[position]) && steps[position].writeCount < steps[$0].writeCount }
   }
 }

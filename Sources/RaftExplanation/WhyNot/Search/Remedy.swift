@@ -5,7 +5,7 @@ import RaftSimulation
 struct Remedy: Hashable, Sendable {
   var faults: [Fault]
   var actions: [Input]
-  /// How many ticks pass before each action. That is the time that the cluster takes to settle, if it does.
+  /// How many ticks pass before each action. With 0, it follows at once, before any delivery.
   var pauses: [Int] = []
   var outcome: Outcome
 
@@ -20,7 +20,7 @@ struct Remedy: Hashable, Sendable {
   ///   - action: the next command for a cluster that has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // Cancelling a scheduled crash restarts the node, which loses its reads and its leadership.
+    // Disarming a crash restarts the node, which loses its reads and its leadership.
     let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
     var tried: [[Fault]] = []
     var cost: Int = 0
@@ -44,13 +44,23 @@ struct Remedy: Hashable, Sendable {
         best = smaller
       }
     }
+    for position in best.pauses.indices {
+      var quicker: Remedy = best
+      quicker.pauses[position] = 0
+      if quicker.replay(on: cluster, goal: goal) == best.outcome { best = quicker }
+    }
     return best.faults.isEmpty && best.actions.isEmpty ? nil : best
   }
 
-  /// The actual outcome of following this remedy.
-  func replayed(on cluster: Cluster, goal: Goal) -> Remedy? {
-    var cost: Int = 0
-    return Self.run(faults, on: cluster, goal: goal, cost: &cost) { _, done in actions.dropFirst(done.count).first }
+  /// What really comes of following this remedy.
+  func replay(on cluster: Cluster, goal: Goal) -> Outcome? {
+    var state: Cluster = cluster.applying(faults.flatMap(\.fix))
+    for (pause, action) in zip(pauses, actions) {
+      if pause > 0 { state.run(ticks: pause) }
+      state.apply(action)
+    }
+    _ = state.advance(idleTicksMax: cluster.settings.heartbeatTicks + 1, until: goal.isDecided)
+    return goal.outcome(from: cluster, to: state)
   }
 
   private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?

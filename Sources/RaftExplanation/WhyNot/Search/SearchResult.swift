@@ -8,8 +8,8 @@ struct SearchResult {
   var wait: WhyNot.Wait?
   var remedy: Remedy?
   var isComplete: Bool = true
-  /// Whether delivering everything in order was tried, and failed.
-  var isDeliveryFutile: Bool = false
+  /// Whether delivering everything in order was tried, and failed. False if there is nothing to deliver.
+  var isDeliveryInsufficient: Bool = false
 
   /// The lowest harm score among the ways.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
@@ -20,7 +20,7 @@ struct SearchResult {
   func claims(about goal: Goal) -> [Claim] {
     if !ways.isEmpty { return ways.map { .enough(goal: goal, opening: opening, way: $0) } }
     return [
-      isDeliveryFutile ? .notEnough(goal: goal, opening: opening) : nil, wait.map { .wait(goal: goal, wait: $0) },
+      isDeliveryInsufficient && wait?.ticks != 0 ? .notEnough(goal: goal, opening: opening) : nil, wait.map { .wait(goal: goal, wait: $0) },
       remedy.map { .remedy(goal: goal, remedy: $0) },
     ].compactMap { $0 }
   }
@@ -47,7 +47,7 @@ extension Goal {
       }
       return outcome(from: cluster, to: end).map { WhyNot.Way(steps: steps, result: $0) }
     }
-    return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryFutile: search.isDeliveryFutile)
+    return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryInsufficient: search.isDeliveryInsufficient)
   }
 
   /// The same, but if there is no way, also tries letting time pass.

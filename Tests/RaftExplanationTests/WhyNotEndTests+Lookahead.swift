@@ -1,6 +1,6 @@
 /// Answers that look ahead: doomed entries, deposed leaders, pending membership changes and transfers.
 extension WhyNotEndTests {
-  static let standingCases = handovers + oldLeaders + changes
+  static let lookaheadCases = handovers + oldLeaders + changes
 
   private static let abandonment = "S2 is elected, but the new leader lacks ‘x’ at index 2, which may be lost"
 
@@ -8,85 +8,85 @@ extension WhyNotEndTests {
     // A transfer is preferred to a campaign, which would lose entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      said: ["MsgApp 13 S1>S2 and all that follows from it: S2 is elected"], unsaid: ["campaign 2", "may be lost"]),
+      present: ["MsgApp 13 S1>S2 and all that follows from it: S2 is elected"], absent: ["campaign 2", "may be lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      said: ["S1 is transferring leadership to S2"],
-      unsaid: ["campaign 2"]),
+      present: ["S1 is transferring leadership to S2"],
+      absent: ["campaign 2"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
-      said: ["Waiting is enough: after 1 tick S2 is elected"], unsaid: ["campaign 2"]),
+      present: ["Waiting is enough: after 1 tick S2 is elected"], absent: ["campaign 2"]),
     // If only a campaign works, the answer names the entries at risk.
     Case(
-      lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), said: ["After `campaign 2`", abandonment]),
+      lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),
     Case(
-      cluster: "nodes=5 classic", lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), said: [abandonment]),
-    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), unsaid: ["may be lost"]),
+      cluster: "nodes=5 classic", lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: [abandonment]),
+    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), absent: ["may be lost"]),
   ]
 
   private static let oldLeaders = [
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal", subject: .lag(1),
-      isPossible: false, said: ["has lost its quorum for term 1 without knowing it: S2 and S3 are in a higher term"],
-      unsaid: ["is the leader"]),
+      isPossible: false, present: ["has lost its quorum for term 1 without knowing it: S2 and S3 are in a higher term"],
+      absent: ["is the leader"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal",
-      subject: .commit(index: 3, content: nil), isPossible: false, said: ["has lost its quorum", "instead of ‘y’"],
-      unsaid: ["needed", "The leader,"]),
+      subject: .commit(index: 3, content: nil), isPossible: false, present: ["has lost its quorum", "instead of ‘y’"],
+      absent: ["needed", "The leader,"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; campaign 2; settle; crash 2; crash 3; heal", subject: .lag(2), isPossible: false,
-      said: ["has lost its quorum"], unsaid: ["conflict"]),
+      present: ["has lost its quorum"], absent: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      isPossible: false, said: ["has lost its quorum"], unsaid: ["would be counted", "is open"]),
+      isPossible: false, present: ["has lost its quorum"], absent: ["would be counted", "is open"]),
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
-      said: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),
-    // An old leader that can still reach a quorum counts as the leader.
+      present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),
+    // An old leader that still reaches a quorum leads.
     Case(
-      lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), unsaid: ["lost its quorum"]
+      lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), absent: ["lost its quorum"]
     ),
     // An entry in a deposed leader's log cannot commit.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1; campaign 2; settle; restart 1", subject: .commit(index: 3, content: nil),
-      isPossible: false, said: ["‘x’, proposed in event 14, is at index 2 in a part of S1's log that conflicts"],
-      unsaid: ["in no log"]),
+      isPossible: false, present: ["‘x’, proposed in event 14, is at index 2 in a part of S1's log that conflicts"],
+      absent: ["in no log"]),
     Case(
       lines: "campaign 1; settle; propose 1 w; propose 1 x; drop all; crash 1; campaign 2; settle; crash 2; restart 1",
       subject: .commit(index: 4, content: nil), isPossible: false,
-      said: ["is at index 3 in a part of S1's log that conflicts"], unsaid: ["in no log"]),
+      present: ["is at index 3 in a part of S1's log that conflicts"], absent: ["in no log"]),
   ]
 
   private static let changes = [
     Case(
       lines: "campaign 1; settle; add 4", subject: .lag(4),
-      said: [
+      present: [
         "S4 is not a member of S1's configuration. Index 2, the addition of S4, is not committed yet",
         "MsgApp 13 S1>S2 and all that follows",
       ]),
     Case(
       lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      said: ["is not a member of the cluster", "Index 2, the addition of S4"]),
+      present: ["is not a member of the cluster", "Index 2, the addition of S4"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      said: ["is a learner, and only voters can be elected", "Index 2, the addition of S4"]),
+      present: ["is a learner, and only voters can be elected", "Index 2, the addition of S4"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; apply 1 off; add 4; settle", subject: .lag(4), isPossible: false,
-      said: ["is committed, but S1 has not applied it yet", "`apply 1 on`"]),
+      present: ["is committed, but S1 has not applied it yet", "`apply 1 on`"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5", subject: .lag(5),
-      said: ["the addition of S4 and the addition of S5", "S5 catches up"]),
+      present: ["the change that adds S4 and adds S5", "S5 catches up"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
-      said: ["Index 3, the removal of S3, is not committed yet"]),
+      present: ["Index 3, the removal of S3, is not committed yet"]),
     // A pending change before the index alters the quorum, and the answer says so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
-      said: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
+      present: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5 explicit; propose 1 x", subject: .commit(index: 3, content: nil),
-      said: ["a majority of S1, S2, S3, S4 and S5, and a majority of S1, S2 and S3"]),
+      present: ["a majority of S1, S2, S3, S4 and S5, and a majority of S1, S2 and S3"]),
     Case(
-      lines: "campaign 1; settle; learner 4; propose 1 x", subject: .commit(index: 3, content: nil), unsaid: ["Once that change"]),
+      lines: "campaign 1; settle; learner 4; propose 1 x", subject: .commit(index: 3, content: nil), absent: ["Once that change"]),
   ]
 }

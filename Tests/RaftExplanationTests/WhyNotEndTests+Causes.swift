@@ -1,0 +1,43 @@
+/// Answers that must name a cause which the counts alone do not show.
+extension WhyNotEndTests {
+  private static let settled = "campaign 1; settle; "
+
+  static let causeCases = [
+    // Shrunk from classic seed 552: the append that lets S2 win overwrites an entry that only S2 has.
+    Case(
+      lines: "campaign 2; settle; propose 2 x; drop all; campaign 1; deliver 1>2; drop 2>1; deliver 1>3; deliver 3>1; deliver 1>3; crash 1",
+      subject: .elect(2), present: ["S2 is elected, but the new leader lacks ‘x’ at index 2"]),
+    Case(
+      lines: settled + "propose 1 a; deliver all; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
+      present: ["S2: has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
+    Case(
+      cluster: "nodes=5 fast", lines: settled + "propose 2 x; deliver all MsgFastProp; drop 3>1 MsgFastVote",
+      subject: .commit(index: 2, content: nil), present: ["S3: has stored a value in slot 2, but its vote has not reached S1"]),
+    Case(
+      lines: settled + "crash 1", subject: .lag(2), isPossible: false,
+      present: ["S2 has no working leader to catch up with. S1, which led term 1, is down."], absent: ["has not caught up"]),
+    Case(
+      lines: settled + "propose 1 a; deliver all; deliver all; drop all", subject: .lag(2), isPossible: false,
+      present: ["It does not know yet that index 2 is committed"]),
+    Case(
+      lines: settled + "crash 3; propose 1 a; settle; compact 1; drop all; restart 3", subject: .lag(3), present: ["S3 needs a snapshot"]),
+    Case(
+      cluster: "nodes=3 classic learners=1", lines: settled + "crash 2; crash 3; propose 1 x; deliver 1>4; deliver 4>1",
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["S4: has acknowledged index 2, but is a learner"]),
+    Case(
+      lines: settled + "propose 1 x; deliver all; deliver 2>1; crash 1; drop all", subject: .commit(index: 2, content: nil),
+      present: ["No running node knows that yet"]),
+    Case(
+      cluster: "nodes=3 classic uncommitted=4", lines: settled + "propose 1 aaaa; propose 1 bbbb", subject: .commit(index: 3, content: nil),
+      isPossible: false, present: ["its uncommitted entries have reached their limit", "To unblock it, wait 2 ticks, run `propose 1 new`"]),
+    Case(
+      lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
+      present: ["To unblock it, run `propose 1 new`, then"]),
+    Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2: would not use the fast track"]),
+    // A voter that crashes at the write of its vote never sends the grant.
+    Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
+    Case(
+      lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,
+      present: ["S3: is already in term 2"]),
+  ]
+}
