@@ -34,6 +34,11 @@ extension WhyNotEndTests {
       lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["To unblock it, run `propose 1 new`, then"]),
     Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2: would not use the fast track"]),
+    Case(
+      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: 0"]),
+    Case(
+      lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
+      present: ["S3: has a newer log: it ends at index 2"], absent: ["once earlier"]),
     // A voter that crashes at the write of its vote never sends the grant.
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
     Case(

@@ -15,7 +15,7 @@ extension WhyNotEndTests {
       absent: ["campaign 2"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
-      present: ["Waiting is enough: after 1 tick S2 is elected"], absent: ["campaign 2"]),
+      present: ["then after 1 tick S2 is elected"], absent: ["campaign 2"]),
     // If only a campaign works, the answer names the entries at risk.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),

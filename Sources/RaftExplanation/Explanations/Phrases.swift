@@ -33,7 +33,8 @@ func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
   guard values.map(\.index).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
     return list(values.map { "\($0.name) at index \($0.index)" })
   }
-  return "\(list(values.map(\.name))) at \(indexRange(first.index, last.index))"
+  let areNoops: Bool = values.count > 1 && values.allSatisfy { $0.name == EntryValue.noop.phrase }
+  return "\(areNoops ? "\(values.count) no-ops" : list(values.map(\.name))) at \(indexRange(first.index, last.index))"
 }
 
 func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }

@@ -129,7 +129,10 @@ struct CommitQuestion: Question {
         })
     else { return false }
     findings.rule = .r5
-    findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
+    // Without a tally, the count would leave out a leader that has already appended its value.
+    if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
+      findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
+    }
     findings.needs += facts(.fastQuorumLost(leader: leader, index: index))
     let favorite: ContentID? = cluster.node(leader)?.logEntry(at: index)?.content ?? candidates.first?.content
     for candidate in candidates where candidate.content != favorite {

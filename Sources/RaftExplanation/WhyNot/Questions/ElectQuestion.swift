@@ -170,6 +170,13 @@ struct ElectQuestion: Question {
     }
     let inOrder: Verdict? = responses(forecast).last
     var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
+    // "Once earlier messages arrive" would hide that the voter's log is already newer.
+    if case .wouldRespondLater(_, .refuses(_, _, .logNotUpToDate, let last, _))? = claims.first,
+      let own = state.node(voter)?.lastLogPosition,
+      case let newer = Claim.newerLog(node: voter, last: own, candidate: id, candidateLast: last), newer.holds(in: state)
+    {
+      return [newer]
+    }
     if inOrder?.isGrant != true, let request, state.network.linkStatus(of: request) == .inFlight,
       state.nextStepInput != .deliver(request.number),
       let first = responses(Forecast(state, first: request.number)).first, first.isGrant
