@@ -84,6 +84,17 @@ import Testing
     Self.expect(event, [(.fact(.decision(1, commit)), .fact(.decision(1, padded)))])
   }
 
+  @Test("A vote that waits for a write is not reported as sent", arguments: [false, true]) func queuedVote(isSlow: Bool) throws {
+    let event = try Self.transition(
+      "nodes=3 fast\(isSlow ? " slow-disks" : "")",
+      "campaign 1; settle; propose 2 x; \(isSlow ? "persist 2; " : "")drop all; propose 2 y; \(isSlow ? "persist 2; " : "")drop all; "
+        + "propose 1 z; deliver 1>2 MsgApp")
+    let texts = event.run.lines(of: event.record).map(\.text)
+    #expect(texts.contains("\(isSlow ? "prepares to send" : "sends") S1 its vote for index 3"), "\(texts)")
+    let isUnsent = event.holds(.voteNotSent(node: 2))
+    #expect(isUnsent == isSlow)
+  }
+
   @Test("A general statement is not guaranteed once its rule is switched off or its disk has failed") func assumptions() throws {
     let claim = EventClaim.guaranteed(assumptions: Assumptions(.oneVote, disks: .of(2)))
     #expect(try Self.transition("nodes=3 classic", "campaign 1").holds(claim))

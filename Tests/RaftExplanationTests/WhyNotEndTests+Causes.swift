@@ -39,6 +39,10 @@ extension WhyNotEndTests {
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
       present: ["S3: has a newer log: it ends at index 2"], absent: ["once earlier"]),
+    // The deposed leader still has the fast track open.
+    Case(
+      cluster: "nodes=3 fast", lines: settled + "campaign 2; deliver 2>3", subject: .fastTrack,
+      present: ["The fast track needs a working leader. S1 has lost its quorum"], absent: ["closed"]),
     // A voter that crashes at the write of its vote never sends the grant.
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
     Case(

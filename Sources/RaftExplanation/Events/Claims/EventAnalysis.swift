@@ -83,6 +83,8 @@ struct EventAnalysis {
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
       return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
+    case .decision(let node, .fastVoteSent(let leader, _, _, _)) where leader != node && !run.settings.isRecorded:
+      return context.sent.contains { $0.kind == .fastVote && $0.link.from == node } ? [] : [.voteNotSent(node: node)]
     case .decision(_, .fastVoteIgnored(_, let index, .outOfRange)) where isCommitted(index): return [.alreadyCommitted(index: index)]
     case .decision(let node, .fastVoteCounted(let index, _, let content, let votesForContent, let votes, let voters)):
       guard let counted = context.counted.first(where: { $0.leader == node && $0.index == index }), let own = context.summary(of: node)

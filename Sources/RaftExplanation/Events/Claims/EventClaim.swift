@@ -27,6 +27,8 @@ indirect enum EventClaim: Hashable, Sendable {
   case nothingSent
   /// With `only`, the proposal went to no other node.
   case proposalSent(node: NodeID, index: LogIndex, only: NodeID?)
+  /// The node's fast vote did not leave in this event: it waits for a write, or the node crashed.
+  case voteNotSent(node: NodeID)
   case countsOwnEntries(node: NodeID, index: LogIndex)
   case countsOwnVote(node: NodeID)
   case lyingDisk(node: NodeID)

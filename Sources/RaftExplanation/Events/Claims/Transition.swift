@@ -55,6 +55,7 @@ struct Transition {
       let proposals: [InFlightMessage] = sent.filter { $0.sender == node && $0.message.kind == .fastProposal && $0.message.index == index }
       let receivers: Set<NodeID> = Set(proposals.map(\.message.to))
       return only.map { receivers == [$0] } ?? ever(node) { $0.tracker.progress.ids.allSatisfy { $0 == node || receivers.contains($0) } }
+    case .voteNotSent(let node): return !sent.contains { $0.sender == node && $0.message.kind == .fastVote && !$0.message.reject }
     case .countsOwnEntries(let node, let index): return now(node) { $0.role != .leader || $0.tracker.progress.hasMatched(index, node) }
     case .countsOwnVote(let node): return now(node) { $0.role == .leader || $0.campaignVote(of: node) == true }
     case .lyingDisk(let node): return before.node(node)?.isDiskLying == true

@@ -110,7 +110,8 @@ extension EventWording {
         )
         .inGeneral("A node reports its slots when it votes in an election.")
     case .fastVoteSent(let leader, _, let first, let last):
-      let text: String = leader == node ? "votes" : "sends \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
+      let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
+      let text: String = leader == node ? "votes" : "\(verb) \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
       return line(node, "\(text) for \(indexRange(first, last))", .selfApproved, .l4)
         .because("A vote reports what \(name) has stored in a slot. The leader counts the votes for each value.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):

@@ -103,6 +103,7 @@ struct EventWording {
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
     case .nothingSent: "No message is sent"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
+    case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .countsOwnEntries(let node, let index):
       "As the leader, \(nodeName(node)) now counts itself as having the entries up to index \(index)"
     case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"

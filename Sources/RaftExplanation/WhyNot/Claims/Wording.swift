@@ -45,7 +45,7 @@ struct Wording {
     case .notYet(.commit(let index, let content)):
       (nil, content.map { "\(explainer.quoted($0)) is not committed at index \(index)" } ?? "index \(index) is not committed")
     case .notYet(.elect(let node)): (node, "is not the leader")
-    case .notYet(.fastTrack): (nil, "the fast track is closed")
+    case .notYet(.fastTrack): (nil, "the fast track needs a working leader")
     case .notYet(.read(let number)): (nil, "read \(number) has not been answered")
     case .notYet(.lag(let node)): (node, "has not caught up")
     case .noSuchNode(let node): (nil, "there is no \(nodeName(node))")
