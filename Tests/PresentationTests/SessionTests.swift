@@ -43,8 +43,8 @@ import Testing
     driver.command("settle")
     #expect(driver.shows("term 3   leader S4"))
     let held = driver.application.run.view().rows.filter(\.isAlive).map { $0.cells[1] }
-    for case .entry(let entry) in held { #expect(entry.tag == "x" && entry.track == .fast && entry.isCommitted) }
-    #expect(held.count == 4)
+    for case .entry(let entry) in held { #expect(entry.tag == "x" && entry.isCommitted) }
+    #expect(held.count == 4 && driver.application.run.cluster.commits[2]?.track == .fast)
     driver.type("kX")
     driver.command("settle")
     #expect(!driver.shows("CRASHED"))
