@@ -98,41 +98,46 @@ extension SequenceRow {
   /// How many rows back a message looks for its group.
   private static let lookBack: Int = 24
 
+  /// Lets a message skip most rows without comparing their text.
+  private enum Outline {
+    case messages(contentHash: Int)
+    case note
+    case fault
+  }
+
   /// Groups messages into rows in the order of sending, places the notes between them, and folds routine messages away.
   public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
+    var outlines: [Outline] = []
     var notes: ArraySlice<SequenceNote> = notes[...]
     // Sorting small keys is much cheaper than moving the messages.
     let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
     for key in order.sorted(by: <) {
       let message: MessageView = messages[key.position]
-      while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows) }
-      if !merge(message, into: &rows) { rows.append(.messages(MessageGroup(message))) }
+      while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
+      add(message, to: &rows, &outlines)
     }
-    for note in notes { insert(note, into: &rows) }
+    for note in notes { insert(note, into: &rows, &outlines) }
     return rows.filter { $0.isPending || $0.group?.messages.allSatisfy(\.isRoutine) != true }
   }
 
-  private static func merge(_ message: MessageView, into rows: inout [SequenceRow]) -> Bool {
+  private static func add(_ message: MessageView, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {
+    let hash: Int = message.content.hashValue
     for position in rows.indices.suffix(lookBack).reversed() {
-      switch rows[position] {
-      case .messages(var group):
-        guard group.accepts(message) else { continue }
-        // Removed first, so that appending does not copy the group.
-        rows.remove(at: position)
-        group.append(message)
-        rows.insert(.messages(group), at: position)
-        return true
-      case .note(let note):
-        // A message sent after a fault must not appear above it.
-        if !note.kind.isConsequence && !note.kind.isOpening { return false }
-      }
+      // A message sent after a fault must not appear above it.
+      if case .fault = outlines[position] { break }
+      guard case .messages(hash) = outlines[position], case .messages(var group) = rows[position], group.accepts(message) else { continue }
+      // Removed first, so that appending does not copy the group.
+      rows.remove(at: position)
+      group.append(message)
+      return rows.insert(.messages(group), at: position)
     }
-    return false
+    rows.append(.messages(MessageGroup(message)))
+    outlines.append(.messages(contentHash: hash))
   }
 
   /// A commit goes directly below the replies that caused it, so that its delays can be counted, unless that would move it above a fault.
-  private static func insert(_ note: SequenceNote, into rows: inout [SequenceRow]) {
+  private static func insert(_ note: SequenceNote, into rows: inout [SequenceRow], _ outlines: inout [Outline]) {
     var position: Int = rows.count
     // Limiting the search keeps the rows of a long run linear in time.
     let recent: Range<Int> = rows.indices.suffix(10 * lookBack)
@@ -147,5 +152,6 @@ extension SequenceRow {
       }
     }
     rows.insert(.note(note), at: position)
+    outlines.insert(note.kind.isConsequence || note.kind.isOpening ? .note : .fault, at: position)
   }
 }

@@ -120,6 +120,19 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
+  @Test("A view with few tallies has the same first ones, and as many open ones") func limitedTallies() throws {
+    var run = try elected(then: (0..<12).map { "propose 2 v\($0)" } + ["settle"])
+    var mostSkipped = 0
+    for event in stride(from: 1, through: run.eventCount, by: 7) {
+      run.seek(to: event)
+      let (whole, limited) = (run.clusterView(indexes: 1...1).tallies, run.clusterView(indexes: 1...1, tallyCount: 6).tallies)
+      #expect(limited.prefix(6) == whole.prefix(6), "event \(event)")
+      #expect(limited.count { $0.outcome == .open } == whole.count { $0.outcome == .open }, "event \(event)")
+      mostSkipped = max(mostSkipped, limited.count(where: \.options.isEmpty))
+    }
+    #expect(mostSkipped > 0)
+  }
+
   @Test("The page opens at the cursor") func opening() throws {
     var run = try scenario("fast-commit")
     for event in [run.eventCount, 7] {

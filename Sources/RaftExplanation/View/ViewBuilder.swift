@@ -127,17 +127,23 @@ extension ViewBuilder {
 
 extension ViewBuilder {
   /// The leader's tallies, including the votes in flight.
-  var tallies: [TallyView] {
+  var tallies: [TallyView] { lazyTallies.map { $0.view() } }
+
+  /// The same, built on demand, because each tally scans every vote in flight.
+  var lazyTallies: [(index: LogIndex, view: () -> TallyView)] {
     guard let leader, let raft = leader.raft else { return [] }
     let votes = cluster.network.messages.filter {
       $0.message.kind == .fastVote && $0.message.to == leader.id && !$0.message.reject && $0.message.term == raft.replica.term
     }
     let voters = raft.replica.tracker.config.voters.voters.ids
     let counted = raft.fastStatus.tallies
-    let open = undecidedIndexes(votes, raft.replica).filter { index in !counted.contains { $0.index == index } }
+    let countedIndexes: Set<LogIndex> = Set(counted.map(\.index))
+    let open = undecidedIndexes(votes, raft.replica).filter { !countedIndexes.contains($0) }
     // Add empty tallies for indexes that so far have only votes in flight or an entry in the leader's own slot.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
-    return (counted + waiting).sorted { $0.index < $1.index }.map { tally($0, votes: votes, voters: voters) }
+    return (counted + waiting).sorted { $0.index < $1.index }.map { source in
+      (source.index, { tally(source, votes: votes, voters: voters) })
+    }
   }
 
   /// The uncommitted indexes for which the leader has a slot entry or an incoming vote, sorted.

@@ -63,7 +63,7 @@ struct PageEvents {
     if isRoutine { members.append(("routine", "true")) }
     if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
-    // The tallies compare every open index with every message, so the interval grows with the square.
+    // The interval grows faster than the cost of a view, so the cost per event stays bounded.
     let load: Int = run.cluster.waitingCount / Self.busyMessageCount
     let distance: Int = record.number - lastShown
     if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
@@ -77,7 +77,8 @@ struct PageEvents {
     let kept: [SequenceRow]? = isRoutine && isIdle ? restingRows : nil
     let last: LogIndex = max(run.indexLast, 1)
     let changed: ClosedRange<LogIndex>? = logChanges.take(from: run)
-    var view: ClusterView = run.clusterView(indexes: changed ?? last...last, history: kept == nil ? history : MessageHistory())
+    var view: ClusterView = run.clusterView(
+      indexes: changed ?? last...last, history: kept == nil ? history : MessageHistory(), tallyCount: ViewEncoder.tallyCount)
     if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence

@@ -7,7 +7,7 @@ import TextFormats
 ///
 /// Consecutive views are nearly equal, so each node, row and tally is stored once in ``parts`` and referred to by its position.
 struct ViewEncoder {
-  private static let tallyCount: Int = 6
+  static let tallyCount: Int = 6
   private static let writeCount: Int = 3
 
   private(set) var parts: [String] = []

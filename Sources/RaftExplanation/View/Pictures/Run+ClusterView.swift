@@ -9,7 +9,8 @@ extension Run {
   /// - Parameters:
   ///   - indexes: The log indexes to show, clamped to those that exist. Nil shows all of them.
   ///   - history: The past that the sequence diagram shows. Nil shows the most recent events.
-  public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil) -> ClusterView {
+  ///   - tallyCount: The number of tallies that the caller draws. Later ones may be missing, or have only a title if they are open.
+  public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     let history: MessageHistory = history ?? messageHistory(from: cursor - Self.eventsShownBefore + 1)
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
     let rows: [NodeRow] = details.rows
@@ -27,7 +28,7 @@ extension Run {
     view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }
     view.sequence = SequenceRow.rows(
       messages: history.messages.map(messages.view) + view.messages, notes: history.notes.map { $0.note(values) })
-    view.tallies = TallyViewBuilder(details: details, values: values).tallies
+    view.tallies = TallyViewBuilder(details: details, values: values, countMax: tallyCount).tallies
     view.membership = details.members.summary(in: view)
     view.violatedProperty = cluster.violations.first?.checker
     return view

@@ -6,6 +6,8 @@ import RaftSimulation
 struct TallyViewBuilder {
   let details: ViewBuilder
   let values: ValueNames
+  /// The number of tallies to build in full. Later ones have only a title if they are open, and may be missing otherwise.
+  var countMax: Int = .max
 
   private static let recentCommitCount: Int = 12
   private var cluster: Cluster { details.cluster }
@@ -14,22 +16,28 @@ struct TallyViewBuilder {
     let builder: CountBuilder = details.counts
     let counts: [CountView] = builder.open
     let elections: [VoteTally] = counts.filter(\.isElection).map(tally)
-    let fast: [VoteTally] = details.tallies.filter { cluster.commits[$0.index] == nil }.map(tally)
+    let fast: [VoteTally] = details.lazyTallies.filter { cluster.commits[$0.index] == nil }.enumerated().map { (position, source) in
+      position < countMax ? tally(source.view()) : VoteTally(title: "index \(source.index)", purpose: .fastTrack)
+    }
+    let room: Int = min(countMax - fast.count, Self.recentCommitCount)
     let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // A recovery stays on top until the new leader has committed its result.
     guard recovered.isCommitted else {
-      return elections + reports.open + recovered.tallies + fast + others + decided(builder.finished, with: [])
+      return elections + reports.open + recovered.tallies + fast + others + decided(builder.finished, with: [], commitCount: room)
     }
-    return elections + reports.open + fast + others + decided(builder.finished, with: recovered.tallies.map { (recovered.event, $0) })
+    return elections + reports.open + fast + others
+      + decided(builder.finished, with: recovered.tallies.map { (recovered.event, $0) }, commitCount: room)
   }
 
   /// The recent commits, the last election and the last read, newest first.
-  private func decided(_ finished: [CountView], with reports: [(event: Int, tally: VoteTally)]) -> [VoteTally] {
+  private func decided(_ finished: [CountView], with reports: [(event: Int, tally: VoteTally)], commitCount: Int) -> [VoteTally] {
+    guard commitCount > 0 else { return [] }
     var found: [(event: Int, tally: VoteTally)] = finished.map { ($0.event, tally($0)) } + reports
     var index: LogIndex = cluster.commits.lastIndex
-    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), let commit = cluster.commits[index] {
+    let end: Int = found.count + commitCount
+    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < end, let commit = cluster.commits[index] {
       if let tally = tally(commit) { found.append((commit.event, tally)) }
       index -= 1
     }
