@@ -111,6 +111,15 @@ private struct Respeller {
     #expect(try play("| {S1|leader}\npage {S3|leader} leads\n| Text.").lesson.warnings.map(\.line) == [8])
   }
 
+  @Test func claimsTakeWhatTheScreenPrints() throws {
+    let playback = try play(
+      "propose 2 x1\n| {no-op t1 ✓ ( x1 )|log 2} {S1–S3|members voters} {none|aware 2}\n? leader: Who?\n* S2\n+ S1\n* tick\n| So.")
+    #expect(playback.stops[0].question?.options.map(\.text) == ["S2", "S1"])
+    for claim in ["{no-op t1 ✓ [ x1 t1 ]|log 2}", "{S1-S2|members voters}", "{none|aware 1}"] {
+      #expect(throws: ScenarioFailure.self) { try play("propose 2 x1\n| " + claim) }
+    }
+  }
+
   @Test func bracesListsAndRepeats() throws {
     let playback = try play(
       #"""

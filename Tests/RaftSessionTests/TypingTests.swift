@@ -19,12 +19,22 @@ import Testing
     ("crash 2", ["1. crash 2", "12) crash 2", " `crash 2` ", "crash 2 // the proposer"]), ("put 2 // //", ["put 2 // //"]),
     ("crash 2 before write", ["stop 2 Before-Write"]), ("forget-leader 2", ["forget leader 2", "Forget_Leader 2"]),
     ("latency 1 3 80", ["latency 1-3 80ms", "latency 1 3 80 ms", "latency 1-3 0.08s", "latency 1-3 80000µs"]),
-    ("loss 1>3 20", ["loss 1>3 20%", "loss 1>3 20 %"]), ("delay 14 by 2000", ["delay 14 BY 2 s"]),
+    ("loss 1>3 20", ["loss 1>3 20%", "loss 1>3 20 %", "loss 1>3,20"]), ("delay 14 by 2000", ["delay 14 BY 2 s"]),
     ("tick 1000", ["tick 1,000", "tick 1000 times"]), ("fast off", ["Fast OFF", "fast false"]),
     ("deliver S5>S1 MsgFastVote", ["deliver S5 → S1 FastVote", "deliver 5 > 1 MSGFASTVOTE"]),
     ("configure 3 prevote=on", ["configure 3 PreVote = ON", "configure 3 pre-vote true"]),
     ("joint add 6 remove 2", ["joint Add S6, Remove S2"]), ("expect members 1 1 2 3", ["expect members S1: S1, S2, and S3"]),
     ("expect leader none", ["assert leader Nobody"]), ("expect fast-track open", ["expect Fast Track open"]),
+    ("cut 1>2 1>3", ["cut S1→S2,S3", "cut S1→S2-S3", "cut 1->2,3"]), ("loss 1>2 1>3 20", ["loss 1>2,3 20%"]),
+    ("cut 4>3 5>3", ["cut S4,S5→S3"]), ("cut 1>2", ["cut 1 to 2"]),
+    ("partition 1 2 | 3 4 5", ["Partitioned: S1 S2 | S3 S4 S5", "partition S1,S2 | S3-S5", "partition 1..2 | 3–5"]),
+    ("deliver all MsgFastProp from 3", ["deliver S3→all propose"]), ("block 1>3 MsgApp", ["cut 1>3 append"]),
+    ("deliver 14", ["deliver #14", "`deliver #14`", "deliver #14 # the vote", "deliver 14 #15"]), ("delay 14 by 5", ["delay #14 by 5"]),
+    ("put 2 k v", ["put 2 k=v", "put 2 ‘k=v’", "put 2 k = v"]), ("put 2 k =", ["put 2 k = // a sign"]),
+    ("put 2 a=b c", ["put node 2 a=b c"]),
+    ("transfer 2", ["transfer to S2", "transfer leadership to 2"]), ("crash leader", ["kill the leader"]),
+    ("expect leader 1", ["expect leader is S1", "expect leader = 1"]), ("expect slot 2 3 y", ["expect slot 2 index 3 ( y )"]),
+    ("expect committed 2 x at 1", ["expect committed 2 x ✓ at 1", "expect committed 2 [ x ] at 1"]),
   ]
 
   @Test(arguments: spellings) func spelling(clean: String, typed: [String]) throws {
@@ -40,6 +50,15 @@ import Testing
       "Cluster: Nodes = 3, Seed = 7, Classic, Pre-Vote, Slow Disks, election = 20 ticks, latency = 80 ms, break = m4, m8",
       "cluster nodes 3 seed:7 fast=off prevote=on checkquorum=no slow_disks break=M4,M8 election=20 latency=0.08s",
     ] { #expect(try ScenarioSettings.parse(line) == clean, "\(line)") }
+    let lines = "nodes = 3\ncluster classic prevote slow-disks break=M4,M8\nSeed=7\nelection =20, latency = 80ms\nlatency 1 2 5"
+    #expect(try Scenario.parse(lines, file: "f").settings == clean)
+  }
+
+  @Test func allStandsForTheOtherNodesInALink() throws {
+    var (typed, clean) = (Run(settings: ClusterSettings(nodeCount: 3)), Run(settings: ClusterSettings(nodeCount: 3)))
+    for line in ["cut S1→all", "cut all-2"] { try typed.perform(line: "\(try #require(try Command.parse(line)))") }
+    try clean.perform(line: "cut 1>2 1>3 2-1 2-3")
+    #expect(typed.cluster.network.cutLinks == clean.cluster.network.cutLinks)
   }
 
   @Test(
@@ -51,6 +70,8 @@ import Testing
       ("expect comitted 2 x", "did you mean \"committed\"?"), ("crash laeder", "did you mean \"leader\"?"),
       ("cut 1>3 AppendEntires", "did you mean \"AppendEntries\"?"), ("cluster nodse=3", "did you mean \"nodes\"?"),
       ("repaet 3", "did you mean \"repeat\"?"), ("frobnicate", "unknown command"), ("expect foo", "a claim such as"),
+      ("fast of", "did you mean \"off\"?"), ("partition 1-3", "expected a node"), ("put 2 a=b=c", "expected a value"),
+      ("tick\nnodes = 3", "comes too late"), ("expect role 2 learner", "role is follower"),
     ])
   func refusal(line: String, cause: String) {
     let message = #expect(throws: ScenarioError.self) { try Scenario.parse(line, file: "f") }?.description ?? ""
@@ -64,6 +85,31 @@ import Testing
     #expect(try Scenario.parse(scenario.text, file: "f").warnings == [])
   }
 
+  @Test(
+    "A claim about a near miss of a proposed value keeps its meaning and gets a warning",
+    arguments: ["[x]", "(x)", "{x}", "\"[x t1]\"", "\"x t1 ✓\"", "\"x t1 ok\"", "x✓", "[x1]!", "[x:1]", "X", "*x*"].map {
+      ("committed 2 \($0)", "\"x\"?")
+    } + [
+      ("slot 2 2 (x)", "\"x\"?"), ("committed 3 word", "\"k=word\"?"), ("committed 1 .", "\"no-op\"?"),
+      ("committed 1 [no-op]", "\"no-op\"?"),
+      ("committed 3 ‘k=wo…’", "in full"), ("committed 3 k=wo~", "in full"), ("committed 3 [+4]", "part of the value"),
+      ("value 2 K word", "\"k\"?"), ("read 2 k [word]", "\"word\"?"),
+    ])
+  func nearMiss(claim: String, hint: String) throws {
+    let text = "campaign 1\nsettle\npropose 2 x\nsettle\nput 2 k word\nsettle\nexpect not \(claim)"
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f"), file: "f")
+    #expect(runner.scenario.warnings.map(\.line) == [7] && runner.scenario.warnings.first?.message.hasSuffix(hint) == true)
+    #expect(runner.runToEnd() == .passed(eventCount: runner.run.cursor, expectationCount: 1))
+  }
+
+  @Test func valuesThatTheFileUsesGetNoWarning() throws {
+    let claims = ["[x]", "x1", "y", "noop", "+4", "·"].map { "expect not committed 9 \($0)\n" }.joined()
+    #expect(try Scenario.parse("propose 1 x\npropose 1 4\n\(claims)contend 1 [x] 2 x1", file: "f").warnings == [])
+  }
+
+  @Test(arguments: ["expect committed 2 [x t9]", "drop all vote"])
+  func aLineThatMeansLessThanItSeemsGetsAWarning(line: String) throws { #expect(try Command.parse(line)?.warnings.count == 1) }
+
   private func holds(_ claim: String) throws -> Bool {
     let text = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 x\nsettle\nadd 4\nsettle\npropose 1 \"\"\nsettle\nexpect \(claim)"
     var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f"), file: "f")
@@ -72,7 +118,10 @@ import Testing
     return false
   }
 
-  @Test(arguments: ["committed 2 ‘x’", "committed 1 no-op", "committed 3 +4", "committed any \"\""])
+  @Test(arguments: [
+    "committed 2 ‘x’", "committed 1 no-op", "committed 3 +4", "committed any \"\"", "committed 2 x t1 ✓", "committed 2 [ x t1 ]",
+    "committed 1 no-op t1✓",
+  ])
   func printedValues(claim: String) throws { #expect(try holds(claim) && !holds("not " + claim)) }
 
   @Test func printedLogs() throws {

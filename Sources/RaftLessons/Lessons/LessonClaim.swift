@@ -14,16 +14,22 @@ enum LessonClaim {
   static func agrees(_ claimed: String, with answer: String) -> Bool {
     if let listed: Set<NodeID> = nodes(in: answer), listed == nodes(in: claimed) { return true }
     if ["[", "("].contains(answer.unicodeScalars.first) && PrintedForms.plainLog(claimed) == PrintedForms.plainLog(answer) { return true }
+    if answer == "nobody" && normal(claimed) == "none" { return true }
     let scalars: String.UnicodeScalarView = claimed.unicodeScalars
     let isQuoted: Bool = [scalars.first, scalars.last].allSatisfy { $0.map("\"'`“”„".unicodeScalars.contains) == true }
     return normal(claimed) == normal(answer) || isQuoted && normal(String(scalars.dropFirst().dropLast())) == normal(answer)
   }
 
-  /// The nodes of a list such as `S1, S2, and S4`. Nil if the text is anything else.
+  /// The nodes of a list such as `S1, S2, and S4` or `S2-S5`. Nil if the text is anything else.
   static func nodes(in text: String, acceptingNumbers: Bool = false) -> Set<NodeID>? {
     let words: [String] = Keyword.folded(text).unicodeScalars.split { $0 == "," || SourceText.isSpace($0) }.map { String($0) }
-    let nodes: [NodeID?] = words.filter { $0 != "and" && $0 != "&" }.map {
-      $0.hasPrefix("s") ? NodeID($0.dropFirst()) : acceptingNumbers ? NodeID($0) : nil
+    let nodes: [NodeID?] = words.filter { $0 != "and" && $0 != "&" }.flatMap { (word: String) -> [NodeID?] in
+      if let (_, first, last) = word.wholeMatch(of: /s([1-9])-s([1-9])/)?.output, let low = UInt64(first), let high = UInt64(last),
+        low < high
+      {
+        return (low...high).map { NodeID($0) }
+      }
+      return [word.hasPrefix("s") ? NodeID(word.dropFirst()) : acceptingNumbers ? NodeID(word) : nil]
     }
     return nodes.isEmpty || nodes.contains(nil) ? nil : Set(nodes.compactMap(\.self))
   }

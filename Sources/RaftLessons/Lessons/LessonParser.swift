@@ -47,8 +47,10 @@ struct LessonParser {
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
-    // Word processors turn the hyphen of an option into a dash or a bullet.
-    let marker: Unicode.Scalar? = line.first == "•" ? "-" : keyword.unicodeScalars.first
+    // Editors turn the hyphen of an option into a dash or a bullet. Elsewhere, `*` may precede a command.
+    var isAfterQuestion: Bool { if case .question? = lesson.pages.last?.items.last { true } else { false } }
+    let isBullet: Bool = line.first == "•" || line.first == "*" && isAfterQuestion && (try? Command.parse(rawLine)) == nil
+    let marker: Unicode.Scalar? = isBullet ? "-" : keyword.unicodeScalars.first
     let directive: Directive? = Self.directives[keyword]
     guard directive != nil || ["|", "?", "-", "+"].contains(marker) else { return try readCommand(rawLine, keyword: keyword) }
     if commands.openBlockLine != nil { throw CommandSyntaxError("only commands can be repeated", expected: "end before this line") }
@@ -151,7 +153,15 @@ extension LessonParser {
   private mutating func query(_ text: Scalars) throws(CommandSyntaxError) -> LessonQuery {
     var warnings: [String] = []
     defer { for warning in warnings { warn(warning) } }
-    return try LessonQuery.parse(String(String.UnicodeScalarView(text)), warnings: &warnings)
+    let query: LessonQuery = try LessonQuery.parse(String(String.UnicodeScalarView(text)), warnings: &warnings)
+    guard warnings.isEmpty else { return query }
+    switch query {
+    case .holders(_, let value), .index(let value), .votes(_, let value?), .reports(_, let value):
+      commands.checkValues(of: .committed(CommitExpectation(index: nil, tag: value)), line: lineNumber)
+    case .value(let node, let key), .read(let node, let key): commands.checkValues(of: .value(node, key: key, value: nil), line: lineNumber)
+    default: break
+    }
+    return query
   }
 
   /// Text in which claims are not supported. Warns if it seems to contain one, since it would silently go unchecked.

@@ -111,11 +111,18 @@ extension LessonPlayback {
     for span in spans {
       guard let query = span.claim else { continue }
       let answer = try answer(query, line: span.line)
-      guard LessonClaim.agrees(span.text, with: answer) else {
+      guard agrees(span.text, with: answer, to: query) else {
         throw failure(span.line, "the text says \"\(span.text)\", but it is \"\(answer)\"")
       }
       claimCount += 1
     }
+  }
+
+  private func agrees(_ text: String, with answer: String, to query: LessonQuery) -> Bool {
+    if LessonClaim.agrees(text, with: answer) { return true }
+    // A log may also be in the screen's notation.
+    guard case .log(let node) = query, case .holds = run.check(.log(node, text)) else { return false }
+    return true
   }
 
   /// Checks the prose outside claims: nodes, indexes, terms, values at indexes and sizes of groups.
@@ -133,7 +140,7 @@ extension LessonPlayback {
     pending = nil
     let answer = try answer(question.query, line: question.line)
     if question.isPointedAt { return try takeAnswer(answer, to: question) }
-    for option in question.options where LessonClaim.agrees(option.text, with: answer) != option.isRight {
+    for option in question.options where agrees(option.text, with: answer, to: question.query) != option.isRight {
       let mark = option.isRight ? "is marked as right" : "is marked as wrong"
       throw failure(question.line, "the option \"\(option.text)\" \(mark), but the answer is \"\(answer)\"")
     }

@@ -40,7 +40,10 @@ extension Expectation {
       return .committed(try CommitExpectation.read(isNegated: true, from: &reader))
     }
     if reader.take("committed") { return .committed(try CommitExpectation.read(isNegated: false, from: &reader)) }
-    if reader.take("leader") { return .leader(reader.take("none") ? nil : try reader.node()) }
+    if reader.take("leader") {
+      reader.skip("is", "=")
+      return .leader(reader.take("none") ? nil : try reader.node())
+    }
     if reader.take("delays") {
       let isEverywhere = reader.take("everywhere")
       return .delays(try reader.number("a number of message delays"), isEverywhere: isEverywhere)
@@ -66,7 +69,11 @@ extension Expectation {
     if reader.take("unanswered") { return .unanswered(try reader.node(), key: try reader.text("a key")) }
     if reader.take("up") { return .alive(try reader.node(), true) }
     if reader.take("down") { return .alive(try reader.node(), false) }
-    if reader.take("slot") { return .slot(try reader.node(), try reader.index(), try reader.textOrNone("a value or none")) }
+    if reader.take("slot") {
+      let (node, index): (NodeSelector, LogIndex) = (try reader.node(), try reader.index())
+      reader.unwrapLogBlock()
+      return .slot(node, index, try reader.textOrNone("a value or none"))
+    }
     if reader.take("log") { return .log(try reader.node(), try log(from: &reader)) }
     if reader.take("applied") { return .applied(try reader.node(), LogIndex(try reader.number("an index"))) }
     if reader.take("value") {
@@ -102,7 +109,9 @@ extension Expectation {
   }
 
   private static func role(from reader: inout TokenReader) throws(CommandSyntaxError) -> Role {
+    reader.skip("is", "=")
     for role in Role.allCases where reader.take(role.word) { return role }
+    if reader.keyword == "learner" { throw CommandSyntaxError("a learner's role is follower", expected: "members to check the voters") }
     throw reader.unexpected("a role (\(Role.allCases.map(\.word).joined(separator: ", ")))")
   }
 
@@ -116,6 +125,7 @@ extension Expectation {
 extension CommitExpectation {
   static func read(isNegated: Bool, from reader: inout TokenReader) throws(CommandSyntaxError) -> CommitExpectation {
     let index: LogIndex? = reader.take("any") ? nil : try reader.index("an index or any")
+    reader.unwrapLogBlock()
     var claim = CommitExpectation(isNegated: isNegated, index: index, tag: try reader.text("a value"))
     if reader.keyword == "all" || reader.take("at") { claim.node = try reader.nodeOrAll() }
     if reader.take("fast") { claim.track = .fast } else if reader.take("classic") { claim.track = .classic }

@@ -9,7 +9,9 @@ package struct LinksParameter: InputParameter {
   package var usage: String { "NODE NODE | NODE>NODE … | NODE-NODE …" }
   package var words: [WordKind] { [.link] }
 
-  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> [LinkSelector] { try reader.links() }
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> [LinkSelector] {
+    try reader.links(endsLine: isCutting != nil)
+  }
   package func text(_ written: [LinkSelector]) -> String { LinkSelector.words(for: written) }
 
   package func resolve(_ written: [LinkSelector], in run: Run) throws(CommandFailure) -> [[Link]] {
@@ -67,9 +69,17 @@ package struct GroupsParameter: Parameter {
     if hasTightComma && words.count > 1 && !reader.remainingWords.contains("|") {
       throw CommandSyntaxError("it is unclear where a group ends", expected: "| between the groups, as in partition 1,2 | 3,4,5")
     }
+    // In a single group, `1-3` could be meant as a link.
+    let allowsRanges: Bool = reader.remainingWords.contains("|")
     var groups: [[NodeSelector]] = [[]]
     repeat {
-      if reader.take("|") { groups.append([]) } else { groups[groups.count - 1].append(try reader.node()) }
+      if reader.take("|") {
+        groups.append([])
+      } else if allowsRanges, let nodes: [NodeSelector] = reader.nodeRange() {
+        groups[groups.count - 1] += nodes
+      } else {
+        groups[groups.count - 1].append(try reader.node())
+      }
     } while !reader.isAtEnd || groups.allSatisfy(\.isEmpty)
     return groups.filter { !$0.isEmpty }
   }

@@ -24,7 +24,11 @@ package struct NodeParameter: InputParameter {
   package var words: [WordKind] { [takesAll ? .nodeOrAll : .node] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeSelector {
-    takesAll ? try reader.nodeOrAll() : try reader.node()
+    if requirement == .successor {
+      reader.skip("leadership")
+      reader.skip("to")
+    }
+    return takesAll ? try reader.nodeOrAll() : try reader.node()
   }
 
   package func text(_ written: NodeSelector) -> String { "\(written)" }

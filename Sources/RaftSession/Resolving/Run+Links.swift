@@ -6,10 +6,12 @@ extension Run {
   func links(_ selectors: [LinkSelector]) throws(CommandFailure) -> [Link] {
     var links: Set<Link> = []
     for selector in selectors {
-      let from = try known(selector.from)
-      let to = try known(selector.to)
-      if from == to { throw impossible("a node has no link to itself") }
-      links.formUnion(selector.isOneWay ? [Link(from: from, to: to)] : Link.both(from, to))
+      let senders: [NodeID] = selector.from == .all ? cluster.nodes.map(\.id) : [try known(selector.from)]
+      let receivers: [NodeID] = selector.to == .all ? cluster.nodes.map(\.id) : [try known(selector.to)]
+      if senders.count == 1 && senders == receivers { throw impossible("a node has no link to itself") }
+      for from in senders {
+        for to in receivers where to != from { links.formUnion(selector.isOneWay ? [Link(from: from, to: to)] : Link.both(from, to)) }
+      }
     }
     return links.sorted()
   }

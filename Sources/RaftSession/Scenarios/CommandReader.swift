@@ -21,7 +21,11 @@ package struct CommandReader {
 
   package private(set) var settings: ClusterSettings = ClusterSettings()
   package private(set) var settingsLine: Int?
-  package private(set) var warnings: [FileWarning] = []
+  /// The words of the `cluster` line, and of settings on lines of their own.
+  private var settingWords: [Token] = [Token("cluster")]
+  private var hasClusterLine: Bool = false
+  private var lineWarnings: [FileWarning] = []
+  private var values: ClaimedValues = ClaimedValues()
   private var blocks: [Block] = []
   /// The steps of the open blocks.
   private var pending: [Scenario.Step] = []
@@ -32,16 +36,21 @@ package struct CommandReader {
   /// The line of the innermost `repeat` that has no `end` yet.
   package var openBlockLine: Int? { blocks.last?.line }
 
+  /// The warnings for the whole file, in the order of its lines. A recorded run's values are not in its commands.
+  package var warnings: [FileWarning] { (lineWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line } }
+
   package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")
 
   /// Returns the steps that this line completes. Steps inside a block are held back until its `end`.
   package mutating func read(_ line: String, number: Int) throws(CommandSyntaxError) -> [Scenario.Step] {
-    let words: [Token] = try Token.commandWords(of: line)
+    let words: [Token] = try Command.words(of: line)
     var reader: TokenReader = TokenReader(words, usage: "repeat COUNT … end")
     if reader.take("cluster") {
-      if settingsLine != nil { throw CommandSyntaxError("a second cluster line", expected: "only one") }
-      if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }
-      (settings, settingsLine) = (try ScenarioSettings.parse(words), number)
+      if hasClusterLine { throw CommandSyntaxError("a second cluster line", expected: "only one") }
+      hasClusterLine = true
+      try addSettings(words.dropFirst(), line: number)
+    } else if ScenarioSettings.isAssignment(words) {
+      try addSettings(words[...], line: number)
     } else if reader.take("repeat") {
       let count: Int = try reader.number(
         "a count (1 to \(InputLimits.repeatCount))", in: 1...InputLimits.repeatCount, units: ["times", "x"])
@@ -53,14 +62,24 @@ package struct CommandReader {
       try closeBlock()
     } else if let command: Command = try Command.parse(words) {
       try grow(by: Size(commands: 1, valueBytes: command.claim == nil ? command.valueByteCount : 0, events: command.eventCountMin))
-      warnings += command.warnings.map { FileWarning(line: number, message: $0) }
+      lineWarnings += command.warnings.map { FileWarning(line: number, message: $0) }
+      values.add(command, line: number, checksClaim: command.warnings.isEmpty)
       pending.append(Scenario.Step(line: number, text: SourceText.trimmed(line), command: command))
     } else if SourceText.trimmed(line).unicodeScalars.contains(where: SourceText.isRareLineBreak) {
-      warnings.append(FileWarning(line: number, message: "this comment contains a soft line break; the text after it is ignored too"))
+      lineWarnings.append(FileWarning(line: number, message: "this comment contains a soft line break; the text after it is ignored too"))
     }
     guard blocks.isEmpty else { return [] }
     defer { pending = [] }
     return pending
+  }
+
+  /// Checks the values of a claim that is not a command, such as one in a lesson's text. The result is in ``warnings``.
+  package mutating func checkValues(of claim: Expectation, line: Int) { values.add(claim, line: line) }
+
+  private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
+    if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }
+    settingWords += words
+    (settings, settingsLine) = (try ScenarioSettings.parse(settingWords), line)
   }
 
   private mutating func closeBlock() throws(CommandSyntaxError) {

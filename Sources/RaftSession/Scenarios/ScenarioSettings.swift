@@ -48,6 +48,13 @@ package enum ScenarioSettings {
 
   package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
 
+  /// Whether a line starts with `NAME =`, where NAME is a setting.
+  static func isAssignment(_ words: [Token]) -> Bool {
+    let start: String = words.prefix(2).compactMap(\.keyword).joined()
+    guard let end: String.Index = start.firstIndex(of: "=") else { return false }
+    return Keyword.match(String(start[..<end]), in: all.map(\.name)) != nil
+  }
+
   /// - Parameter words: The whole line, including `cluster`.
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> ClusterSettings {
     var reader: TokenReader = TokenReader(words.dropFirst().map { Token($0.text) })

@@ -50,9 +50,12 @@ public enum MessageNames: String, CaseIterable, Sendable {
       return [code, String(code.dropFirst(3)), rpc, rpc.replacing("Reply", with: "Response"), rpc.replacing("Reply", with: "Resp")].map {
         (Keyword.key($0), kind)
       }
-    }
+    } + [
+      ("append", .append), ("ack", .appendResponse), ("heartbeatack", .heartbeatResponse), ("forward", .propose),
+      ("propose", .fastProposal), ("snapshot", .snapshot),
+    ]
   ) { first, _ in first }
 
-  /// The kind with this name in either scheme, in any letter case, with or without `Msg`.
+  /// The kind with this name in either scheme, in any letter case, with or without `Msg`. The screen's verbs count too.
   package static func kind(_ word: String) -> MessageKind? { kindsByKey[Keyword.key(word)] }
 }

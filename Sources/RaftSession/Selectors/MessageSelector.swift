@@ -36,8 +36,11 @@ extension MessageSelector {
       _ = reader.next()
       return .number(number)
     }
+    // The messages pane prints a broadcast as `S2→all`.
+    let isBroadcast: Bool = reader.nextLink.map { $0.link.from == .all || $0.link.to == .all } ?? false
     var pattern = MessagePattern()
     try pattern.readParts(from: &reader)
+    if isBroadcast { return .all(pattern) }
     if pattern == MessagePattern() { throw reader.unexpected("a message: its number, its link and kind, or all") }
     let nth = reader.take("nth") ? try reader.number("a position (1 or more)", in: 1...Int.max) : 1
     return .one(pattern, nth: nth)
@@ -49,8 +52,8 @@ extension MessagePattern {
   package mutating func readParts(from reader: inout TokenReader) throws(CommandSyntaxError) {
     while let keyword = reader.keyword {
       if from == nil, to == nil, let link = reader.oneWayLink() {
-        from = link.from
-        to = link.to
+        from = link.from == .all ? nil : link.from
+        to = link.to == .all ? nil : link.to
       } else if kind == nil, let found = try reader.messageKind() {
         kind = found
       } else if index == nil, LogIndex(keyword) != nil {

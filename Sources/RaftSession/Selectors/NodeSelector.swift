@@ -26,6 +26,13 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
+  /// Reads `s2-s5` or `2..5` from folded text.
+  static func range(keyword: Substring) -> [NodeSelector]? {
+    let ends: [NodeSelector?] = keyword.replacing("..", with: "-").split(separator: "-").map(NodeSelector.init(keyword:))
+    guard ends.count == 2, case .id(let first)? = ends[0], case .id(let last)? = ends[1], first < last else { return nil }
+    return (first.value...last.value).map { .id(NodeID($0)) }
+  }
+
   public var description: String {
     switch self {
     case .id(let id): "\(id)"
@@ -52,9 +59,10 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
   init?(keyword: String) {
     guard let start: String.Index = keyword.firstIndex(where: "<-=>".contains) else { return nil }
     let arrow: Substring = keyword[start...].prefix(while: "<-=>".contains)
-    guard let left: NodeSelector = NodeSelector(keyword: SourceText.trimmed(keyword[..<start].unicodeScalars)[...]),
-      let right: NodeSelector = NodeSelector(keyword: SourceText.trimmed(keyword[arrow.endIndex...].unicodeScalars)[...])
-    else { return nil }
+    let ends: [NodeSelector?] = [keyword[..<start], keyword[arrow.endIndex...]].map { SourceText.trimmed($0.unicodeScalars) }.map {
+      $0 == "all" ? .all : NodeSelector(keyword: $0[...])
+    }
+    guard let left: NodeSelector = ends[0], let right: NodeSelector = ends[1] else { return nil }
     switch arrow {
     case "-", "--", "<>", "<->", "<-->", "<=>": self.init(from: left, to: right, isOneWay: false)
     case ">", "->", "-->", "=>": self.init(from: left, to: right, isOneWay: true)
@@ -63,12 +71,26 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
+  /// Reads a route as the messages pane prints it, such as `s1>s2,s3`, `s4,s5>s3` or `s1>s2-s5`, from folded text.
+  static func links(ofRoute keyword: String) -> [LinkSelector]? {
+    let sides: [[NodeSelector?]] = keyword.replacing("->", with: ">").split(separator: ">").map { (side: Substring) -> [NodeSelector?] in
+      // A range in a list is not read, because `1>2,3-4` is two links.
+      NodeSelector.range(keyword: side) ?? side.split(separator: ",").map(NodeSelector.init(keyword:))
+    }
+    guard sides.count == 2, sides.joined().count > 2, !sides.joined().contains(nil) else { return nil }
+    return sides[0].compactMap(\.self).flatMap { from in
+      sides[1].compactMap(\.self).map { LinkSelector(from: from, to: $0, isOneWay: true) }
+    }
+  }
+
   /// `1>2` for one direction, `1-2` for both.
   public var description: String { isOneWay ? "\(from)>\(to)" : "\(from)-\(to)" }
 
   /// The text for a list of links. A single two-way link is written `1 2`.
   package static func words(for links: [LinkSelector]) -> String {
-    guard links.count == 1, !links[0].isOneWay else { return links.map(\.description).joined(separator: " ") }
+    guard links.count == 1, !links[0].isOneWay, links[0].from != .all, links[0].to != .all else {
+      return links.map(\.description).joined(separator: " ")
+    }
     return "\(links[0].from) \(links[0].to)"
   }
 }

@@ -129,7 +129,7 @@ extension Token {
 
   private static func isPunctuation(_ scalar: Unicode.Scalar) -> Bool { scalar == "," || scalar == ";" || scalar == "." }
 
-  private static func string(_ scalars: Scalars) -> String { String(String.UnicodeScalarView(scalars)) }
+  private static func string(_ scalars: Scalars) -> String { SourceText.string(scalars) }
 
   /// Why an unquoted value may not be what its author meant. It is still read as written.
   static func warning(forBare value: String) -> String? {

@@ -54,6 +54,11 @@ package struct TokenReader {
     return false
   }
 
+  /// Consumes the next word if it is one of these filler words.
+  mutating func skip(_ words: String...) {
+    if words.contains(keyword ?? "") { position += 1 }
+  }
+
   /// An error about the next word.
   package func unexpected(_ expected: String) -> CommandSyntaxError {
     let expected: String = usage.isEmpty || usage.count > 90 ? expected : "\(expected): \(usage)"
@@ -117,6 +122,25 @@ extension TokenReader {
     return try text(expected)
   }
 
+  /// Replaces a block that was pasted from a log, such as `[ x t1 ]`, `( x )` or `x t1 ✓`, by its value.
+  ///
+  /// A block of one word, such as `(x)`, is a valid value and stays as it is.
+  mutating func unwrapLogBlock() {
+    let words: [String] = tokens[position...].prefix(6).prefix { !$0.isQuoted && $0.text.utf8.count < 1000 }.map(\.text)
+    guard words.count > 1,
+      words[0].unicodeScalars.first.map("[({".unicodeScalars.contains) == true || words[1].hasPrefix("t") || words[1] == "✓"
+    else { return }
+    for count in (2...words.count).reversed() {
+      let block: String = words[..<count].joined(separator: " ")
+      guard
+        let (_, value, term) = block.wholeMatch(of: /[\[({] ?(\S+?)( t\d+)?(?: ?[✓≠])? ?[\])}]/)?.output
+          ?? block.wholeMatch(of: /(\S+)( t\d+)? ?✓/)?.output
+      else { continue }
+      if term != nil { warnings.append("only the value in \(SourceText.excerpt(block)) is checked; expect log checks terms too") }
+      return tokens.replaceSubrange(position..<position + count, with: [Token(String(value), isQuoted: true)])
+    }
+  }
+
   private mutating func warn(about token: Token, _ reason: String) {
     warnings.append("\(SourceText.excerpt(token.text)) is read as written: \(reason). Use double quotes to be explicit")
   }
@@ -136,7 +160,8 @@ extension TokenReader {
   }
 
   package mutating func index(_ expected: String = "an index") throws(CommandSyntaxError) -> LogIndex {
-    LogIndex(try number(expected, in: 1...Int.max))
+    skip("index")
+    return LogIndex(try number(expected, in: 1...Int.max))
   }
 
   /// A duration such as `80`, `80ms` or `0.5 s`, as a whole number of `unit`.
@@ -163,7 +188,7 @@ extension TokenReader {
 // Nodes, links and message kinds.
 extension TokenReader {
   package mutating func node() throws(CommandSyntaxError) -> NodeSelector {
-    if keyword == "node" || keyword == "server" { position += 1 }
+    skip("node", "server", "the")
     guard let selector: NodeSelector = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
       attempted += ["leader", "follower"]
       throw unexpected("a node (1, S1, leader or follower)")
@@ -175,7 +200,7 @@ extension TokenReader {
   mutating func nodeOrAll() throws(CommandSyntaxError) -> NodeSelector { take("all") ? .all : try node() }
 
   package mutating func nodeID() throws(CommandSyntaxError) -> NodeID {
-    if keyword == "node" || keyword == "server" { position += 1 }
+    skip("node", "server")
     guard case .id(let id)? = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
       throw unexpected("a node by number")
     }
@@ -183,7 +208,14 @@ extension TokenReader {
     return id
   }
 
-  /// Consumes `1>2` if it comes next.
+  /// Consumes a range such as `S2-S5` if it comes next.
+  mutating func nodeRange() -> [NodeSelector]? {
+    guard let nodes: [NodeSelector] = keyword.flatMap({ NodeSelector.range(keyword: $0[...]) }) else { return nil }
+    position += 1
+    return nodes
+  }
+
+  /// Consumes `1>2` or `1>all` if it comes next.
   mutating func oneWayLink() -> LinkSelector? {
     guard let found = nextLink, found.link.isOneWay else { return nil }
     position += found.wordCount
@@ -191,12 +223,20 @@ extension TokenReader {
   }
 
   /// `1 2` for both directions between two nodes, or any number of `1-2` and `1>2`.
-  mutating func links() throws(CommandSyntaxError) -> [LinkSelector] {
+  ///
+  /// - Parameter endsLine: Whether the links are the last argument.
+  mutating func links(endsLine: Bool = false) throws(CommandSyntaxError) -> [LinkSelector] {
     _ = take("link") || take("between")
     if take("from") {
       let from: NodeSelector = try node()
       guard take("to") else { throw unexpected("to and a node") }
       return [LinkSelector(from: from, to: try node(), isOneWay: true)]
+    }
+    // In `loss 1>2,30` the 30 is the next argument, not a node.
+    let isComplete: Bool = endsLine || keyword(at: 1).map { $0.first?.isNumber == true || MessageNames.kind($0) != nil } == true
+    if isComplete, let routed: [LinkSelector] = keyword.flatMap(LinkSelector.links(ofRoute:)) {
+      position += 1
+      return routed
     }
     // Stop splitting after the links, so that a following number such as 1,5 stays whole and is rejected.
     let tail: [Token] =
@@ -212,7 +252,9 @@ extension TokenReader {
     guard let word: String = keyword, NodeSelector(keyword: word[...]) != nil || word == "node" else {
       throw unexpected("a link (1 2 or 1-2 for both directions, 1>2 for one)")
     }
-    return [LinkSelector(from: try node(), to: try node(), isOneWay: false)]
+    let from: NodeSelector = try node()
+    let isOneWay: Bool = take("to")
+    return [LinkSelector(from: from, to: try node(), isOneWay: isOneWay)]
   }
 
   private var endsInLink: Bool { tokens.last?.keyword?.contains(where: "<->".contains) == true }
@@ -238,6 +280,7 @@ extension TokenReader {
       return kind
     }
     if let kind: MessageKind = MessageNames.kind(word) {
+      if tokens[position].text == "vote" { warnings.append("\"vote\" means RequestVote here; the fast track's votes are FastVote") }
       position += 1
       return kind
     }

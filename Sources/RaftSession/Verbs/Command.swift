@@ -48,7 +48,16 @@ extension Command: Hashable {
 
 extension Command {
   /// Returns nil for a blank line or a comment.
-  public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try Token.commandWords(of: line)) }
+  public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
+
+  /// The screen prints message numbers as `#14`. That is not a comment after a verb that needs a message.
+  static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
+    let words: [Token] = try Token.commandWords(of: line)
+    guard words.count == 1, let verb: any Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name }),
+      let rest: Substring = line.prefixMatch(of: /[^#]*#(\d[^`]*)/)?.1
+    else { return words }
+    return words + (try Token.words(of: String(rest)))
+  }
 
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> Command? {
     do { return try parse(exactly: words) } catch {
@@ -82,6 +91,7 @@ extension Command {
     guard let verb: any Verb = Verbs.named(name) else {
       return arguments.first?.keyword.flatMap { Verbs.named("\(name)-\($0)") }.map { ($0, Array(arguments.dropFirst())) }
     }
+    if verb.name == put.name { return (verb, splittingAssignment(in: arguments)) }
     guard [cut.name, mend.name, heal.name].contains(verb.name) else { return (verb, arguments) }
     let last: String = arguments.last?.keyword ?? ""
     let lastTwo: String = arguments.suffix(2).compactMap(\.keyword).joined()
@@ -93,6 +103,19 @@ extension Command {
     if arguments.count == 1 && last == "all" { return (heal, []) }
     if isForOneKind { return (unblock, arguments) }
     return arguments.contains { $0.keyword != "" } ? (mend, arguments) : (verb, arguments)
+  }
+
+  /// Rewrites `NODE KEY=VALUE`, as the screen prints a put, and `NODE KEY = VALUE`.
+  private static func splittingAssignment(in words: [Token]) -> [Token] {
+    guard words.first?.keyword.flatMap({ NodeSelector(keyword: $0[...]) }) != nil else { return words }
+    if words.count == 4 && words[2] == Token("=") && words[3].keyword != "" && !words[3].text.hasPrefix("//") {
+      return [words[0], words[1], words[3]]
+    }
+    guard words.count == 2 else { return words }
+    let parts: [Token] = words[1].text.unicodeScalars.split(separator: "=", omittingEmptySubsequences: false).map {
+      Token(String($0), isQuoted: words[1].isQuoted)
+    }
+    return parts.count == 2 && !parts.contains(where: \.text.isEmpty) ? [words[0]] + parts : words
   }
 }
 

@@ -11,8 +11,8 @@ package enum Verbs {
   /// Other words that are accepted for a verb.
   package static let synonyms: [String: [String]] = [
     "propose": ["submit"], "put": ["set"], "read": ["get"], "drop": ["lose", "discard"], "duplicate": ["dup"], "crash": ["kill", "stop"],
-    "restart": ["start", "revive", "recover"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
-    "partition": ["split"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
+    "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
+    "partition": ["split", "partitioned"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
   ]
 
   private static let byName: [String: any Verb] = Dictionary(

@@ -28,16 +28,17 @@ package enum Keyword {
     return candidates.contains(word) ? word : candidates.first { key($0) == wanted }
   }
 
-  /// The candidate that `word` is most likely a typo or an abbreviation of. The first one wins a tie.
+  /// The candidate that `word` is most likely a typo or an abbreviation of. In a tie, one that starts with `word` wins, and then the first.
   package static func suggestion(for word: String, in candidates: [String]) -> String? {
     guard word.utf8.count <= 100 else { return nil }
     let typed: [Unicode.Scalar] = Array(key(word).unicodeScalars)
     var best: (candidate: String?, distance: Int) = (nil, typed.count < 2 ? 1 : typed.count < 6 ? 2 : 3)
-    for candidate in candidates {
+    let completions: [String] = candidates.filter { key($0).unicodeScalars.starts(with: typed) }
+    for candidate in completions + candidates {
       let found: Int = distance(typed, Array(key(candidate).unicodeScalars))
       if found < best.distance { best = (candidate, found) }
     }
-    return best.candidate ?? (typed.count < 3 ? nil : candidates.first { key($0).unicodeScalars.starts(with: typed) })
+    return best.candidate ?? (typed.count < 3 ? nil : completions.first)
   }
 
   /// The second half of an error message: a suggestion if there is one, otherwise `fallback`, otherwise the list of candidates.

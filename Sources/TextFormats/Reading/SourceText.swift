@@ -47,7 +47,7 @@ package enum SourceText {
   /// its lines. Elsewhere they may be part of a quoted value.
   package static func lines(of text: String) -> [String] {
     let lines: [String] = ordinaryLines(of: text)
-    guard lines.dropFirst().allSatisfy(\.isEmpty) else { return lines }
+    guard lines.dropFirst().allSatisfy(\.isEmpty), lines[0].unicodeScalars.contains(where: isRareLineBreak) else { return lines }
     return lines[0].unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: isRareLineBreak).map { String($0) }
       + lines.dropFirst()
   }
@@ -68,7 +68,10 @@ package enum SourceText {
 
   /// Vertical tab, form feed, next line, line separator and paragraph separator.
   package static func isRareLineBreak(_ scalar: Unicode.Scalar) -> Bool {
-    [0x0B, 0x0C, 0x85, 0x2028, 0x2029].contains(scalar.value)
+    switch scalar.value {
+    case 0x0B, 0x0C, 0x85, 0x2028, 0x2029: true
+    default: false
+    }
   }
 
   package static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
@@ -84,13 +87,25 @@ package enum SourceText {
   }
 
   /// Removes white space from both ends, and invisible characters from the start.
-  package static func trimmed(_ text: some Sequence<Unicode.Scalar>) -> String {
-    var scalars: [Unicode.Scalar] = Array(text.drop { isSpace($0) || isInvisible($0) })
-    while let last: Unicode.Scalar = scalars.last, isSpace(last) { scalars.removeLast() }
-    return String(String.UnicodeScalarView(scalars))
+  package static func trimmed(_ text: some Sequence<Unicode.Scalar>) -> String { trimmed(string(ArraySlice(text))) }
+
+  package static func trimmed(_ text: String) -> String {
+    let scalars: String.UnicodeScalarView = text.unicodeScalars
+    guard let first: String.Index = scalars.firstIndex(where: { !isSpace($0) && !isInvisible($0) }),
+      let last: String.Index = scalars.lastIndex(where: { !isSpace($0) })
+    else { return "" }
+    return String(scalars[first...last])
   }
 
-  package static func trimmed(_ text: String) -> String { trimmed(text.unicodeScalars) }
+  /// Much faster for long text than `String.UnicodeScalarView.init`.
+  package static func string(_ scalars: ArraySlice<Unicode.Scalar>) -> String {
+    var bytes: [UInt8] = []
+    bytes.reserveCapacity(scalars.count)
+    for scalar in scalars {
+      if scalar.isASCII { bytes.append(UInt8(scalar.value)) } else { bytes += scalar.utf8 }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
 
   /// The text in quotes for an error message: on one line, and cut if it is long.
   package static func excerpt(_ text: String) -> String {

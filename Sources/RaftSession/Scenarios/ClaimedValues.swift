@@ -1,0 +1,92 @@
+import RaftSimulation
+import TextFormats
+
+/// Finds claims in a file that name a near miss of a proposed value, such as `[x]`, `X` or `hello…`.
+///
+/// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. It cannot be corrected, because `[x]` is a
+/// valid value.
+struct ClaimedValues {
+  /// The values that a claim may name in one position.
+  private struct Known {
+    var exact: Set<String> = []
+    var byLetters: [String: String] = [:]
+
+    mutating func add(_ value: String) {
+      exact.insert(value)
+      addLookalike(value, of: value)
+    }
+
+    mutating func addLookalike(_ text: String, of value: String) {
+      let letters: String = ClaimedValues.letters(of: text)
+      if !letters.isEmpty && byLetters[letters] == nil { byLetters[letters] = value }
+    }
+
+    /// Why `typed` is probably not what its author meant.
+    func doubt(about typed: String) -> String? {
+      if exact.contains(typed) { return nil }
+      // The screen shows a term after the value, and `ok` for a check mark in ASCII.
+      let letters: String = ClaimedValues.letters(of: typed)
+      let forms: [String] = [letters, letters.replacing(/\d+(ok)?$/, with: ""), letters.replacing(/(t\d+)?(ok)?$/, with: "")]
+      if let meant: String = forms.lazy.compactMap({ byLetters[$0] }).first { return "did you mean \(SourceText.excerpt(meant))?" }
+      if typed == "." { return byLetters["noop"].map { "did you mean \"\($0)\"?" } }
+      if typed.unicodeScalars.contains("…") || typed.hasSuffix("~") || typed.hasSuffix("...") { return "write shortened values in full" }
+      return ["[", "(", "{"].contains(typed.unicodeScalars.first) ? "its brackets are part of the value" : nil
+    }
+  }
+
+  private var entries: Known = Known()
+  private var keys: Known = Known()
+  private var storedValues: Known = Known()
+  private var claims: [(line: Int, claim: Expectation)] = []
+
+  init() { entries.add("no-op") }
+
+  /// - Parameter checksClaim: Whether to check the command's claim, if it has one.
+  mutating func add(_ command: Command, line: Int, checksClaim: Bool) {
+    if let claim: Expectation = command.claim ?? Command.play.arguments(of: command)?.1 {
+      if checksClaim && command.valueByteCount > 0 { add(claim, line: line) }
+    } else if command.verb.name == Command.put.name, let (_, key, value) = command.arguments as? (NodeSelector, String, String) {
+      keys.add(key)
+      storedValues.add(value)
+      entries.add("\(key)=\(value)")
+      entries.addLookalike(value, of: "\(key)=\(value)")
+    } else if let (_, text) = command.arguments as? (NodeSelector, String) {
+      if command.verb.name == Command.propose.name { entries.add(text) } else { keys.add(text) }
+    } else if let contenders = command.arguments as? [Contender] {
+      for contender in contenders { entries.add(contender.value) }
+    }
+  }
+
+  mutating func add(_ claim: Expectation, line: Int) { claims.append((line, claim)) }
+
+  /// Read this at the end of the file, because a claim may name a value that is proposed later.
+  var warnings: [FileWarning] {
+    claims.compactMap { (line: Int, claim: Expectation) -> FileWarning? in
+      for (typed, known) in values(in: claim) {
+        guard let doubt: String = known.doubt(about: typed) else { continue }
+        return FileWarning(line: line, message: "no command in this file has the value \(SourceText.excerpt(typed)); \(doubt)")
+      }
+      return nil
+    }
+  }
+
+  private func values(in claim: Expectation) -> [(String, Known)] {
+    func entry(_ tag: String) -> [(String, Known)] {
+      PrintedForms.value(tag, is: EntryValue.noop.tag) || tag.wholeMatch(of: /([-+lu]S?\d,?)+/) != nil ? [] : [(tag, entries)]
+    }
+    return switch claim {
+    case .not(let inner): values(in: inner)
+    case .committed(let commit): entry(commit.tag)
+    case .slot(_, _, let tag?): entry(tag)
+    case .value(_, let key, let value), .read(_, let key, let value): [(key, keys)] + (value.map { [($0, storedValues)] } ?? [])
+    case .unanswered(_, let key): [(key, keys)]
+    default: []
+    }
+  }
+
+  /// The letters and digits at the start of a text, in lower case.
+  private static func letters(of text: String) -> String {
+    let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(200).filter { $0.properties.isAlphabetic || ("0"..."9").contains($0) }
+    return String(String.UnicodeScalarView(scalars)).lowercased()
+  }
+}
