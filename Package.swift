@@ -136,7 +136,7 @@ let program: [Target] = [
       "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTraces", "RaftTranscripts", "RaftVerification",
       "TerminalUI", "TextFormats",
     ]),
-  module("RaftExplanation", session + ["ClusterView"]),
+  module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
   module(
     "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "RaftTraces", "TextFormats"],
     resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
@@ -172,7 +172,10 @@ let tools: [Target] = [
     linkerSettings: [.linkedLibrary("util", .when(platforms: [.linux]))]),
   tool(
     "fastraft-bench", at: "Benchmarks/Sources/fastraft-bench",
-    ["CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "RaftCoding", "RaftTraces", "UserFiles", argumentParser]),
+    [
+      "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Platform", "Presentation", "RaftCoding", "RaftTraces", "UserFiles",
+      argumentParser,
+    ]),
   tool(
     "fuzz-inputs", at: "Tools/Fuzzing",
     ["Platform", "RaftCoding", "RaftExport", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
@@ -182,7 +185,7 @@ let tools: [Target] = [
 ]
 
 let testTargets: [Target] = [
-  .target(name: "TestSupport", dependencies: ["Raft", "RaftSimulation"], path: "Tests/TestSupport", swiftSettings: strict),
+  .target(name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation"], path: "Tests/TestSupport", swiftSettings: strict),
   tests("ClusterViewTests", ["ClusterView"]),
   tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
   tests("NcursesTerminalTests", ["NcursesTerminal"]),

@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// The arguments of `why`: `41`, `41.2`, `not commit 3`, `not elect 2`, `not read`, `not lag 3`, `not fast`.
 public enum WhyQuestion: Hashable, Sendable {
@@ -17,7 +18,7 @@ public enum WhyQuestion: Hashable, Sendable {
   ///
   /// - Throws: ``CommandFailure`` if they are not a valid question.
   public init(words: [String], in run: Run) throws(CommandFailure) {
-    guard words.first == "not" else {
+    guard words.first.map(Keyword.folded) == "not" else {
       self = try Self.event(words, in: run)
       return
     }
@@ -41,14 +42,14 @@ public enum WhyQuestion: Hashable, Sendable {
     guard let subject = words.first, words.count <= 2 else { throw mistake(["not"] + words) }
     let number = words.count == 2 ? Int(words[1].drop { $0 == "S" || $0 == "s" }) : nil
     if words.count == 2 && (number ?? 0) < 1 { throw mistake(["not"] + words) }
-    switch subject {
+    switch Keyword.folded(subject) {
     case "commit": return .commit(index: number.map(LogIndex.init) ?? run.cluster.commits.lastIndex + 1, content: nil)
     case "elect": return .elect(try node(number, in: run) ?? run.cluster.nodes.first { $0.isAlive && $0.id != run.cluster.leader }?.id ?? 1)
     case "lag": return .lag(try node(number, in: run) ?? laggard(in: run.cluster))
     case "read":
       return .read(number ?? run.cluster.nodes.flatMap(\.reads).map(\.number).min() ?? run.cluster.readAnswers.last?.request.number ?? 1)
     case "fast" where number == nil: return .fastTrack
-    default: throw mistake(["not"] + words)
+    default: throw mistake(["not"] + words, suggestion: Keyword.suggestion(for: subject, in: ["commit", "elect", "lag", "read"]))
     }
   }
 
@@ -69,8 +70,9 @@ public enum WhyQuestion: Hashable, Sendable {
     return others.min { (progress?[$0]?.match ?? .max) < (progress?[$1]?.match ?? .max) } ?? 1
   }
 
-  private static func mistake(_ words: [String]) -> CommandFailure {
-    CommandFailure(.syntax, "\"why \(words.joined(separator: " "))\" is not a valid question; expected \(usage)")
+  private static func mistake(_ words: [String], suggestion: String? = nil) -> CommandFailure {
+    let hint: String = suggestion.map { "did you mean \"\($0)\"?" } ?? "expected \(usage)"
+    return CommandFailure(.syntax, "\"why \(words.joined(separator: " "))\" is not a valid question; \(hint)")
   }
 }
 

@@ -1,12 +1,18 @@
 import ArgumentParser
+import TextFormats
 
 /// A command-line error, on one line.
 struct ArgumentProblem {
   let line: String
 
   /// Joins ArgumentParser's message into one line, and adds the usage if the message doesn't say what is accepted.
-  init(_ error: any Error) {
-    let lines = Fastraft.message(for: error).split(separator: "\n").map(\.trimmingBlanks)
+  init(_ error: any Error, arguments: [String]) {
+    let message: String = Fastraft.message(for: error)
+    if let typo: String = Self.typo(causing: message, in: arguments) {
+      line = typo
+      return
+    }
+    let lines = message.split(separator: "\n").map(\.trimmingBlanks)
     let sentences = lines.joined(separator: " ").split(separator: ". ").map { $0.prefix(1).lowercased() + $0.dropFirst() }
     var text = sentences.joined(separator: "; ")
     if text.hasSuffix(".") { text.removeLast() }
@@ -14,6 +20,28 @@ struct ArgumentProblem {
       text += (text.hasSuffix("?") ? " usage: " : "; usage: ") + Self.usage(for: error)
     }
     line = text
+  }
+
+  /// Names a misspelt option or option value. ArgumentParser makes no suggestions for values, and reports a misspelt option only after
+  /// missing ones and failed validations.
+  private static func typo(causing message: String, in arguments: [String]) -> String? {
+    guard let program: CommandDescription = try? CommandDescription.program() else { return nil }
+    let command: CommandDescription? = program.subcommands?.first { $0.commandName == arguments.first.map(Keyword.folded) }
+    let options: [CommandDescription.Argument] = (command.map { [$0] } ?? [program] + (program.subcommands ?? [])).flatMap {
+      $0.arguments ?? []
+    }
+    if let (text, value, option) = message.prefixMatch(of: /The value '(.*)' is invalid for '(--\S+) <[^']*'/)?.output {
+      guard let values: [String] = options.first(where: { $0.names?.contains { $0.text == option } == true })?.allValues else { return nil }
+      return "t\(text.dropFirst()): \(Keyword.hint(for: String(value), in: values))"
+    }
+    if message.hasPrefix("Unknown option") { return nil }
+    let names: [String] = options.flatMap { $0.names ?? [] }.map(\.text).filter { $0.hasPrefix("--") }
+    for argument in arguments.prefix(while: { $0 != "--" }) where argument.hasPrefix("--") {
+      let name: String = String(argument.prefix { $0 != "=" })
+      guard !names.contains(name.lowercased()), let meant: String = Keyword.suggestion(for: name, in: names) else { continue }
+      return "unknown option '\(name)'; did you mean '\(meant)'?"
+    }
+    return nil
   }
 
   /// The usage of the command that was being parsed.

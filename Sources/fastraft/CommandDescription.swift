@@ -20,6 +20,7 @@ struct CommandDescription: Decodable {
     var valueName: String?
     var defaultValue: String?
     var abstract: String?
+    var allValues: [String]?
 
     /// All of its names, such as `-q, --quiet`.
     var title: String {

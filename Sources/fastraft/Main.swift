@@ -19,6 +19,8 @@ enum Main {
       try command.run()
     } catch let failure as Failure {
       throw failure
+    } catch let error as Subprogram.StartError {
+      throw Failure.unusable(error.description)
     } catch {
       if Fastraft.exitCode(for: error).isSuccess {
         // Help, version and completion output goes through `Output`, so that a write error is reported.
@@ -29,7 +31,7 @@ enum Main {
         return try Output.document(CompletionScript.withScenarios(text) + "\n")
       }
       if let code = error as? ExitCode { exit(code.rawValue) }
-      Output.error("fastraft: \(ArgumentProblem(error).line)")
+      Output.error("fastraft: \(ArgumentProblem(error, arguments: arguments).line)")
       exit(Fastraft.exitCode(for: error).rawValue)
     }
   }

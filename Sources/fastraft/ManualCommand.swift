@@ -94,6 +94,7 @@ struct ManualCommand: ParsableCommand {
     page.item("0", "Success.")
     page.item("1", "An expectation or a safety property failed.")
     page.item("2", "A file or the environment is unusable.")
+    page.item("3", "A search stopped before it was complete.")
     page.item("64", "A bad argument.")
   }
 }

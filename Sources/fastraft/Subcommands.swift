@@ -51,7 +51,7 @@ struct Subcommands: ParsableCommand {
       let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
       // The screen copies the whole command `fastraft TOKEN`, so the user may paste both words.
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
-      arguments.append(token ?? argument)
+      arguments.append(token ?? (arguments.contains("--") ? argument : respelledOption(argument)))
     }
     guard let position: Int = arguments.indices.first(where: { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) })
     else { return arguments }
@@ -70,6 +70,14 @@ struct Subcommands: ParsableCommand {
       throw Failure.unusable("\(word): no such file, scenario, lesson or subcommand; did you mean \"\(suggestion)\"?")
     }
     return arguments
+  }
+
+  /// Lowercases a long option's name, and restores the two hyphens that word processors turn into a dash.
+  private static func respelledOption(_ argument: String) -> String {
+    guard let (_, name, value) = argument.wholeMatch(of: /(?:--|[–—]-?|-[–—])([A-Za-z][A-Za-z-]+)(=.*)?/)?.output,
+      !TextFile.exists(argument)
+    else { return argument }
+    return "--\(name.lowercased())\(value ?? "")"
   }
 
   /// Notepad adds `.txt` to the name. A scenario that merely has such a name still opens as a scenario.

@@ -12,7 +12,7 @@ import Testing
   /// Unpacks an archive, and returns the paths of the files in one of its folders.
   private func unpack(_ folder: String, of release: String, archive: String = "files") throws -> [String] {
     let path = SourceTree.root.appending(path: "Tests/Compatibility/\(release)/\(archive).tar.gz").path
-    try #require(try Command(program: "/usr/bin/env", arguments: ["tar", "-xzf", path, "-C", files.directory.path]).run().status == 0)
+    try #require(try Invocation(program: "/usr/bin/env", arguments: ["tar", "-xzf", path, "-C", files.directory.path]).run().status == 0)
     let names = try FileManager.default.contentsOfDirectory(atPath: files.file(folder).path).sorted()
     try #require(!names.isEmpty)
     return names.map { files.file("\(folder)/\($0)").path }

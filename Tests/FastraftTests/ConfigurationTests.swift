@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("The user's configuration")
@@ -10,7 +11,7 @@ struct ConfigurationTests {
     try FileManager.default.createDirectory(at: files.file("fastraft"), withIntermediateDirectories: true)
   }
 
-  private func run(_ configuration: String, _ arguments: [String] = ["--plain"]) throws -> Command.Result {
+  private func run(_ configuration: String, _ arguments: [String] = ["--plain"]) throws -> Invocation.Result {
     try files.write(configuration, to: "fastraft/config.toml")
     return try Fastraft.run(arguments, environment: ["XDG_CONFIG_HOME": files.directory.path])
   }
@@ -37,8 +38,8 @@ struct ConfigurationTests {
   @Test(
     "An invalid value gets a one-line error",
     arguments: [
-      ("nodes = 99\n", ":1: "), ("\ncolor = \"purple\"\n", ":2: "), ("theme = \"nope\"\n", "unknown theme \"nope\"; "),
-      ("fish = 1\n", ":1: "),
+      ("nodes = 99\n", ":1: "), ("\ncolor = \"purple\"\n", ":2: "), ("theme = \"nope\"\n", ":1: unknown theme \"nope\"; "),
+      ("fish = 1\n", ":1: "), ("color = \"nevr\"", "did you mean \"never\"?"),
     ])
   func problems(text: String, problem: String) throws {
     let result = try run(text)

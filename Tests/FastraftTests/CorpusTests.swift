@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new ones.
@@ -11,7 +12,7 @@ struct CorpusTests {
   @Test("Every file of the fuzzing corpus parses or is rejected")
   func corpus() throws {
     let program = TerminalHarness.builtProgram("fuzz-inputs")
-    let result = try Command(program: program, arguments: [Self.corpus], environment: ["SWIFT_BACKTRACE": "enable=no"]).run()
+    let result = try Invocation(program: program, arguments: [Self.corpus], environment: ["SWIFT_BACKTRACE": "enable=no"]).run()
     let files = try FileManager.default.subpathsOfDirectory(atPath: Self.corpus).filter { $0.contains("/") }
     #expect(
       result.status == 0, "\(result.output.split(separator: "\n").last ?? "nothing") ended with status \(result.status): \(result.errors)")

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// Runs the built `fastraft` without a terminal.
 enum Fastraft {
@@ -11,12 +12,12 @@ enum Fastraft {
   /// Uses a minimal environment, so that the developer's configuration has no effect.
   static func run(
     _ arguments: [String], input: String = "", environment: [String: String] = [:], in directory: URL? = nil
-  ) throws -> Command.Result {
+  ) throws -> Invocation.Result {
     var variables = [
       "HOME": "/nonexistent", "PATH": ProcessInfo.processInfo.environment["PATH"] ?? "", "TERM": "xterm-256color", "LANG": "C.UTF-8",
     ]
     variables["SWIFT_BACKTRACE"] = "enable=no"
     variables.merge(environment) { _, own in own }
-    return try Command(program: path, arguments: arguments, environment: variables, directory: directory, input: input).run()
+    return try Invocation(program: path, arguments: arguments, environment: variables, directory: directory, input: input).run()
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("Help, version and completions")
@@ -64,7 +65,7 @@ struct HelpTests {
     var variables = ProcessInfo.processInfo.environment
     let directory = URL(fileURLWithPath: Fastraft.path).deletingLastPathComponent().path
     variables["PATH"] = "\(directory):\(variables["PATH"] ?? "")"
-    let command = Command(
+    let command = Invocation(
       program: "/bin/bash", arguments: ["-c", script, "bash"] + words, environment: variables, directory: files.directory)
     let result = try command.run()
     #expect(result.errors == "")

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("The man page matches the program") struct ManualTests {
@@ -53,7 +54,7 @@ import Testing
     "groff gives no warnings",
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/groff"), "groff is not installed"))
   func groff() throws {
-    let result = try Command(program: "/usr/bin/groff", arguments: ["-man", "-Tutf8", "-ww"], input: try page()).run()
+    let result = try Invocation(program: "/usr/bin/groff", arguments: ["-man", "-Tutf8", "-ww"], input: try page()).run()
     #expect(result.errors == "")
     #expect(result.status == 0)
     #expect(result.output.contains("⌈") || result.output.contains("→"))

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. It runs in a child process that
@@ -18,12 +19,12 @@ struct MonkeyTests {
 
   private static func number(_ name: String) -> Int? { ProcessInfo.processInfo.environment[name].flatMap { Int($0) } }
 
-  private func play(seed: Int, seeds: Int, only acts: [Int]? = nil) throws -> Command.Result {
+  private func play(seed: Int, seeds: Int, only acts: [Int]? = nil) throws -> Invocation.Result {
     var environment = ProcessInfo.processInfo.environment
     environment["SWIFT_BACKTRACE"] = "enable=no"
     let chosen = acts.map { [$0.map(String.init).joined(separator: ",")] } ?? []
     let arguments = ["\(seed)", "\(seeds)", "\(Self.actsPerSeed)", Self.transcripts] + chosen
-    return try Command(program: Self.program, arguments: arguments, environment: environment).run()
+    return try Invocation(program: Self.program, arguments: arguments, environment: environment).run()
   }
 
   @Test("Without a terminal, in every mode, overlay, lesson, race and transcript")

@@ -25,7 +25,7 @@ import Testing
     let list = try Fastraft.run(["mutants", "--list", "--only", "slotOverwritten"]).output
     #expect(list.hasPrefix("M9            slotOverwritten\n              R2: "), "\(list)")
     for (arguments, validationError) in [
-      (["--only", "M99"], "--only M99: expected one of M1 "), (["--seeds", "0"], "--seeds 0: expected a number of at least 1"),
+      (["--only", "M99"], "--only M99: did you mean \"M9\"?"), (["--seeds", "0"], "--seeds 0: expected a number of at least 1"),
       (["--tests", "/nonexistent"], "--tests /nonexistent: expected an executable file"),
     ] {
       let result = try Fastraft.run(["mutants"] + arguments)

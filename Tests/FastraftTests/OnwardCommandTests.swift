@@ -40,7 +40,7 @@ struct OnwardCommandTests {
       (["break-m20", "--at", "900"], "onward: there is no event 900; expected --at from 0 to 74"),
       (["break-m20", "--steps", "0"], "--steps 0: expected a number from 1 to 64"),
       (["break-m20", "--states", "0"], "--states 0: expected a number of at least 1"),
-      (["break-m20", "--break", "M99"], "--break M99: expected one of M1"),
+      (["break-m20", "--break", "M99"], "--break M99: did you mean \"M9\"?"),
     ])
   func refusals(arguments: [String], problem: String) throws {
     let result = try Fastraft.run(["onward"] + arguments)

@@ -37,7 +37,7 @@ struct OpenTraceTests {
   }
 
   /// Both programs elect node 0, which then commits an entry of an older term.
-  private func expectFigure8(_ result: Command.Result) throws {
+  private func expectFigure8(_ result: Invocation.Result) throws {
     #expect(result.status == 0, "\(result.errors)")
     let check = try Fastraft.run(["open", "--check"], input: result.output)
     #expect(check.status == 1 && check.output.contains(": commit-own-term: ") && check.errors.isEmpty, "\(check)")
@@ -62,7 +62,7 @@ struct OpenTraceTests {
     environment["GOCACHE"] = files.file("cache").path
     let go = try #require(Self.program("go"))
     try expectFigure8(
-      Command(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory).run())
+      Invocation(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory).run())
   }
 
   @Test("The Python emitter", .enabled(if: program("python3") != nil, "python3 is not installed")) func python() throws {
@@ -74,7 +74,7 @@ struct OpenTraceTests {
       trace("a", "state", commit=1)
       """
     let (python, directory) = (try #require(Self.program("python3")), SourceTree.root.appending(path: "Documentation/emitters"))
-    try expectFigure8(Command(program: python, arguments: ["-B", "-c", script], directory: directory).run())
+    try expectFigure8(Invocation(program: python, arguments: ["-B", "-c", script], directory: directory).run())
   }
 }
 

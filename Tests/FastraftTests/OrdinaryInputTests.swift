@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("Files and arguments with common variations and typos") struct OrdinaryInputTests {
@@ -6,7 +7,7 @@ import Testing
 
   init() throws { files = try TemporaryFiles() }
 
-  private func run(_ arguments: String..., input: String = "") throws -> Command.Result {
+  private func run(_ arguments: String..., input: String = "") throws -> Invocation.Result {
     try Fastraft.run(arguments, input: input, in: files.directory)
   }
 
@@ -19,6 +20,12 @@ import Testing
     let checked = try run("lesson", "--check", "my.lesson")
     #expect(checked.status == 0 && checked.errors.hasPrefix("fastraft: warning: my.lesson:4: the number 2014"))
     #expect(try run("run", "my.lesson").errors.contains("this is a lesson"))
+  }
+
+  @Test func aLessonClaimAboutANearMissGetsAWarning() throws {
+    try files.write("# T\nteaches x\npage P\ncampaign 1\nsettle\npropose 2 x\n| {nobody|holders 2 (x)} has it.", to: "l")
+    let result = try run("lesson", "--check", "l")
+    #expect(result.status == 0 && result.errors.contains("l:7: no command in this file has the value \"(x)\"; did you mean \"x\"?"))
   }
 
   @Test func namesTranslateKindsButNotValues() throws {
@@ -35,13 +42,26 @@ import Testing
     for (arguments, meant) in [
       (["rnu", "x"], "run"), (["fast-comit"], "fast-commit"), (["run", "contension"], "contention"), (["lesson", "figure8x"], "figure-8"),
       (["--plain", "--theme", "ligth"], "light"), (["--color", "nevr"], "never"),
+      (["export", "fast-commit", "--format", "Mermad"], "mermaid"), (["export", "x", "--format=svg", "--part=mesages"], "messages"),
+      (["--names", "papr"], "paper"), (["soak", "--break", "voteForgoten"], "voteForgotten"), (["explore", "--change", "swp"], "swap"),
+      (["soak", "--pass-over", "one-leder"], "one-leader"), (["compare", "--network", "region"], "regions"),
+      (["why", "fast-commit", "--not", "comit 2"], "commit"),
     ] {
       let result = try Fastraft.run(arguments)
       #expect(result.status != 0 && result.errors.hasSuffix("did you mean \"\(meant)\"?\n"), "\(result.errors)")
     }
   }
 
+  @Test func aMisspeltOptionIsNamedBeforeItsConsequences() throws {
+    #expect(try run("export", "fast-commit", "--formt", "html").errors == "fastraft: unknown option '--formt'; did you mean '--format'?\n")
+    #expect(try run("lesson", "--lst").errors == "fastraft: unknown option '--lst'; did you mean '--list'?\n")
+  }
+
   @Test func letterCaseDoesNotMatter() throws {
+    let clean = try run("export", "fast-commit", "--format", "jsonl").output
+    for option in ["--Format", "—format", "–-format"] { #expect(try run("export", "fast-commit", option, "jsonl").output == clean) }
+    #expect(try run("compare", "--network", "Far", "--seeds", "1", "--rounds", "1", "--loss", "0").output.contains("far"))
+    #expect(try run("why", "fast-commit", "--not", "Elect S2").status == 0)
     #expect(try run("Run", "-q", "Fast-Commit", "--trace", "-", "--trace-form", "FULL").status == 0)
     #expect(try run("--plain", "--color", "NEVER", "--theme", "Dark").status == 0)
   }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The scripts in Packaging. Small wrappers replace the release programs, so their size and libraries are not checked here.
@@ -17,11 +18,11 @@ import Testing
     }
   }
 
-  private func run(_ program: String, _ arguments: [String], _ environment: [String: String] = [:]) throws -> Command.Result {
+  private func run(_ program: String, _ arguments: [String], _ environment: [String: String] = [:]) throws -> Invocation.Result {
     let own = files.directory.path
     let variables = ["PATH": "/usr/bin:/bin", "SWIFT_BACKTRACE": "enable=no", "HOME": own, "OUT": own].merging(environment) { $1 }
     let path = program.hasPrefix("/") ? program : "\(Self.packaging)/\(program)"
-    return try Command(program: path, arguments: arguments, environment: variables, directory: files.directory).run()
+    return try Invocation(program: path, arguments: arguments, environment: variables, directory: files.directory).run()
   }
 
   private func contents(of root: String) throws -> Set<String> {

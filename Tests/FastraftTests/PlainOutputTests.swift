@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("Text output contains no terminal escapes and respects the locale")
@@ -45,7 +46,7 @@ struct PlainOutputTests {
     arguments: [["--help"], ["--version"], ["--generate-completion-script", "bash"], ["run", "--help"]])
   func fullDisk(arguments: [String]) throws {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
-    let result = try Command(program: "/bin/sh", arguments: ["-c", line]).run()
+    let result = try Invocation(program: "/bin/sh", arguments: ["-c", line]).run()
     #expect(result.status == 2)
     #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
   }
@@ -100,7 +101,7 @@ struct BashCompletionTests {
       COMP_WORDS=(\(line)); COMP_CWORD=\(words.count - 1); COMP_LINE='\(line)'; COMP_POINT=\(line.count); COMPREPLY=()
       _fastraft fastraft my '\(words[words.count - 2])'; printf '%s\\n' "${COMPREPLY[@]}"
       """
-    let result = try Command(program: "/bin/bash", arguments: ["-c", program], directory: files.directory).run()
+    let result = try Invocation(program: "/bin/bash", arguments: ["-c", program], directory: files.directory).run()
     #expect(result.output.split(separator: "\n").sorted() == ["my$(touch ran).fastraft", "my run.fastraft"].sorted(), "\(result.errors)")
     #expect(!FileManager.default.fileExists(atPath: files.file("ran").path))
   }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @Suite("--plain prints the run as lines of text")
@@ -43,7 +44,7 @@ struct PlainTests {
 
   @Test("A write error is reported in one line", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice))
   func fullDisk() throws {
-    let command = Command(program: "/bin/sh", arguments: ["-c", "echo heal | \"$0\" --plain > /dev/full", Fastraft.path])
+    let command = Invocation(program: "/bin/sh", arguments: ["-c", "echo heal | \"$0\" --plain > /dev/full", Fastraft.path])
     let result = try command.run()
     #expect(
       result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")

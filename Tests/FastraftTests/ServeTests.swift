@@ -1,16 +1,17 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft serve hands over to fastraft-node") struct ServeTests {
   /// Copies a program in a child process. If this process wrote it, a child of another test could inherit the open file, and running it would
   /// fail with ETXTBSY.
   private func install(_ file: String, as program: String) throws {
-    let result = try Command(program: "/usr/bin/env", arguments: ["install", "-m", "755", file, program]).run()
+    let result = try Invocation(program: "/usr/bin/env", arguments: ["install", "-m", "755", file, program]).run()
     try #require(result.status == 0, "\(result.errors)")
   }
 
   /// Runs fastraft in an empty directory, optionally with a script as fastraft-node.
-  private func serve(_ arguments: [String], script: String? = nil) throws -> Command.Result {
+  private func serve(_ arguments: [String], script: String? = nil) throws -> Invocation.Result {
     let files = try TemporaryFiles()
     let program = files.directory.appending(path: "fastraft")
     try install(TerminalHarness.builtProgram("fastraft"), as: program.path)
@@ -18,7 +19,7 @@ import Testing
       try files.write(script, to: "script")
       try install(files.directory.appending(path: "script").path, as: files.directory.appending(path: "fastraft-node").path)
     }
-    var command = Command(program: program.path, arguments: ["serve"] + arguments)
+    var command = Invocation(program: program.path, arguments: ["serve"] + arguments)
     command.environment["PATH"] = "/nowhere"
     return try command.run()
   }

@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("Lessons, exports and tokens from the command line") struct ShareTests {
-  private func fastraft(_ arguments: String...) throws -> Command.Result {
-    try Command(program: TerminalHarness.builtProgram("fastraft"), arguments: arguments).run()
+  private func fastraft(_ arguments: String...) throws -> Invocation.Result {
+    try Invocation(program: TerminalHarness.builtProgram("fastraft"), arguments: arguments).run()
   }
 
   @Test("A token made in one process gives the same state in another") func anotherProcess() throws {

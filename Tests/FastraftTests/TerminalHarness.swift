@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// Drives a built program in a real terminal: a private tmux server with a minimal configuration and a shell. The program is started from
 /// the shell, so job control, exit statuses and terminal modes behave as they do for a user. All waits poll a bounded number of times.
@@ -74,7 +75,7 @@ final class TerminalHarness {
   @discardableResult
   private func tmux(_ arguments: String...) throws -> String {
     let environment = ProcessInfo.processInfo.environment.filter { !["TMUX", "COLORTERM", "NO_COLOR"].contains($0.key) }
-    let command = Command(
+    let command = Invocation(
       program: Self.tmux ?? "/usr/bin/tmux", arguments: ["-S", file("socket").path] + arguments, environment: environment)
     let result = try command.run()
     guard result.status == 0 else { throw Failure(description: "tmux \(arguments.joined(separator: " ")): \(result.errors)") }
@@ -168,7 +169,7 @@ extension TerminalHarness {
   /// Sends raw bytes.
   func send(bytes: [UInt8]) throws {
     let digits = bytes.map { String($0, radix: 16) }
-    let command = Command(program: Self.tmux ?? "/usr/bin/tmux", arguments: ["-S", file("socket").path, "send-keys", "-H"] + digits)
+    let command = Invocation(program: Self.tmux ?? "/usr/bin/tmux", arguments: ["-S", file("socket").path, "send-keys", "-H"] + digits)
     guard try command.run().status == 0 else { throw Failure(description: "tmux rejected the bytes") }
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The environment for running TLC, or nil if it or Java is missing.
@@ -60,7 +61,7 @@ struct TracesCommandTests {
     ("Commit", "Commit", "Whatever", "no such event"),
   ]
 
-  private func traces(_ arguments: [String]) throws -> Command.Result {
+  private func traces(_ arguments: [String]) throws -> Invocation.Result {
     try Fastraft.run(["traces"] + arguments, environment: checker ?? [:])
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft transcript") struct TranscriptCommandTests {
@@ -8,7 +9,7 @@ import Testing
 
   init() throws { files = try TemporaryFiles() }
 
-  private func transcript(_ arguments: String...) throws -> Command.Result {
+  private func transcript(_ arguments: String...) throws -> Invocation.Result {
     try Fastraft.run(["transcript"] + arguments, in: files.directory)
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import TextFormats
 
 /// A headless browser, if one is installed: `FASTRAFT_BROWSER`, or Chromium.
@@ -33,19 +34,11 @@ enum Browser {
     defer { try? FileManager.default.removeItem(at: folder) }
     let file = folder.appending(path: "run.html")
     try page.write(to: file, atomically: true, encoding: .utf8)
-    let process = Process()
-    process.executableURL = URL(filePath: path!)
     // Virtual time keeps the tests independent of the machine's speed. No host name resolves.
-    process.arguments = [
+    let arguments = [
       "--headless=new", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--host-resolver-rules=MAP * ~NOTFOUND",
       "--virtual-time-budget=5000", "--dump-dom", file.absoluteString,
     ]
-    let output = Pipe()
-    process.standardOutput = output
-    process.standardError = FileHandle.nullDevice
-    try process.run()
-    let document = output.fileHandleForReading.readDataToEndOfFile()
-    process.waitUntilExit()
-    return String(decoding: document, as: UTF8.self)
+    return try Invocation(program: path!, arguments: arguments).run().output
   }
 }

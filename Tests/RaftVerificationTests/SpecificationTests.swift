@@ -1,5 +1,6 @@
 import Foundation
 import RaftSimulation
+import TestSupport
 import Testing
 
 @Suite("The specification in TLA+") struct SpecificationTests {
@@ -41,15 +42,9 @@ import Testing
     "The model checker exhausts a small search, and finds a mutant's counterexample",
     .enabled(if: isCheckable, "TLC or Java is not here: Specification/check --install fetches TLC"))
   func search() throws {
-    let process = Process()
-    process.executableURL = Self.folder.appendingPathComponent("check")
-    process.arguments = ["one-index", "M12"]
-    let output = Pipe()
-    process.standardOutput = output
-    try process.run()
-    let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-    process.waitUntilExit()
-    #expect(process.terminationStatus == 0, "\(text)")
+    let result = try Invocation(program: Self.folder.appendingPathComponent("check").path, arguments: ["one-index", "M12"]).run()
+    let text = result.output
+    #expect(result.status == 0, "\(text)\(result.errors)")
     #expect(text.contains("holds, exhausted") && text.contains("LogMatching"), "\(text)")
   }
 }

@@ -7,20 +7,11 @@ import Testing
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
   private func run(_ arguments: [String], in directory: URL, status: Int32 = 0) throws -> String {
-    let process = Process()
-    let output = directory.appending(path: "output.txt")
-    try Data().write(to: output)
-    process.executableURL = URL(filePath: "/usr/bin/env")
-    process.arguments = arguments
-    process.currentDirectoryURL = directory
     // The tests' own variables must not affect this build, or redirect git.
-    process.environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("FASTRAFT_") && !$0.key.hasPrefix("GIT_") }
-    process.standardOutput = try FileHandle(forWritingTo: output)
-    process.standardError = process.standardOutput
-    try process.run()
-    process.waitUntilExit()
-    let text = try String(contentsOf: output, encoding: .utf8)
-    try #require(process.terminationStatus == status, "\(text)")
+    let environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("FASTRAFT_") && !$0.key.hasPrefix("GIT_") }
+    let result = try Invocation(program: "/usr/bin/env", arguments: arguments, environment: environment, directory: directory).run()
+    let text = result.output + result.errors
+    try #require(result.status == status, "\(text)")
     return text
   }
 

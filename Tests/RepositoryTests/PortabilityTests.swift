@@ -10,6 +10,7 @@ struct PortabilityTests {
     "Benchmarks/Sources/CAllocationCounter/allocation_counter.c": "glibc's allocator can be interposed; elsewhere nothing is counted",
     "Benchmarks/Sources/CPseudoTerminal/pseudo_terminal.c": "the header of openpty",
     "Sources/Platform/Platform.swift": "FoundationEssentials where it exists, and the C library",
+    "Sources/Platform/Subprogram.swift": "how a process is started",
     "Sources/RaftRecording/Files/FileCalls.swift": "the C library",
     "Sources/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout option",
     "Sources/RaftStorage/DirectoryLock.swift": "the C library",
@@ -19,8 +20,6 @@ struct PortabilityTests {
     "Sources/RaftStorage/SystemError.swift": "the C library",
     "Sources/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
     "Sources/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
-    "Sources/fastraft/System/Subprogram.swift": "how a process is started",
-    "Tests/FastraftTests/Command.swift": "how a process is started",
     "Tests/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
     "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Platform
 import RaftTraces
 
 /// `fastraft-bench trace`: the time and memory that it takes to read and check a trace.
@@ -39,14 +40,10 @@ struct TraceBenchmark: ParsableCommand {
   }
 
   private func measureInChild(_ input: Input, lines: Int) throws -> [Double] {
-    let (process, pipe): (Process, Pipe) = (Process(), Pipe())
-    process.executableURL = Bundle.main.executableURL
-    (process.arguments, process.standardOutput) = (["trace", "--input", input.rawValue, "--lines", "\(lines)"], pipe)
-    try process.run()
-    let output: String = String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-    process.waitUntilExit()
+    let program: String = Bundle.main.executablePath ?? CommandLine.arguments[0]
+    let output: String = try Subprogram.run(program, ["trace", "--input", input.rawValue, "--lines", "\(lines)"]).output
     let figures: [Double] = output.split(whereSeparator: \.isWhitespace).compactMap { Double($0) }
-    guard figures.count == 3 else { throw ExitCode(1) }
+    guard figures.count == 3 else { throw ValidationError("trace --input \(input.rawValue) --lines \(lines) failed; run it to see why") }
     return figures
   }
 

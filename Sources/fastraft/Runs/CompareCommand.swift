@@ -2,6 +2,7 @@ import ArgumentParser
 import Platform
 import RaftLessons
 import RaftSimulation
+import TextFormats
 
 /// `fastraft compare`: measures classic Raft, Fast Raft, and Fast Raft with its optional settings.
 struct Compare: ParsableCommand {
@@ -26,7 +27,7 @@ struct Compare: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of proposal rounds per seed.", valueName: "count"))
   var rounds = 40
 
-  @Option(name: .long, help: ArgumentHelp("Percentages of lost messages, separated by commas. (default: 0,1,5,10)", valueName: "percents"))
+  @Option(name: .long, help: ArgumentHelp("Percentages of lost messages, separated by commas.", valueName: "percents"))
   var loss = "0,1,5,10"
 
   @Option(name: .long, help: ArgumentHelp("One network: datacenter, regions or far. (default: all)", valueName: "network"))
@@ -38,13 +39,11 @@ struct Compare: ParsableCommand {
   @Flag(name: .long, help: "Print JSON.")
   var json = false
 
-  func validate() throws {
+  mutating func validate() throws {
     if !(1...1000).contains(seeds) { throw ValidationError("--seeds \(seeds): expected a number from 1 to 1000") }
     if !(1...1000).contains(rounds) { throw ValidationError("--rounds \(rounds): expected a number from 1 to 1000") }
     if losses == nil { throw ValidationError("--loss \(loss): expected percentages from 0 to 50, such as 0,1,5,10") }
-    if let network, !NetworkPlan.all.contains(where: { $0.name == network }) {
-      throw ValidationError("--network \(network): expected one of \(NetworkPlan.all.map(\.name).joined(separator: " "))")
-    }
+    network = try network.map { try Keyword.choice($0, in: NetworkPlan.all.map(\.name), option: "--network") }
   }
 
   private var losses: [Int]? {

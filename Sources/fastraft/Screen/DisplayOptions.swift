@@ -34,7 +34,9 @@ struct DisplayOptions: ParsableArguments {
     options.mouse = mouse || configuration.mouse == true
     if color == nil, let word = configuration.color {
       do { options.color = try Self.color(word) } catch {
-        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\"; expected one of \(Self.colorNames)").description)
+        throw Failure.unusable(
+          configuration.error(of: "color", "color is \"\(word)\"; \(Keyword.hint(for: word, in: ColorChoice.allCases.map(\.rawValue)))")
+            .description)
       }
     }
     return options

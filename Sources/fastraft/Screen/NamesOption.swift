@@ -1,5 +1,6 @@
 import ArgumentParser
 import RaftSession
+import TextFormats
 import UserFiles
 
 /// `--names`
@@ -13,15 +14,19 @@ struct NamesOption: ParsableArguments {
   var names: MessageNames?
 
   private static func names(_ text: String) throws -> MessageNames {
-    guard let names = MessageNames(rawValue: text.lowercased()) else { throw ValidationError("expected paper or etcd") }
+    guard let names = MessageNames(rawValue: text.lowercased()) else { throw ValidationError(hint(for: text)) }
     return names
+  }
+
+  private static func hint(for text: String) -> String {
+    Keyword.hint(for: text, in: MessageNames.allCases.map(\.rawValue), otherwise: "expected paper or etcd")
   }
 
   /// The option, or else the configured value.
   func with(_ configuration: Configuration) throws -> MessageNames? {
     guard names == nil, let word = configuration.names else { return names }
     guard let names = MessageNames(rawValue: word.lowercased()) else {
-      throw Failure.unusable(configuration.error(of: "names", "names is \"\(word)\"; expected paper or etcd").description)
+      throw Failure.unusable(configuration.error(of: "names", "names is \"\(word)\"; \(Self.hint(for: word))").description)
     }
     return names
   }

@@ -27,7 +27,10 @@ struct ScreenSetting {
     letsTerminalDecide = options.theme?.lowercased() == ThemeLibrary.automaticName
     if letsTerminalDecide { options.theme = ThemeLibrary.defaultName }
     let loaded: LoadedTheme
-    do { loaded = try library.load(named: options.theme ?? ThemeLibrary.defaultName) } catch { throw Failure.unusable("\(error)") }
+    do { loaded = try library.load(named: options.theme ?? ThemeLibrary.defaultName) } catch {
+      let isConfigured: Bool = given.theme == nil && error.file == nil
+      throw Failure.unusable("\(isConfigured ? configuration.error(of: "theme", error.problem) : error)")
+    }
     theme = loaded.theme
     Output.warn(loaded.warnings.map(\.description))
   }

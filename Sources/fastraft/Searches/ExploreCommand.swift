@@ -2,6 +2,7 @@ import ArgumentParser
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TextFormats
 
 /// `fastraft explore`
 struct Explore: ParsableCommand {
@@ -159,11 +160,9 @@ struct Explore: ParsableCommand {
     guard let properties else { return Set(ExplorationViolation.Property.allCases) }
     var chosen: Set<ExplorationViolation.Property> = []
     for name in properties.split(separator: ",", omittingEmptySubsequences: false).map(String.init) {
-      guard let property = ExplorationViolation.Property(rawValue: name) else {
-        let known = ExplorationViolation.Property.allCases.map(\.rawValue).joined(separator: " ")
-        throw ValidationError("--properties \(name): expected one of \(known)")
-      }
-      chosen.insert(property)
+      let known: [ExplorationViolation.Property] = ExplorationViolation.Property.allCases
+      let choice: String = try Keyword.choice(name, in: known.map(\.rawValue), option: "--properties")
+      chosen.formUnion(known.filter { $0.rawValue == choice })
     }
     return chosen
   }

@@ -4,6 +4,7 @@ import Platform
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TextFormats
 
 /// `fastraft soak`
 struct Soak: ParsableCommand {
@@ -68,7 +69,7 @@ struct Soak: ParsableCommand {
   @Flag(name: .shortAndLong, help: "Print the result only.")
   var quiet = false
 
-  func validate() throws {
+  mutating func validate() throws {
     if fast && classic { throw ValidationError("--fast cannot be used with --classic") }
     try fastTrack.reject(if: classic, with: "--classic")
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
@@ -77,9 +78,7 @@ struct Soak: ParsableCommand {
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("--nodes \(nodes): expected a number from 1 to 9") }
     if Shard(shard) == nil { throw ValidationError("--shard \(shard): expected i/n with 1 ≤ i ≤ n, such as 2/8") }
     try Mutant.requireKnown(`break`, option: "--break")
-    for name in passOver where !Self.properties.contains(name) {
-      throw ValidationError("--pass-over \(name): expected one of \(Self.properties.joined(separator: " "))")
-    }
+    passOver = try passOver.map { try Keyword.choice($0, in: Self.properties, option: "--pass-over") }
   }
 
   private static let properties = Invariants.catalogue.map(\.name)

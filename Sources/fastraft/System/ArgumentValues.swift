@@ -14,7 +14,18 @@ extension Mutant {
   /// Throws if an option names an unknown mutant.
   static func requireKnown(_ names: [String], option: String) throws {
     for name in names where named(name) == nil {
-      throw ValidationError("\(option) \(name): expected one of \(all.map(\.name).joined(separator: " "))")
+      let hint: String = Keyword.hint(
+        for: name, in: all.flatMap { [$0.name, $0.fault] }, otherwise: "expected a rule from fastraft mutants --list")
+      throw ValidationError("\(option) \(name): \(hint)")
     }
+  }
+}
+
+extension Keyword {
+  /// The choice that an option's value names, in any spelling.
+  static func choice(_ value: String, in choices: [String], option: String) throws -> String {
+    if let choice: String = match(value, in: choices) { return choice }
+    throw ValidationError(
+      "\(option) \(value): \(hint(for: value, in: choices, otherwise: "expected one of \(choices.joined(separator: " "))"))")
   }
 }

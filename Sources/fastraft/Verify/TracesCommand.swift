@@ -47,9 +47,7 @@ struct TracesCommand: ParsableCommand {
     if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break require --seeds") }
     try fastTrack.reject(if: classic, with: "--classic")
     try fastTrack.reject(if: seeds == 0, with: "files, which have their own settings")
-    if let name = `break`, Mutant.named(name) == nil {
-      throw ValidationError("--break \(name): expected one of the rules that fastraft explore --mutants lists")
-    }
+    if let name = `break` { try Mutant.requireKnown([name], option: "--break") }
   }
 
   func run() throws {

@@ -1,3 +1,5 @@
+import Platform
+
 /// One check of `fastraft verify`, which runs a subcommand.
 struct VerifyCheck {
   enum Result: String {

@@ -91,7 +91,7 @@ struct VerifyCommand: ParsableCommand {
 
   private var traces: [VerifyCheck] {
     var obstacle: String?
-    do { _ = try ModelChecker() } catch { obstacle = (error as? Failure)?.message }
+    do { _ = try ModelChecker() } catch { obstacle = (error as? Failure)?.message ?? "\(error)" }
     let random = ["traces", "--seeds", "\(max(seeds / 10, 1))"]
     return [
       VerifyCheck(claim: "traces match the specification, fast", arguments: random, obstacle: obstacle),
