@@ -6,7 +6,7 @@ public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {
     case counted
-    /// The counting node's own vote, for which no message is sent.
+    /// The leader's or candidate's own vote, for which no message is sent.
     case own
     case inFlight
     case refused

@@ -177,7 +177,7 @@ import Testing
     #expect(driver.shows("fell back"))
     driver.type("q")
     #expect(driver.application.run.stateDigest() == digest)
-    // An empty race starts with a proposal.
+    // If nothing has been proposed yet, running the race proposes a value first.
     driver.type("FL")
     #expect(driver.shows(":propose 2 x") && driver.shows("FAST by 11 ms"))
   }

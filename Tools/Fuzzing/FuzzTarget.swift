@@ -70,7 +70,7 @@ enum FuzzTarget: String, CaseIterable {
     }
   }
 
-  /// Checks that a token that opens can be shared again and reproduces the same run.
+  /// Checks that a valid share token round-trips: encoding its run again reproduces the same run.
   private static func open(_ text: String) {
     guard let opened = try? ShareToken.open(text), opened.run.eventCount < 400, let token = try? ShareToken(opened.run) else { return }
     precondition((try? ShareToken.open(token.text))?.difference == nil, "the token does not round-trip")

@@ -47,7 +47,7 @@ struct TraceBenchmark: ParsableCommand {
     return figures
   }
 
-  /// Prints the megabytes read, the seconds, and the peak megabytes. Generating the lines is not timed.
+  /// Prints the input size, the time taken and the peak memory. Generating the lines is not timed.
   private func measure(_ input: Input) throws {
     var generator: TraceGenerator = TraceGenerator(input: input)
     var reader: TraceReader = TraceReader(files: generator.files.indices.map { "n\($0).log" })

@@ -28,7 +28,7 @@ package enum Legend {
       title: "Nodes",
       entries: [
         LegendEntry("▸", "The selected node. Keys act on it."),
-        LegendEntry("━━━──", sign: "━", "The election timer. The node campaigns when it runs out."),
+        LegendEntry("━━━──", sign: "━", "The election timer. When it expires, the node campaigns."),
         LegendEntry("stale", "Still acts as leader, although a later term has elected another.", Style(.conflict, .bold)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
@@ -60,7 +60,7 @@ package enum Legend {
       title: "Votes",
       entries: [
         LegendEntry("●", sign: "◆", "A vote or an acknowledgement that has been counted."),
-        LegendEntry("◆", "The counting node's own vote. It needs no message."),
+        LegendEntry("◆", "The leader's or candidate's own vote."),
         LegendEntry("·", "No answer yet, or none was needed.", Style(.dim)),
       ]),
   ]

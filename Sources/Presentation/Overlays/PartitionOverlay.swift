@@ -15,7 +15,7 @@ struct PartitionOverlay: Component {
   ]
   static let opener: Opener = Opener(
     [.character("|")], .partition, .network, "partition",
-    "Partition the network. Enter cuts off the leader with a minority; node numbers choose the sides."
+    "Partition the network. Press Enter to put the leader in a minority, or type node numbers to choose the sides."
   ) { context in
     context.run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(context))]
   }

@@ -20,7 +20,7 @@ struct Explainer: Sendable {
     content.isNone ? (values.value(at: position) ?? commits[position.index]?.value)?.phrase ?? "an entry" : quoted(content)
   }
 
-  /// A vote may carry only the identifier of its value.
+  /// Looks up the entry's value by content ID, because a vote might omit the payload.
   func value(of entry: Entry) -> EntryValue { values.value(of: entry.content) ?? EntryValue(entry) }
 
   func committedValue(at index: LogIndex) -> String { commits[index]?.value.phrase ?? "an entry" }

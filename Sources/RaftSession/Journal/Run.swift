@@ -168,7 +168,7 @@ extension Run {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
     keepLiveHead()
-    // The events shown before the target are replayed only to get their records. After a short step back, those are still cached.
+    // The screen shows the events that lead up to the target, so replay them too, unless their records are still cached.
     let first: Int = max(0, target - Self.eventsShownBefore)
     let hasRecords: Bool = window.record(of: first + 1) != nil && window.record(of: target) != nil
     let nearest = checkpoints.nearest(to: hasRecords ? target : first, on: branch, in: journal)

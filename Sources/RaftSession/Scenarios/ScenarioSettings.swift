@@ -124,7 +124,7 @@ package struct ClusterOption: Sendable {
 }
 
 extension ClusterOption {
-  /// A word that sets a field to `value`. It may be followed by `on` or `off`.
+  /// A Boolean option. `name` or `name on` sets the field to `value`, and `name off` sets the opposite.
   fileprivate static func flag(
     _ name: String, _ field: WritableKeyPath<ClusterSettings, Bool> & Sendable, sets value: Bool = true, _ help: String
   ) -> ClusterOption {

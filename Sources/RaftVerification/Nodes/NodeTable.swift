@@ -9,7 +9,7 @@ struct NodeTable: Sendable {
   let change: PlannedChange?
   let broken: BrokenRules
   let granularity: Granularity
-  /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below have one element per item and swap.
+  /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below store one fingerprint for each of them.
   let exchangeCount: Int
   /// See ``ExplorationBounds/distinguishesEncodings``.
   var distinguishesEncodings = false

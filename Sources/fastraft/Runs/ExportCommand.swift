@@ -70,7 +70,7 @@ struct ExportCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Write one part of the screen only, as svg or text: \(ScreenPart.allCases.map(\.rawValue).joined(separator: ", ")).",
+      "Export only one part of the screen, as svg or text. The parts are \(ScreenPart.allCases.map(\.rawValue).joined(separator: ", ")).",
       valueName: "part"))
   var part: ScreenPart?
 

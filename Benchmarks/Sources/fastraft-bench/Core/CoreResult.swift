@@ -33,7 +33,7 @@ extension CoreCell {
   /// The number of runs per measurement. The minimum is reported, because noise can only make a run slower.
   private static let repetitions = 3
 
-  /// Measures the cell after a warm-up run, which also records the traffic for `MessageFloor`.
+  /// Benchmarks this configuration. A warm-up run first records the messages for the `MessageFloor` baseline.
   func measure(scale: Int) throws -> CoreResult {
     let payloads = Array(repeating: [UInt8](repeating: 7, count: payloadBytes), count: batch)
     let entries = entries(scale: scale)

@@ -69,7 +69,7 @@ struct KeysAPI {
     return try await node.propose(encoded)
   }
 
-  /// Refuses a command that version 0 would misread. A cluster that has just started gets a second to upgrade.
+  /// Rejects a command that state machine version 0 would misinterpret. Waits up to one second for a new cluster to upgrade.
   private func requireSupport(for command: KeyValueCommand) async throws {
     let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
     // Whether a non-ASCII key collides with another spelling depends on the latest state.

@@ -35,7 +35,7 @@ struct LogsPane: Component, Hashable {
   /// Scrolls so that an index is visible, or to the end of the logs.
   mutating func show(_ index: LogIndex?) { lastShown = index.map { $0 + 2 } }
 
-  /// The indexes that could fit into a width at the narrowest cell size.
+  /// The range of log indexes that fits in `width` columns at the minimum cell width.
   func window(width: Int, lastIndex: LogIndex) -> ClosedRange<LogIndex> {
     let last: LogIndex = max(min(lastShown ?? lastIndex, lastIndex), 1)
     let count: LogIndex = LogIndex(max((width - 20) / 4, 1))

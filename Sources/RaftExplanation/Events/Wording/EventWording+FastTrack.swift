@@ -158,7 +158,7 @@ extension EventWording {
     if case .quorum(let quorum) = cause { math = [comparison(votes, quorum)] }
     return line(node, "puts \(value) at index \(index)\(when). \(support.asSentence)", .decision, rule)
       .because(why)
-      .inGeneral(votes == 0 ? "" : "The most votes win, counting the leader's own slot. Ties go to the lowest identifier.")
+      .inGeneral(votes == 0 ? "" : "The value with the most votes wins, counting the leader's own slot. Ties go to the lowest content ID.")
       .comparing(math)
   }
 
