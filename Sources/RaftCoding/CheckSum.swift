@@ -24,7 +24,7 @@ package struct CheckSum {
     return fastraft_crc32c_update(&register, bytes.baseAddress, bytes.count) ? ~register : portableSum(of: bytes, after: before)
   }
 
-  /// The same checksum from tables, for processors without a CRC instruction.
+  /// Computes the checksum with lookup tables, for processors without a CRC instruction.
   package static func portableSum(of bytes: UnsafeRawBufferPointer, after before: UInt32) -> UInt32 {
     tables.withUnsafeBufferPointer { tables in
       var sum = ~before

@@ -5,7 +5,8 @@
 ///
 /// Every future release will read version 1. New fields use unused field numbers, are omitted when empty, and are skipped by older readers.
 /// A change that cannot be skipped safely, or that alters a field's meaning, requires a new version, which older releases reject with an
-/// error that names it. The exception is a field that is only sent to peers that have announced it, such as an entry's payload digest.
+/// error that names it. The exception is a field that is only sent to peers that have announced support for it, such as an entry's payload
+/// digest.
 public enum CodingFormat {
   /// The version that this library writes, and the only one it reads.
   public static let version: UInt64 = 1

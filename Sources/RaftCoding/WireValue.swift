@@ -20,7 +20,7 @@ extension WireValue {
   /// Complexity: linear in the encoded size, with a single allocation.
   public func encoded() -> [UInt8] { encoded(afterZeros: 0) }
 
-  /// The encoding, with room in front of it for the caller's header.
+  /// Encodes the value after `count` zero bytes, which the caller can overwrite with its own header.
   package func encoded(afterZeros count: Int) -> [UInt8] {
     var writer = WireWriter(reservedBytes: count + wireByteCount + 2)
     writer.append(repeatElement(0, count: count))

@@ -1,6 +1,6 @@
 import Raft
 
-/// The counter increment for a decision.
+/// The metrics counter that a `Decision` increments, and the amount to add.
 struct CounterIncrement {
   /// Identifies a counter by its name and an optional dimension.
   struct Metric: Hashable {

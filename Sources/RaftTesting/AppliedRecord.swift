@@ -1,8 +1,9 @@
 import Raft
 
-/// Records what the nodes in a trial have applied. The first node to apply an index defines the expected entry and state for all others.
+/// Records what the nodes in a conformance test have applied. The first node to apply an index defines the expected entry and state for all
+/// others.
 struct AppliedRecord {
-  /// A failure that ends the trial.
+  /// A failure that ends the test run.
   struct Flaw: Error {
     let kind: StateMachineFlaw.Kind
     let node: NodeID

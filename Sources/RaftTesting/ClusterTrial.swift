@@ -42,7 +42,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     }
   }
 
-  /// Delivers a random message, which reorders them. Some are dropped and some are duplicated.
+  /// Delivers a randomly chosen message, so that messages are reordered. Some are dropped and some are duplicated.
   private mutating func deliverOne() throws {
     if inFlight.isEmpty { return }
     let position = random.draw(below: min(inFlight.count, 8))

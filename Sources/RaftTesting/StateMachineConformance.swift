@@ -1,7 +1,7 @@
 import Raft
 
-/// Tests that a state machine can be replicated and that it and its storage survive faults. It runs them on three nodes with dropped,
-/// duplicated and reordered messages, process crashes, power failures and log compaction.
+/// Tests that a state machine can be replicated and that it and its storage survive faults. The test runs a three-node cluster with
+/// dropped, duplicated and reordered messages, process crashes, power failures and log compaction.
 public enum StateMachineConformance {
   /// Runs the tests and returns the first failure for each seed. An empty result means that all of them passed.
   ///
@@ -38,7 +38,7 @@ public struct StateMachineFlaw: Hashable, Sendable, CustomStringConvertible {
     /// The nodes did not converge after the faults stopped.
     case noRest = "the nodes do not come to rest"
 
-    /// The raw values are public API and cannot be reworded.
+    /// The wording used in failure descriptions. It is separate from the raw values, which are public API and cannot be reworded.
     fileprivate var summary: String {
       switch self {
       case .statesDiffer: "the same entries produced different states"

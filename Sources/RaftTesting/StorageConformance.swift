@@ -34,7 +34,7 @@ public struct ConformanceFailure: Hashable, Sendable, CustomStringConvertible {
     /// A read succeeded when it should have failed, or vice versa.
     case wrongError = "an error is wrong"
 
-    /// The raw values are public API and cannot be reworded.
+    /// The wording used in failure descriptions. It is separate from the raw values, which are public API and cannot be reworded.
     fileprivate var summary: String {
       switch self {
       case .wrongRead: "incorrect read"

@@ -1,6 +1,6 @@
 import Raft
 
-/// One server in a trial: a node, its storage, and a state machine that is persisted only through snapshots.
+/// One server in a conformance test: a Raft node, its storage, and a state machine that is persisted only through snapshots.
 struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   let id: NodeID
   private var config: Config
@@ -37,7 +37,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     if !latest.isEmpty { try install(latest, record) }
   }
 
-  /// Captures the current state as a snapshot draft.
+  /// Captures the current state, to be written as a snapshot once the stored commit index has caught up.
   mutating func captureSnapshotDraft() {
     if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
   }

@@ -4,7 +4,7 @@ public struct FastStatus: Hashable, Sendable {
   public struct Pending: Hashable, Sendable {
     /// The proposal's content ID.
     public var content: ContentID
-    /// The index that the proposal currently targets. It never targets two at once.
+    /// The index that the proposal currently targets. A proposal never targets two indexes at once.
     public var index: LogIndex
     /// The number of indexes the proposal has targeted, including the current one.
     public var attempt: Int
@@ -28,7 +28,7 @@ public struct FastStatus: Hashable, Sendable {
   public var pending: [Pending]
   /// The index of the no-op that this leader appended on election, or 0.
   public var noop: LogIndex
-  /// The index of the barrier entry that follows the last configuration change, or 0.
+  /// The index of the barrier (the no-op that the leader appends after applying a configuration change), or 0 if there is none.
   public var barrier: LogIndex
   /// The number of times the node has been started on its storage.
   public var incarnation: UInt64

@@ -16,7 +16,8 @@ public struct ProposalTracker: Sendable {
   }
 
   private var fast: [ContentID: UInt64] = [:]
-  /// An index can have several proposals if this node was deposed and re-elected. Any of them may still commit there.
+  /// The proposals that this node appended as leader, by index. An index can have several if the node was deposed and re-elected, and any
+  /// of them may still commit.
   private var appended: [LogIndex: [Appended]] = [:]
   private var forwarded: [[UInt8]: [UInt64]] = [:]
   /// The tracking number of the latest proposal.

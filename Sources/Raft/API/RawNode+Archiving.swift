@@ -25,7 +25,7 @@ extension RawNode where Store == MemoryStorage {
 }
 
 extension RawNode: StateArchivable where Store == MemoryStorage {
-  /// Archives the node's state and storage, but not its configuration.
+  /// Archives the node's state and storage, but not its `Config`.
   package mutating func serialize(with archive: inout some StateArchive) {
     archive.serialize(&storage)
     archive.serialize(&replica)

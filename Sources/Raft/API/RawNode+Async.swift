@@ -43,9 +43,9 @@ extension RawNode {
     return replica.fastPath && (replica.slots.hasUnstableWrites || !replica.proposer.isIncarnationStable)
   }
 
-  /// Builds the acknowledgement of a write, tagged with the current term to avoid the ABA problem: after a term change, the entries may
-  /// have been overwritten and even restored, so an older term's acknowledgement doesn't prove they are stable. A later acknowledgement
-  /// covers them all.
+  /// Builds the acknowledgement of a write. It carries the current term to avoid the ABA problem: after a term change, the entries may have
+  /// been overwritten and even restored, so an acknowledgement from an older term doesn't prove that they are stable. Ignoring that
+  /// acknowledgement is safe, because a later one covers all unstable entries.
   mutating func appendResponse(snapshot: Snapshot?) -> Message {
     let last = replica.log.unstable.entries.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
     let message = Message(

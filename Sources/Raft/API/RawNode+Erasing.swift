@@ -6,19 +6,20 @@ extension RawNode where Store == MemoryStorage {
   /// Clears the fields that have no effect when the node has no pending `Ready`, timers fire only on demand, and clients are modeled
   /// outside the node.
   package mutating func eraseIrrelevantState() {
-    // With no pending `Ready`, both equal the current state.
+    // With no pending `Ready`, the previous soft and hard states equal the current ones, so they carry no information.
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
     // The fast frontier is irrelevant once the commit index has reached it.
     replica.log.fast = replica.log.frontier
-    // The node makes no proposals, and the search assigns the IDs of the leader's own entries.
+    // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
+    // leader's entries.
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
     replica.proposer.contention = ContentionDetector()
     replica.lead { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
     for position in replica.tracker.progress.indices {
-      // CheckQuorum is off, and the in-flight window never fills.
+      // Neither field matters during a search, because CheckQuorum is off and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
       replica.tracker.progress[at: position].inflights.reset()
     }
@@ -26,7 +27,7 @@ extension RawNode where Store == MemoryStorage {
 
   /// Clears the fields that only control which messages are sent, for searches that can deliver any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
-    // A node that may not cast fast votes (rule R2) sends nothing to its leader.
+    // A node that may not cast fast votes (rule R2) sends nothing to its leader, so the leader's identity is irrelevant.
     if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
     replica.lead { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
@@ -37,7 +38,8 @@ extension RawNode where Store == MemoryStorage {
     }
   }
 
-  /// Clears an election that can no longer be won: its candidate is equivalent to a follower, and votes for other nodes are irrelevant.
+  /// Clears the state of an election that can no longer be won. A candidate in that election is equivalent to a follower, and a vote for
+  /// another node is irrelevant.
   ///
   /// - Parameter isDurable: Whether the disk always matches the in-memory state.
   package mutating func eraseElection(isDurable: Bool) {
@@ -54,10 +56,10 @@ extension RawNode where Store == MemoryStorage {
 
 extension Leadership {
   fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog) {
-    // The search delivers all the ticks needed for a decision at once.
+    // The timers are irrelevant, because the search delivers all the ticks needed for a timeout at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()
-    // The size of the uncommitted tail is unlimited.
+    // Searches don't limit the size of the uncommitted entries, so the running total is irrelevant.
     reduceUncommittedSize(by: .max)
     if pendingConfIndex <= log.applied { pendingConfIndex = 0 }
     if fast.noop <= log.committed { fast.noop = 0 }

@@ -64,7 +64,7 @@ public struct RawNode<Store: Storage>: Sendable {
     }
   }
 
-  /// The downcast is safe because the storage type never changes.
+  /// The storage box, cast to its concrete type. The downcast is safe because the storage type never changes.
   @inline(__always)
   private var box: StorageBox<Store> { unsafeDowncast(replica.log.storage, to: StorageBox<Store>.self) }
 
@@ -177,8 +177,8 @@ extension RawNode {
     if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
     try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
-    // A rejected change is replaced by an empty entry. Appending that entry doesn't alter the reason for the rejection, so recompute the
-    // reason here.
+    // The leader replaces a rejected change with an empty entry. Appending that entry doesn't affect the reason for the rejection, so the
+    // reason can be recomputed here.
     if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let problem = replica.problem(to: change, leadership) {
       return .replaced(problem)
     }
@@ -340,7 +340,7 @@ extension RawNode {
     min(replica.log.applied, replica.broken.contains(.compactionBeyondCommit) ? replica.log.lastIndex : replica.log.committed)
   }
 
-  /// Whether new proposals are forced onto the classic track. The node still takes part in the rest of the fast track (rule R17).
+  /// Whether new proposals are forced onto the classic track. The node still votes on other nodes' fast proposals (rule R17).
   public var fastProposalsSuspended: Bool {
     get { replica.proposer.isSuspended }
     set {

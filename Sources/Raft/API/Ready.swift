@@ -14,13 +14,13 @@ public struct Ready: Hashable, Sendable {
   public var messages: [Message] = []
   /// Whether the write must be synced to disk. This is always true for a snapshot, because the node acknowledges it.
   public var mustSync: Bool { mustSyncBesideSnapshot || snapshot != nil }
-  /// etcd/raft's `MustSync`, which ignores snapshots because there the application syncs them separately.
+  /// The value of etcd/raft's `MustSync`. It ignores snapshots, because etcd/raft applications sync those separately.
   package var mustSyncBesideSnapshot = false
   /// The outcomes of this node's fast proposals since the last `Ready`.
   public var fastOutcomes: [FastOutcome] = []
 
-  /// Set when a new member needs a snapshot and the latest one predates its addition. Snapshot the current state, including the membership,
-  /// and write it to storage as soon as rule R12 allows. The request is not repeated.
+  /// Set when a new member needs a snapshot but the latest snapshot was taken before the member joined. Snapshot the current state,
+  /// including the membership, and write it to storage as soon as rule R12 allows. The request is not repeated.
   public var snapshotRequest: SnapshotRequest?
 
   /// Creates an empty `Ready`.

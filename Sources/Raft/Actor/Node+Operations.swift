@@ -15,8 +15,8 @@ extension Node {
 
   /// Processes a message from a peer or a local storage thread.
   ///
-  /// Unlike ``propose(_:)``, this never waits for a leader: a forwarded proposal is rejected if there is none. Waiting would block the
-  /// receiving task, which is how the node learns of a leader.
+  /// Unlike ``propose(_:)``, this method never waits for a leader: it rejects a forwarded proposal if no leader is known. Waiting would
+  /// block the task that receives messages, so the node would never learn of a leader.
   ///
   /// - Throws: ``RaftError`` if the message is rejected, which leaves the node usable, or ``RaftError/stopped``.
   public func step(_ message: Message) throws(RaftError) {
@@ -61,7 +61,7 @@ extension Node {
     try attempt { node throws(RaftError) in try node.requestReadIndex(context: context) }
   }
 
-  /// Sets whether new proposals are forced onto the classic track. The node still takes part in the rest of the fast track (rule R17).
+  /// Sets whether new proposals are forced onto the classic track. The node still votes on other nodes' fast proposals (rule R17).
   public func suspendFastProposals(_ suspends: Bool) { change { $0.fastProposalsSuspended = suspends } }
 
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.

@@ -57,7 +57,7 @@ extension Node {
     let wasMember = isMember
     defer { resumeWaiters() }
     let state = try raw.applyConfChange(change)
-    // Only an actual removal counts. A node that was never a member may be about to join.
+    // Mark the node as removed only if it was a member before this change. A node that was never a member may be about to join.
     if wasMember && !isMember { isRemoved = true }
     return state
   }
@@ -82,7 +82,7 @@ extension Node {
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Proposed, any Error>) in
         // If the task was already cancelled, the cancellation handler may have found no waiter, so check here. A later cancellation will
-        // find the waiter, because this code runs on the actor first.
+        // find the waiter, because this code runs on the actor before the handler's task does.
         if Task.isCancelled { return continuation.resume(throwing: CancellationError()) }
         waitingProposals.append(WaitingProposal(id: id, payload: payload, propose: propose, continuation: continuation))
       }
@@ -91,7 +91,7 @@ extension Node {
     }
   }
 
-  /// Submits a proposal and starts tracking it in the same step, so that no `Ready` is missed.
+  /// Submits a proposal and starts tracking it without suspending in between, so that the `Ready` with its outcome cannot be missed.
   private func make(_ propose: Proposing, _ payload: [UInt8]?) throws(RaftError) -> Proposed {
     let receipts = try propose(&raw)
     guard let payload else { return Proposed(receipts: receipts) }

@@ -41,7 +41,7 @@ extension Node {
     resumeWaiters()
   }
 
-  /// Removes the responses to `readIndex()` calls from `ready`, including cancelled ones, and resumes their callers.
+  /// Removes the responses to `readIndex()` calls from `ready` and resumes the callers. Responses to cancelled calls are discarded.
   func takeReads(from ready: inout Ready) {
     if ready.readStates.isEmpty { return }
     let prefix = context(of: 0).dropLast(8)
@@ -53,8 +53,8 @@ extension Node {
     }
   }
 
-  /// Returns a request context that is unique across nodes and restarts, since a response to an older request would allow a stale read.
-  /// Restarts differ in their seed and, on the fast track, in their incarnation.
+  /// Returns a read request context that is unique across nodes and restarts. Otherwise a response to an older request could cause a stale
+  /// read. Each restart has a different seed and, on the fast track, a different incarnation.
   private func context(of number: UInt64) -> [UInt8] {
     [config.id.value, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }

@@ -23,7 +23,6 @@ public actor Node<Store: Storage> {
   var isRemoved = false
   /// The leader last seen by `noteLeader()`, used to detect a leader change.
   var knownLeader = noNode
-  /// Whether ``stop()`` was called.
   var isStopped = false
   /// Proposals waiting for a leader, oldest first.
   var waitingProposals: [WaitingProposal] = []

@@ -20,7 +20,7 @@ extension Config: StateArchivable {
     passFastTrack(through: &archive)
   }
 
-  /// These flags share one field, so an archive written before a flag existed reads it as false.
+  /// Archives the Boolean settings as one bit mask, so that a setting added after an archive was written reads as false.
   private mutating func passFlags(through archive: inout some StateArchive) {
     let flags: [WritableKeyPath<Config, Bool>] = [
       \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls, \.votesByContentID,

@@ -55,12 +55,12 @@ public struct Config: Hashable, Sendable {
   /// Whether the fast track is enabled. The setting must be the same on every node and must not change for the lifetime of the storage
   /// (rule R17).
   public var enableFastPath = false
-  /// Fast track: how many indexes past the last leader-approved entry a new self-approved entry may be (rule L5). This bounds the memory
-  /// that a faulty or greedy proposer can consume.
+  /// Fast track: the maximum distance, in indexes, between the last leader-approved entry and a new self-approved entry (rule L5). This
+  /// bounds the memory that a faulty or greedy proposer can consume.
   public var fastWindow: UInt64 = 256
-  /// Fast track: how many votes for the lowest earlier slots are repeated in each vote message (rule L4). Must be greater than 0. The
-  /// leader decides in index order, so only the lowest undecided slots block progress. Repeating a few recovers that many lost votes per
-  /// round trip, and keeps the message size independent of ``fastWindow``.
+  /// Fast track: the number of earlier votes, lowest indexes first, that each vote message repeats in case they were lost (rule L4). Must
+  /// be greater than 0. The leader decides indexes in order, so only the lowest undecided ones block progress. Each round trip recovers up
+  /// to this many lost votes, and the message size stays independent of ``fastWindow``.
   public var fastVoteRepeatsMax: Int = 4
   /// Fast track: the number of ticks after which the leader decides an index without a quorum of votes (rule L3). It should cover one round
   /// trip.
@@ -71,24 +71,25 @@ public struct Config: Hashable, Sendable {
   /// backoff is random, with an upper bound that starts at 2 ticks and doubles on each attempt up to this limit.
   public var fastBackOffTicksMax: Int = 16
   /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, proposals go through the leader until one
-  /// commits without contention, and a proposal that lost its index is retried with the leader only. If false, every proposal uses the fast
-  /// track and losers retry after a backoff (``fastBackOffTicksMax``), which is meant for tests and lessons. See <doc:TheFastTrack>.
+  /// commits without contention, and a proposal that lost its index to another value is resent to the leader only. If false, every proposal
+  /// uses the fast track and is retried after a backoff (``fastBackOffTicksMax``) if it loses. False is meant for tests and lessons. See
+  /// <doc:TheFastTrack>.
   public var yieldsUnderContention = true
   /// Fast track: whether the leader appends and replicates a proposal as soon as it arrives, instead of waiting for a classic quorum of
-  /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never slower
-  /// than in classic Raft. Only the leader's setting matters, so nodes may differ. See <doc:TheFastTrack>.
+  /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never
+  /// slower than in classic Raft. Only the leader's setting matters, so it may differ between nodes. See <doc:TheFastTrack>.
   public var appendsEagerly = false
-  /// Fast track: whether the node works around the faults that delay a fast proposal but not a classic one. A proposer that is lagging or
-  /// removed learns its outcomes from other nodes' rejections (rule E3) and sends new values through the leader, and a leader fills a gap
-  /// below a proposal immediately. Use it together with ``appendsEagerly``. Nodes may differ, but a proposer only learns from nodes that
-  /// have it enabled. See <doc:TheFastTrack>.
+  /// Fast track: whether the node works around faults that would delay a fast proposal but not a classic one. A lagging or removed proposer
+  /// learns the outcomes of its proposals from other nodes' rejections (rule E3), and sends new proposals through the leader. A leader
+  /// immediately fills any gap in its log below a proposal. Use this together with ``appendsEagerly``. The setting may differ between
+  /// nodes, but a proposer learns outcomes only from nodes that have it enabled. See <doc:TheFastTrack>.
   public var avoidsStalls = false
-  /// Fast track: whether votes carry a content ID and a digest instead of the payload (rule E2). Nodes may differ, and may run older
-  /// versions: a node votes this way only for a leader that has announced the setting. See <doc:TheFastTrack>.
+  /// Fast track: whether votes carry a content ID and a digest instead of the payload (rule E2). Nodes with different settings or older
+  /// versions can be mixed, because a node omits payloads only if its leader has announced support. See <doc:TheFastTrack>.
   public var votesByContentID: Bool = false
-  /// Whether the appends, acknowledgements, fast proposals and fast votes in one ``Ready`` are merged into one message per peer and kind, as
-  /// far as ``sizePerMessageMax`` allows. A classic commit of entries that are already fast-committed is announced with the next append or
-  /// heartbeat. This works on either track, and any peer understands the result. etcd/raft does not merge.
+  /// Whether the appends, acknowledgements, fast proposals and fast votes in one ``Ready`` are merged into one message per peer and kind,
+  /// as far as ``sizePerMessageMax`` allows. A classic commit of entries that are already fast-committed is announced with the next append
+  /// or heartbeat. This works on either track, and peers need no support for it. etcd/raft does not merge.
   public var mergesMessages: Bool = false
   /// Whether the node replays a recording whose payloads were redacted, so that their digests cannot be computed.
   package var hasRedactedPayloads: Bool = false
@@ -112,7 +113,8 @@ public struct Config: Hashable, Sendable {
 }
 
 extension Config {
-  /// The upper limit of ``fastWindow``. A single vote at the end of the window makes the leader fill every index before it.
+  /// The upper limit of ``fastWindow``. The limit is needed because a single vote at the end of the window makes the leader append an entry
+  /// at every index before it.
   static let fastWindowMax: UInt64 = 1 << 16
 
   /// Validates the configuration and resolves the defaults of unset limits.

@@ -13,7 +13,7 @@
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Forwarded: Hashable, Sendable {
-    /// The count of other nodes' entries at the time of the proposal.
+    /// The value of `foreignEntryCount` when the proposal was made.
     var foreignEntryCountBefore: UInt64
     /// The proposal's log index, or 0 until it is appended.
     var index: LogIndex = 0
@@ -21,9 +21,9 @@ package struct ContentionDetector: Hashable, Sendable {
 
   private static let cautionMax = 64
 
-  /// The number of consecutive quiet proposals.
+  /// The number of consecutive *quiet* proposals: those that committed with no other node's entry appended in the meantime.
   package private(set) var quiet = 0
-  /// The number of consecutive quiet proposals required to use the fast track.
+  /// The number of consecutive uncontended proposals required before the node uses the fast track.
   package private(set) var caution = 1
   /// The number of entries from other nodes that have been appended.
   private(set) var foreignEntryCount: UInt64 = 0
@@ -39,17 +39,18 @@ package struct ContentionDetector: Hashable, Sendable {
   /// The number of forwarded proposals that the leader has yet to append.
   var unplacedCount: Int { forwarded.count - placedCount }
 
-  /// Records forwarded proposals. Only a limited number are tracked, since a sample is enough.
+  /// Records that `count` proposals were forwarded to the leader. Only a limited number are tracked, since a sample is enough to detect
+  /// contention.
   package mutating func noteForwarded(_ count: Int) {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records an entry appended by the leader. The leader assigns its own content ID to forwarded proposals, so this node can only match
-  /// them up by order.
+  /// Records an entry appended by the leader. The leader assigns its own content IDs to forwarded proposals, so this node can match entries
+  /// to its proposals only by their order.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {
-      // Proposals forwarded before this one must have been lost.
+      // This node's own fast proposal was appended, so any earlier forwarded proposals that are still missing must have been lost.
       while unplacedCount > 0 { forwarded.remove(at: placedCount) }
     } else if entry.content.node == leader && unplacedCount > 0 {
       forwarded[placedCount].index = entry.index
@@ -59,7 +60,7 @@ package struct ContentionDetector: Hashable, Sendable {
     }
   }
 
-  /// Evaluates the forwarded proposals that have committed, up to `index`.
+  /// Updates the count of uncontended proposals for each forwarded proposal that has committed at or below `index`.
   mutating func commit(through index: LogIndex) {
     while placedCount > 0 && forwarded[0].index <= index {
       updateQuietCount(since: forwarded[0].foreignEntryCountBefore)
@@ -68,13 +69,13 @@ package struct ContentionDetector: Hashable, Sendable {
     }
   }
 
-  /// Records that a fast proposal won its index.
+  /// Records that this node's fast proposal was committed at the index it targeted.
   package mutating func win(since foreignEntryCountBefore: UInt64) {
     updateQuietCount(since: foreignEntryCountBefore)
     if quiet > 0 { caution = max(caution - 1, 1) }
   }
 
-  /// Records that a fast proposal lost its index.
+  /// Records that another value was committed at the index that this node's fast proposal targeted.
   package mutating func lose() {
     quiet = 0
     caution = min(2 * caution, Self.cautionMax)

@@ -6,8 +6,8 @@ package struct FastLeadership: Hashable, Sendable {
   package var barrier: LogIndex = 0
   /// The fast votes received in this term (rule R4).
   package var possibleEntries = PossibleEntries()
-  /// The index that the log should grow to: the end of the window when the leader last rejected a proposal beyond it. Such a proposal
-  /// cannot move to another index (rule L1), so the window must advance to reach it.
+  /// The index up to which the leader should fill its log. It is set to the end of the fast window when the leader rejects a proposal
+  /// beyond the window. That proposal cannot move to another index (rule L1), so the log must grow until the window reaches it.
   package var wantedThrough: LogIndex = 0
   /// How long the undecided indexes have waited (rule L3).
   package var undecided = UndecidedClock()

@@ -2,15 +2,15 @@
 package struct FastProposer: Hashable, Sendable {
   /// A proposal whose outcome is not yet known.
   package struct Pending: Hashable, Sendable {
-    /// The proposed entry. Its index is the proposal's only current target, or 0 while backing off.
+    /// The proposed entry. Its index is the one that the proposal currently targets, or 0 during a backoff.
     package var entry: Entry
     /// The number of indexes the proposal has targeted.
     package var attempt = 1
     /// Ticks since the last transmission or, while backing off, ticks until the retry.
     var ticks = 0
-    /// The index that the proposal lost. Set only while backing off.
+    /// The previous target index, at which another value was committed. Set only while the proposal is backing off.
     var lostAt: LogIndex?
-    /// The count of other nodes' entries at the time of the proposal.
+    /// The value of `ContentionDetector.foreignEntryCount` when the proposal was made.
     var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false
@@ -38,7 +38,7 @@ package struct FastProposer: Hashable, Sendable {
   private(set) var firstIndex: LogIndex = .max
   /// The highest index targeted by a proposal, or 0 if there is none.
   private(set) var lastIndex: LogIndex = 0
-  /// The highest index that rejections in this term have reported as occupied (rule L5).
+  /// The highest index that other nodes have reported as occupied when rejecting this node's proposals in this term (rule L5).
   package var taken: LogIndex = 0
 
   /// Detects concurrent proposals from other nodes.
@@ -147,7 +147,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(inFlight)
     encoder.encode(taken)
     encoder.encode(sequence)
-    // The contention state keeps its initial value unless the node yields under contention.
+    // Skip the contention detector in its initial state, which it leaves only if `Config.yieldsUnderContention` is set.
     if contention != ContentionDetector() { encoder.encode(contention) }
   }
 }

@@ -1,5 +1,5 @@
-/// The term and leader for which a node last voted for all of its slots. This avoids resending the same votes; lost votes are recovered
-/// when the proposal is retransmitted.
+/// The term and leader to which a node last sent the votes for all of its slots. Remembering them avoids sending the same votes again. Lost
+/// votes are recovered when the proposer retransmits.
 struct LastVoteTarget: Hashable, Sendable {
   var term: Term
   var leader: NodeID

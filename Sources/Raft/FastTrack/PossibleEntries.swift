@@ -5,7 +5,7 @@ package struct PossibleEntries: Hashable, Sendable {
     package fileprivate(set) var index: LogIndex
     /// The votes in arrival order. Only a voter's first vote counts.
     package fileprivate(set) var votes: [Vote] = []
-    /// One entry for each value that received a vote. It lacks its payload if all of those votes did (rule E2).
+    /// One entry for each value that received a vote. The entry has no payload if none of those votes carried one (rule E2).
     package fileprivate(set) var values: [Entry] = []
 
     init(index: LogIndex, votersMax: Int = 0) {

@@ -1,5 +1,6 @@
 extension Replica {
-  /// Handles a fast vote on the leader, or a rejection on a proposer whose index is occupied.
+  /// Handles a `fastVote` message, which is a vote for the leader to count, the leader's request for a payload, or the rejection of this
+  /// node's proposal.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
     if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
@@ -18,7 +19,7 @@ extension Replica {
     return broken.contains(.learnersCommitFast) ? voters.union(tracker.config.learners) : voters
   }
 
-  /// Counts the votes in a message, then decides and commits as far as possible.
+  /// Counts the votes in a message, then decides and commits as many indexes as possible.
   private mutating func countVotes(in message: Message, _ leadership: inout Leadership) {
     guard fastVoters.contains(message.from) || tracker.config.voters.outgoing.voters.contains(message.from) else {
       for entry in message.entries { record(.fastVoteIgnored(voter: message.from, index: entry.index, reason: .notVoter)) }
@@ -30,7 +31,7 @@ extension Replica {
       let lacksPayload: Bool = message.entries[position].lacksPayload
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       let countsRepeats = broken.contains(.repeatedVoteCounts)
-      // A repeated vote may carry a payload that the leader asked for (rule E2).
+      // Skip duplicate votes, unless the duplicate may carry a payload that the leader asked for (rule E2).
       if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
         continue
@@ -54,8 +55,8 @@ extension Replica {
       voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
     {
     case .counted(let isNewValue):
-      // The tally checks later votes against the first vote for a value, so only the first needs to be checked against the leader's own
-      // entry. The leader's own vote needs no check, because it is a copy of that entry.
+      // Compare payloads with the leader's own entry only on the first vote for a value, because the tally compares later votes with that
+      // one. The leader's own vote is a copy of its entry and needs no check.
       if isNewValue && voter != id, let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }
@@ -108,7 +109,7 @@ extension Replica {
   }
 
   /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or if the index is a gap
-  /// below a proposal. Links normally deliver in order, so whatever was proposed for the gap is probably lost.
+  /// below a proposal. Links normally deliver in order, so any proposal for the gap was probably lost.
   ///
   /// Both are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that value.
   ///
@@ -247,9 +248,10 @@ extension Replica {
   /// Advances the per-index decision timers, and decides all overdue indexes without a quorum (rule L3). The timers pause while a
   /// leadership transfer or the uncommitted size limit prevents deciding.
   ///
-  /// A proposal beyond the window also starts a timer. This happens when a previous leader's log was longer, and the proposal cannot move
-  /// to another index (rule L1). If no other node proposes, only the leader can close the gap, so on each retransmission it decides its
-  /// whole window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any time (rule R4).
+  /// A proposal beyond the fast window also starts a timer. Such a proposal occurs when a previous leader's log was longer, and it cannot
+  /// move to another index (rule L1). If no other node proposes, only the leader can close the gap. Each retransmission therefore makes the
+  /// leader decide its whole window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any
+  /// time (rule R4).
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }
     let last = log.lastIndex

@@ -41,14 +41,14 @@ extension Replica {
     return nil
   }
 
-  /// Whether the index after this node's log is probably taken: the node was removed, a rejection reported later entries, or it has missed
-  /// two heartbeats.
+  /// Whether this node's log is probably behind the leader's. That is the case if the node was removed, a rejection reported later entries,
+  /// or the node has missed two heartbeats.
   private mutating func mayBeLagging() -> Bool {
     tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
   }
 
-  /// Returns the first index after everything this node holds, has in flight, or knows to be occupied (rule L6). It leaves room after the
-  /// log for proposals already forwarded to the leader.
+  /// Returns the first index above every index that this node holds, has proposed for, or knows to be occupied (rule L6). It also skips one
+  /// index for each forwarded proposal that the leader has yet to append.
   ///
   /// - Parameter base: The index after which the window starts. This is the end of the log, unless a later index is known to be committed.
   private mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
@@ -58,10 +58,10 @@ extension Replica {
 
   /// Chooses a new index for a proposal that lost its previous one, preferring ``nextTargetIndex(after:)``.
   ///
-  /// That index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond the window
-  /// (rule L5). The first fallback ignores the hints. The second takes the last index in the window that none of this node's proposals
-  /// targets, preferring an empty slot. The leader then decides all lower indexes, so the log and the window advance even if the proposal
-  /// loses again.
+  /// The preferred index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond
+  /// the window (rule L5). The first fallback ignores the hints. The second picks the last index in the window that none of this node's
+  /// proposals targets, preferring an empty slot. That makes the leader decide all lower indexes, so the log and the window advance even if
+  /// the proposal loses again.
   ///
   /// - Returns: Nil if this node's own proposals fill the window. They will make progress on their own.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
@@ -120,11 +120,11 @@ extension Replica {
     }
   }
 
-  /// Retries a proposal that lost its index at a new index, if the node is currently able to.
+  /// Retries a proposal at a new index after another value took its previous one. Does nothing if the node cannot propose right now.
   ///
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
-    // Only voting requires a last entry from the current term (rule R2). The leader accepts a proposal from any node.
+    // Rule R2 (the last entry must be from the current term) restricts only voting. The leader accepts a proposal from any node.
     let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && asksLeaderAlone
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
@@ -140,13 +140,13 @@ extension Replica {
     if asksLeaderAlone { ask(pending.entry) } else { broadcastProposal([pending.entry]) }
   }
 
-  /// Whether a proposal that lost its index is retried with the leader only.
+  /// Whether a proposal that lost its index is resent only to the leader, instead of to every node.
   private var asksLeaderAlone: Bool { retriesWithoutBackoff && role == .follower && leader != noNode }
 
   private var retriesWithoutBackoff: Bool { config.yieldsUnderContention || config.avoidsStalls }
 
-  /// Rule L1: sends a proposal only to the leader, which appends it at its target index immediately or not at all. It still targets only
-  /// that index.
+  /// Rule L1: sends a proposal only to the leader, which either appends it at its target index immediately or doesn't append it at all. The
+  /// proposal still targets a single index.
   private mutating func ask(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
     message.context = FastProposer.alone
@@ -194,7 +194,7 @@ extension Replica {
       if message.index <= committed {
         settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
-        // The proposal is about to lose its index, and a lagging node only finds that out by retransmitting.
+        // The proposal is about to lose its index. Retransmit soon, because that is the only way a lagging node learns the outcome.
         proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
     }
@@ -210,7 +210,7 @@ extension Replica {
     if let winner: Entry = reader.entry(at: index, in: &log) { settle(position, winner: winner.content) }
   }
 
-  /// Completes a proposal whose index has committed, or backs off if it lost the index.
+  /// Completes a proposal whose target index has committed, or schedules a retry if another value was committed there.
   ///
   /// - Parameter winner: The committed value, or nil if it was compacted. The proposal may then have won, so retrying could commit it twice.
   private mutating func settle(_ position: Int, winner: ContentID?) {

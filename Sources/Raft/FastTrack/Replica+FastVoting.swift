@@ -1,6 +1,6 @@
 extension Replica {
-  /// The voter gate (rule R2): whether the last leader-approved entry is from the current term, which proves that the log is a prefix of
-  /// the leader's.
+  /// Whether this node may cast fast votes (rule R2). Its last leader-approved entry must be from the current term, which proves that its
+  /// log is a prefix of the leader's.
   @inline(__always)
   package var isGateOpen: Bool { opensGate(lastTerm: log.lastPosition.term) }
 
@@ -92,8 +92,8 @@ extension Replica {
   /// Sends the leader votes for the slots from `first` through `last`, and repeats the votes for the lowest earlier slots in case they were
   /// lost (rule L4). The message is held until all of these slots are durable (rule R11).
   ///
-  /// The leader decides in index order, so the lowest slots block all others, and once they are decided the next ones become the lowest.
-  /// The repeat count therefore affects only how quickly lost votes are recovered, not whether they are.
+  /// The leader decides indexes in order, so the lowest slots block all others. Once they are decided, the next slots become the lowest and
+  /// their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how quickly.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
       // Make sure that the votes are sent once a leader is known.
@@ -127,7 +127,7 @@ extension Replica {
     }
   }
 
-  /// Votes for all held slots once the node may vote (rule R2) and the leader is known (rule L4).
+  /// Sends votes for all filled slots, once the node may vote (rule R2) and knows the leader (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
     let target = LastVoteTarget(term: term, leader: leader)
@@ -139,7 +139,7 @@ extension Replica {
 
 /// The result of trying to store a proposed entry in its slot.
 private enum SlotOutcome {
-  /// The slot holds this entry or an earlier one, so the node can vote.
+  /// The slot holds this entry or one that was proposed earlier, so the node can vote.
   case held
   /// The node may not fill the slot.
   case refused

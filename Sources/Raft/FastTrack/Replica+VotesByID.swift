@@ -5,8 +5,8 @@ extension Replica {
   @inline(__always)
   var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
 
-  /// Whether this node's votes omit payloads. The leader must have announced support, because an older release would mistake such a vote
-  /// for a vote for an empty value.
+  /// Whether this node's votes omit payloads. The leader must have announced support, because an older release would read the missing
+  /// payload as an empty one.
   @inline(__always)
   var votesByID: Bool { leader == id ? config.votesByContentID : leaderAcceptsVotesByID }
 
@@ -16,10 +16,10 @@ extension Replica {
     if config.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
   }
 
-  /// Asks the sender of a vote for the payloads without which the leader cannot decide.
+  /// Asks a voter to resend its votes with their payloads, which the leader needs in order to decide those indexes.
   ///
   /// A vote can arrive before its proposal, so the leader doesn't ask until the tally is just one vote (its own) short of a classic quorum.
-  /// It asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
+  /// The leader asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
   ///
   /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
   mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {

@@ -1,7 +1,7 @@
 /// Tracks how long each undecided index has had a slot or a vote at or above it (rule L3).
 ///
-/// The leader retains slots and votes until its log covers them, so the highest held index never decreases. Recording one step for each
-/// tick at which it increased is therefore enough to determine the age of every index.
+/// The leader retains slots and votes until its log covers them, so the highest index with a slot or vote never decreases. The age of every
+/// index can therefore be derived by recording one range of indexes (a `Step`) for each tick at which that highest index increased.
 ///
 /// ```
 ///   lastLeader        3 ticks           1 tick
@@ -9,7 +9,7 @@
 ///              steps: through 5, 3 ticks; through 9, 1 tick
 /// ```
 package struct UndecidedClock: Hashable, Sendable {
-  /// A range of indexes of the same age, starting after the previous step.
+  /// A range of undecided indexes that have waited equally long. It starts right after the previous range.
   package struct Step: Hashable, Sendable {
     /// The last index in the range.
     package fileprivate(set) var through: LogIndex
@@ -17,7 +17,7 @@ package struct UndecidedClock: Hashable, Sendable {
     package fileprivate(set) var ticks: Int
   }
 
-  /// The steps in ascending index order, and therefore in descending age.
+  /// The index ranges in ascending order, which is also oldest first.
   package private(set) var steps: [Step] = []
 
   init() {}

@@ -1,6 +1,6 @@
 /// A 128-bit fingerprint. States with equal fingerprints are treated as identical.
 ///
-/// It consists of two 64-bit lanes that are mixed differently. Unlike `Hasher`, it is stable across processes. With 10⁸ states, the
+/// It consists of two 64-bit halves that are mixed differently. Unlike `Hasher`, it is stable across processes. With 10⁸ states, the
 /// probability of any collision is below 10⁻²².
 @usableFromInline
 package struct Fingerprint: Hashable, Sendable, Comparable {
@@ -41,7 +41,7 @@ package struct Fingerprint: Hashable, Sendable, Comparable {
     left.high != right.high ? left.high < right.high : left.low < right.low
   }
 
-  /// One lane is enough, because it is already well mixed.
+  /// Hashes only the high 64 bits, which are already well mixed.
   @inlinable
   package func hash(into hasher: inout Hasher) { hasher.combine(high) }
 }

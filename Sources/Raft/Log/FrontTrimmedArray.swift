@@ -12,18 +12,18 @@ struct FrontTrimmedArray<Element> {
 
   mutating func append(_ element: consuming Element) { storage.append(element) }
 
-  /// Complexity: linear in the number of elements after `position`.
+  /// Inserts an element. Complexity: linear in the number of elements after `position`.
   @inline(__always)
   mutating func insert(_ element: consuming Element, at position: Int) {
     if position == count { storage.append(element) } else { storage.insert(element, at: start + position) }
   }
 
-  /// Complexity: amortized constant for the first element, otherwise linear in the number of elements after `position`.
+  /// Removes an element. Complexity: amortized constant for the first element, otherwise linear in the number of elements after `position`.
   mutating func remove(at position: Int) {
     if position == 0 { removeFirst(1) } else { storage.remove(at: start + position) }
   }
 
-  /// Complexity: amortized linear in `count`.
+  /// Removes the first `count` elements. Complexity: amortized linear in `count`.
   mutating func removeFirst(_ count: Int) {
     start += count
     if start == storage.count {

@@ -1,13 +1,13 @@
-/// Reads ascending entries without a storage call for each. The log must not change while a reader is in use.
+/// Reads log entries in ascending order, buffering them to avoid a storage call for each. The log must not change while a reader is in use.
 ///
-/// The caller doesn't know in advance how many entries it needs, so each read is twice as long as the last. This reads at most twice as many
-/// entries as are used.
+/// The caller doesn't know in advance how many entries it needs, so each storage read fetches twice as many entries as the previous one.
+/// This reads at most twice as many entries as are used.
 struct LogReader {
   private static let readBytesMax: UInt64 = 1 << 20
 
   private var buffer: [Entry] = []
 
-  /// The same as ``RaftLog/entry(at:)``. The log is passed `inout` only to avoid copying it.
+  /// Returns the entry at `index`, like ``RaftLog/entry(at:)``. The log is passed `inout` only to avoid copying it.
   mutating func entry(at index: LogIndex, in log: inout RaftLog) -> Entry? {
     if index >= log.unstable.offset { return log.entry(at: index) }
     var count: LogIndex = 1
@@ -19,7 +19,7 @@ struct LogReader {
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
     buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
-    // A failed read-ahead does not mean that this entry is unreadable.
+    // If reading ahead failed, this entry may still be readable on its own.
     return buffer.first ?? (count > 1 ? log.entry(at: index) : nil)
   }
 }

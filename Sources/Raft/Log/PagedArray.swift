@@ -21,7 +21,7 @@ package struct PagedArray<Element> {
     for element in elements { append(element) }
   }
 
-  /// Complexity: constant, or linear in the page size if the last page is shared.
+  /// Appends an element. Complexity: constant, or linear in the page size if the last page is shared.
   @inlinable
   package mutating func append(_ element: Element) {
     let position = skipped + count

@@ -1,6 +1,6 @@
 extension RaftLog {
-  /// Checks that compacted entries are committed, committed entries are present, and applied entries were delivered first. `applied <=
-  /// committed` holds only without the fast track, so ``Replica/checkInvariants()`` checks that (rule R15).
+  /// Checks that compacted entries are committed, committed entries are present, and applied entries were delivered first. The invariant
+  /// `applied <= committed` holds only without the fast track (rule R15), so ``Replica/checkInvariants()`` checks it instead.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try unstable.checkInvariants()

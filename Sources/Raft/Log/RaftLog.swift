@@ -1,20 +1,20 @@
-/// The contiguous leader-approved log. It matches etcd/raft's `log.go`, with a second commit frontier for the fast track.
+/// The contiguous leader-approved log. It corresponds to etcd/raft's `log.go`, plus a second commit index for the fast track.
 ///
 /// ```
 ///        applied   applying   committed   fast         unstable.offset
 /// ──────────┤─────────┤───────────┤─────────┤─────── … ───────┤────────▶
 /// ```
 ///
-/// `committed` is the classic frontier. As in etcd, it governs restart, compaction and the shortcuts in message handling. Up to `fast`, the
-/// fast track has fixed the entries' values but not their terms (rule R15). Entries are applied up to the higher of the two. With the fast
-/// track off, `fast` is always 0.
+/// `committed` is the classic commit index. As in etcd/raft, it governs restarts, compaction and the detection of obsolete appends and
+/// snapshots. Up to `fast` (the fast frontier), the entries' values are final but their terms may still change (rule R15). Entries are
+/// applied up to the higher of the two indexes. With the fast track off, `fast` is always 0.
 package struct RaftLog: Sendable {
   /// The stable part of the log, which the application writes.
   package internal(set) var storage: AnyStorage
   var unstable: Unstable
   /// The highest index known to be committed on the classic track.
   package var committed: LogIndex
-  /// The highest index known to be committed on the fast track. Volatile.
+  /// The highest index known to be committed on the fast track. It is not persisted.
   package var fast: LogIndex = 0
   /// The highest index delivered to the application.
   package var applying: LogIndex
@@ -28,6 +28,8 @@ package struct RaftLog: Sendable {
   private var applyingSize: UInt64 = 0
   private var applyingPaused = false
 
+  /// Creates a log backed by `storage`.
+  ///
   /// - Throws: Any error from reading the last term, which is needed to compare logs.
   init(storage: AnyStorage, applyingSizeMax: UInt64) throws(StorageError) {
     self.storage = storage
@@ -74,7 +76,7 @@ extension RaftLog {
     return try storage.term(at: index)
   }
 
-  /// The term of the entry at `index`, or 0 where there is none.
+  /// The term of the entry at `index`, or 0 if the entry is missing or unreadable.
   @inline(__always)
   package func termOrZero(at index: LogIndex) -> Term {
     if let term = unstable.term(at: index) { return term }
@@ -222,7 +224,7 @@ extension RaftLog {
   mutating func acceptApplying(to index: LogIndex, sizeInBytes: UInt64, allowUnstable: Bool) {
     applying = index
     applyingSize += sizeInBytes
-    // Pause if the size limit is reached, or if it truncated this batch, since then the next entry won't fit.
+    // Pause delivery if the size limit is reached. Also pause if the limit cut this batch short, because then the next entry doesn't fit.
     applyingPaused = applyingSize >= applyingSizeMax || index < appliableIndexMax(allowUnstable: allowUnstable)
   }
 

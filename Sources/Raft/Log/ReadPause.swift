@@ -19,7 +19,7 @@ package struct ReadPause: Hashable, Sendable {
     ticksNext = min(2 * ticksNext, ticksMax)
   }
 
-  /// Advances by one tick. Each tick outside a pause halves the length of the next one.
+  /// Advances by one tick. Each tick outside a pause halves the length of the next pause.
   ///
   /// - Returns: Whether a pause just ended.
   mutating func tick() -> Bool {

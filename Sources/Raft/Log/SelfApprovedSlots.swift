@@ -8,7 +8,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   private(set) var stableSequence: UInt64 = 0
   private var acceptedSequence: UInt64 = 0
   private var writes: [SlotWrite] = []
-  /// Whether to retain the contents of covered slots in `formerEntries` (`BrokenRule.formerSlotContentWins`).
+  /// Whether cleared slots are remembered in `formerEntries`. Only the `formerSlotContentWins` mutant sets this.
   var keepsFormer = false
   package private(set) var formerEntries: [Entry] = []
   /// The size of the previous batch of changes, used to reserve capacity for the next.
@@ -115,8 +115,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// Clears all slots. Used only by mutants.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
-  /// Stores an entry that was truncated from the log (rule R7). Only a mutant remembers the slot's earlier content and restores that
-  /// instead.
+  /// Moves an entry that was truncated from the log into its slot (rule R7). The `formerSlotContentWins` mutant restores the slot's earlier
+  /// value instead.
   mutating func insert(demoted entry: Entry) {
     var kept = formerEntries.last { $0.index == entry.index } ?? entry
     kept.insertedBy = .self

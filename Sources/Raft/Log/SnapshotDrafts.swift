@@ -1,4 +1,4 @@
-/// Holds application states until they can be published as snapshots.
+/// Holds copies of the application's state until they can be written to storage as snapshots.
 ///
 /// On the fast track, the applied index can be ahead of the highest index that may be compacted (rule R12). When a snapshot is due, keep
 /// the state here, and write it to storage once the stored commit index has caught up:
@@ -24,7 +24,7 @@ public struct SnapshotDrafts: Hashable, Sendable {
   public mutating func keep(_ data: [UInt8], at index: LogIndex, members: ConfState) {
     if let last = states.last, last.index >= index { return }
     if states.count > 1 { states.removeLast() }
-    // Look up the term when publishing, because until then a new leader may change it (rule R15).
+    // The term is left at 0 and looked up in `publish(in:)`, because until then a new leader may change it (rule R15).
     states.append(Snapshot(data: data, confState: members, index: index, term: 0))
   }
 

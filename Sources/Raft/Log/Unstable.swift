@@ -31,7 +31,8 @@ package struct Unstable: Hashable, Sendable {
     return index + 1
   }
 
-  /// The last index of the log: that of the last unstable entry, or else of the snapshot or the last stable entry.
+  /// The last index of the log. It is the index of the last unstable entry or, if there is none, of the pending snapshot or the last stable
+  /// entry.
   ///
   /// ``offset`` can be ahead of a pending snapshot if storage rejected a write that also had entries, and a later acknowledgement marked
   /// those entries stable. The snapshot's index takes precedence then, as in etcd/raft.
@@ -70,8 +71,8 @@ package struct Unstable: Hashable, Sendable {
     if snapshot != nil { snapshotInProgress = true }
   }
 
-  /// Returns why a storage acknowledgement must be ignored, or nil if it applies. It is safe to ignore one for an overwritten entry,
-  /// because the write that replaced the entry will be acknowledged too.
+  /// Returns why a storage acknowledgement must be ignored, or nil if it applies. Ignoring the acknowledgement of an overwritten entry is
+  /// safe, because the write that replaced the entry will be acknowledged too.
   func problem(toStable position: EntryPosition) -> String? {
     let index = position.index
     if index < offset && snapshot?.index == index { return "entry at index \(index) matched unstable snapshot; ignoring" }

@@ -32,7 +32,7 @@ public struct Changer: Sendable {
     return result
   }
 
-  /// Leaves a joint configuration by dropping the outgoing half and turning its staged learners into learners.
+  /// Leaves a joint configuration. The outgoing voters are dropped, and those in `learnersNext` become learners.
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if the configuration is not joint.
   public func leaveJoint() throws(RaftError) -> ProgressTracker {
@@ -73,7 +73,7 @@ public struct Changer: Sendable {
 }
 
 extension Changer {
-  /// Applies the changes to the incoming half.
+  /// Applies the changes to the incoming voters and the learners. The outgoing voters of a joint configuration are not changed.
   private func apply(_ changes: [ConfChangeSingle], to result: inout ProgressTracker) throws(RaftError) {
     // Applications cancel a change by setting its node ID to 0.
     for change in changes where change.node != noNode {

@@ -18,7 +18,7 @@ extension ConfChangeSingle: CustomStringConvertible {
     return changes
   }
 
-  /// Parses by bytes: the first byte selects the kind, even if it is part of a longer character.
+  /// Parses one operation, such as `v4`. As in etcd/raft, the first byte selects the kind, even if it is part of a multi-byte character.
   private init(parsing word: Substring) throws(RaftError) {
     guard word.utf8.count >= 2, let letter = word.utf8.first else { throw .invalidConfChange("unknown token \(word)") }
     guard let kind = ConfChangeKind.allCases.first(where: { $0.letter == letter }) else {

@@ -1,6 +1,7 @@
 extension ConfChangeV2 {
   /// Encodes the change in etcd/raft's protobuf format. The transition is always written, so the empty change that leaves a joint
-  /// configuration takes two bytes. When the leader leaves automatically it proposes an empty payload, which decodes to the same change.
+  /// configuration takes two bytes. To leave a joint configuration automatically, the leader proposes an empty payload, which decodes to
+  /// the same change.
   public func encoded() -> [UInt8] {
     var writer = ProtobufWriter()
     writer.field(1, UInt64(transition.rawValue))

@@ -5,7 +5,7 @@ public struct ConfChangeSingle: Hashable, Sendable {
   /// The node that the operation applies to.
   public var node: NodeID
 
-  /// Creates an operation. One with node ID 0 is ignored, which lets the application cancel it.
+  /// Creates an operation. An operation with node ID 0 is ignored, so the application can cancel one by setting its ID to 0.
   public init(kind: ConfChangeKind, node: NodeID) {
     self.kind = kind
     self.node = node

@@ -33,7 +33,7 @@ public struct ContentID: Hashable, Comparable, Sendable {
 }
 
 extension ContentID: CustomStringConvertible {
-  /// `node.incarnation.sequence`, or `none`.
+  /// The ID formatted as `node.incarnation.sequence`, or `none` if there is no ID.
   public var description: String { isNone ? "none" : "\(node).\(incarnation).\(sequence)" }
 }
 

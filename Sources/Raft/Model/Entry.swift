@@ -32,13 +32,13 @@ public struct Entry: Hashable, Sendable {
     self.data = data
   }
 
-  /// The term and index.
+  /// The entry's term and index.
   public var position: EntryPosition { EntryPosition(term: term, index: index) }
 }
 
 extension Entry {
-  /// The size in bytes that counts toward size limits: the length of etcd/raft's protobuf encoding, which has no content ID and omits the
-  /// kind of a normal entry and an empty payload.
+  /// The size in bytes that counts toward size limits. It is the length of the entry in etcd/raft's protobuf encoding, which has no content
+  /// ID. An empty payload and the kind of a normal entry are omitted.
   @inlinable
   public var sizeInBytes: UInt64 {
     var size = 2 &+ variableLengthSize(term.value) &+ variableLengthSize(index)
@@ -60,7 +60,7 @@ extension Entry {
 /// Returns the length in bytes of `value` as a protobuf varint.
 @inlinable
 func variableLengthSize(_ value: UInt64) -> UInt64 {
-  // For up to 64 bits, multiplying by 9/64 gives the same result as dividing by 7, and is faster.
+  // A varint holds 7 bits per byte. For bit counts up to 64, multiplying by 9/64 gives the same result as dividing by 7, and is faster.
   UInt64(truncatingIfNeeded: (640 &- 9 &* (value | 1).leadingZeroBitCount) &>> 6)
 }
 

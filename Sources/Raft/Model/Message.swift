@@ -8,8 +8,8 @@ public struct Message: Hashable, Sendable {
   public var reject: Bool
   /// Whether the sender has the fast track enabled. A node with it enabled ignores protocol messages from nodes without it (rule R17).
   public var fastPath: Bool
-  /// Whether the sender understands entries that carry ``Entry/payloadDigest`` instead of a payload (rule E2). A transport must preserve
-  /// either both of these fields or neither.
+  /// Whether the sender understands entries that carry ``Entry/payloadDigest`` instead of a payload (rule E2). A transport must carry both
+  /// this flag and the digest, or neither.
   public var acceptsVotesByID: Bool = false
   /// The recipient.
   public var to: NodeID
@@ -23,7 +23,8 @@ public struct Message: Hashable, Sendable {
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
-  /// The sender's fast frontier (rule R15). In a rejected fast proposal, the last index that the sender knows to be committed (rule E3).
+  /// The sender's fast frontier (rule R15). In the rejection of a fast proposal, the last index that the sender knows to be committed (rule
+  /// E3).
   public var fastCommit: LogIndex
   /// In a rejection, the index that the sender suggests trying next.
   public var rejectHint: LogIndex
@@ -108,13 +109,14 @@ extension Message {
     set { attachments = attached.with(slotSequence: newValue) }
   }
 
-  /// The zero-based part number, when a voter's hints are split across several vote responses (rule R9).
+  /// The zero-based number of this part, if the entries that a voter reports for recovery are split across several vote responses (rule
+  /// R9).
   public var hintPart: UInt32 {
     get { attachments?.hintPart ?? 0 }
     set { attachments = attached.with(hintPart: newValue) }
   }
 
-  /// The number of parts that the hints are split into, or zero if this message is the entire vote response.
+  /// The number of vote responses that the voter's reported entries are split across, or zero if this message is the only one.
   public var hintPartCount: UInt32 {
     get { attachments?.hintPartCount ?? 0 }
     set { attachments = attached.with(hintPartCount: newValue) }

@@ -12,7 +12,7 @@ public enum MessageKind: UInt8, Hashable, Sendable, CaseIterable {
   case appendResponse
   /// A candidate's request for a vote.
   case vote
-  /// The response to ``vote``. With the fast track, it carries the voter's hints for recovery.
+  /// The response to ``vote``. With the fast track, it carries the entries that the voter holds above the candidate's log.
   case voteResponse
   /// A snapshot to restore.
   case snapshot
@@ -50,7 +50,8 @@ public enum MessageKind: UInt8, Hashable, Sendable, CaseIterable {
   case forgetLeader
   /// Fast track: a proposal for a specific index, sent directly to every node.
   case fastProposal
-  /// Fast track: reports the entries that a node holds to the leader. As a rejection, it tells a proposer which entry occupies its index.
+  /// Fast track: a vote that tells the leader which entries the sender holds. With `reject` set, it tells a proposer which entry already
+  /// occupies the proposal's index.
   case fastVote
 }
 

@@ -20,7 +20,8 @@ public struct NodeID: Hashable, Sendable {
   public static func == (left: NodeID, right: NodeID) -> Bool { left.value == right.value }
 }
 
-/// etcd/raft's sentinel for "no node" on the wire and on disk. It is also used internally, because an optional would need a second word.
+/// etcd/raft's sentinel for "no node" on the wire and on disk. It is also used internally, because an optional `NodeID` would take more
+/// than 8 bytes.
 @inlinable
 package var noNode: NodeID { 0 }
 

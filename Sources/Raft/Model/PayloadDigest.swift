@@ -28,7 +28,7 @@ package enum PayloadDigest: Sendable {
     return max(UInt32(truncatingIfNeeded: hash >> 32), 1)
   }
 
-  /// Returns the entry with a digest in place of its payload. An entry that has no payload or no content ID is returned whole.
+  /// Returns the entry with a digest in place of its payload. An entry that has no payload or no content ID is returned unchanged.
   @inline(__always)
   func omittingPayload(of entry: Entry) -> Entry {
     guard !entry.data.isEmpty, !entry.content.isNone else { return entry }

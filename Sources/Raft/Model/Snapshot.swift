@@ -30,7 +30,7 @@ public struct Snapshot: Hashable, Sendable {
   /// Whether this is the empty snapshot, which covers no entries.
   public var isEmpty: Bool { index == 0 }
 
-  /// The term and index.
+  /// The term and index of the last entry that the snapshot covers.
   public var position: EntryPosition { EntryPosition(term: term, index: index) }
 }
 

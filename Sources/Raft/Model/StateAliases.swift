@@ -8,6 +8,7 @@ package protocol StateAliases: AnyObject, Sendable {
   func alias(of content: ContentID) -> UInt64
   /// Returns the alias of an entry's content ID and payload.
   func alias(ofValueIn entry: Entry) -> UInt64
-  /// The only peer whose progress and votes are encoded for a leader or candidate. The other peers are indistinguishable.
+  /// The one peer whose progress and votes are included when a leader or candidate is encoded. The other peers are treated as
+  /// indistinguishable.
   var peer: NodeID { get }
 }

@@ -56,12 +56,13 @@ extension StateEncoder {
   /// Encodes an incarnation number, or its alias.
   package mutating func encode(incarnation: UInt64) { encode(aliases?.alias(ofIncarnation: incarnation) ?? incarnation) }
 
-  /// Encodes states that are sorted by node ID. The order is ignored when aliases are in use.
+  /// Encodes a list that is sorted by node ID. With aliases the order is ignored, because it depends on the real IDs.
   package mutating func encode(byName states: [some StateEncodable]) {
     if aliases == nil { encode(states) } else { encode(unordered: states) }
   }
 
-  /// Filters a leader's or candidate's per-peer records. With aliases, only the designated peer's records are encoded.
+  /// Returns the per-peer records of a leader or candidate that should be encoded: all of them or, with aliases, only those of
+  /// `StateAliases.peer`.
   package func known<Item>(_ items: [Item], of node: (Item) -> NodeID) -> [Item] {
     guard let peer = aliases?.peer else { return items }
     return items.filter { node($0) == peer }

@@ -1,4 +1,4 @@
-/// Parts of the state that a search excludes from fingerprints because they don't affect its next steps.
+/// Parts of the state that a state-space search leaves out of fingerprints, because they don't affect which states can follow.
 @usableFromInline
 package struct StateOmissions: OptionSet, Sendable {
   @usableFromInline package let rawValue: UInt8
@@ -7,9 +7,9 @@ package struct StateOmissions: OptionSet, Sendable {
     self.rawValue = rawValue
   }
 
-  /// The current time and the timers of non-leaders, which the search doesn't advance.
+  /// The current time and the timers of non-leaders, which a state-space search doesn't advance.
   @usableFromInline package static let clocks = StateOmissions(rawValue: 1)
-  /// The arrival times, order and IDs of messages, since any message may be delivered next.
+  /// The arrival times, order and IDs of messages. They are irrelevant to a search that may deliver any message next.
   @usableFromInline package static let arrivals = StateOmissions(rawValue: 2)
   /// Counters of slot writes, restarts and requests. They only generate IDs and don't affect decisions.
   @usableFromInline package static let counts = StateOmissions(rawValue: 4)

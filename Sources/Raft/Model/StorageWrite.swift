@@ -1,6 +1,6 @@
 /// Everything that one ``Ready``, or one message to the append thread, requires storage to persist atomically.
 ///
-/// A crash must not separate an append, a truncation, a demotion and the accompanying vote (rule R11).
+/// An append, a truncation, a demotion and the vote that accompanies them must survive a crash together or not at all (rule R11).
 public struct StorageWrite: Hashable, Sendable {
   /// The new hard state, if it changed.
   public var hardState: HardState?

@@ -16,10 +16,10 @@ public struct JointConfig: Hashable, Sendable {
   @inlinable
   public var isJoint: Bool { !outgoing.isEmpty }
 
-  /// The voters of both halves.
+  /// The union of the incoming and outgoing voters.
   public var voters: NodeIDSet { incoming.voters.union(outgoing.voters) }
 
-  /// Whether the node votes in either half.
+  /// Whether the node is an incoming or outgoing voter.
   public func contains(_ id: NodeID) -> Bool { incoming.voters.contains(id) || outgoing.voters.contains(id) }
 
   /// Returns the highest index acknowledged by a majority of both halves; see ``MajorityConfig/committedIndex(of:)``.
@@ -46,6 +46,6 @@ public struct JointConfig: Hashable, Sendable {
 }
 
 extension JointConfig: CustomStringConvertible {
-  /// The incoming half, and the outgoing one if there is one: `(2 3 4)&&(1 2 3)`.
+  /// The incoming voters, followed by the outgoing voters if there are any, such as `(2 3 4)&&(1 2 3)`.
   public var description: String { isJoint ? "\(incoming)&&\(outgoing)" : incoming.description }
 }

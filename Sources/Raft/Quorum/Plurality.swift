@@ -9,7 +9,7 @@ struct Plurality {
   /// Picks the winner, or returns nil if `values` is empty. `values` may contain duplicates.
   ///
   /// - Parameters:
-  ///   - liberties: May select a different tie-break at this index. Every choice is safe, and searches explore them.
+  ///   - liberties: Can override how ties are broken at this index. Any tie-break is safe, and model checking tries the alternatives.
   ///   - supporters: Returns the vote count of a value.
   init?(of values: [Entry], at index: LogIndex, liberties: BrokenRules, supporters: (ContentID) -> Int) {
     guard let first = values.first else { return nil }

@@ -15,13 +15,13 @@ public enum QuorumSize {
 }
 
 extension QuorumSize {
-  /// C(n), unless a mutant disables rule R1.
+  /// The classic quorum size, which the `halfIsClassicQuorum` mutant lowers to ⌈n/2⌉ in violation of rule R1.
   @inline(__always)
   package static func classic(voters count: Int, broken: BrokenRules) -> Int {
     broken.contains(.halfIsClassicQuorum) ? (count + 1) / 2 : classic(voters: count)
   }
 
-  /// F(n), unless a mutant disables rule R1.
+  /// The fast quorum size, which the `classicQuorumCommitsFast` mutant lowers to the classic quorum in violation of rule R1.
   @inline(__always)
   package static func fast(voters count: Int, broken: BrokenRules) -> Int {
     broken.contains(.classicQuorumCommitsFast) ? classic(voters: count, broken: broken) : fast(voters: count)

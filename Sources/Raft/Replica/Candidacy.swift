@@ -1,9 +1,9 @@
 /// Candidate-only state: the votes received, and the entries that each voter reported holding above the candidate's log (rule R9).
 package struct Candidacy: Hashable, Sendable {
-  /// One voter's hints, which may arrive in parts.
+  /// The entries that one voter reported with its vote (its recovery hints). They may arrive in several messages.
   package struct Report: Hashable, Sendable {
     package fileprivate(set) var voter: NodeID
-    /// The number of parts that the hints are split into.
+    /// The number of messages that the report is split into.
     fileprivate(set) var partCount: UInt32
     /// The part numbers received so far.
     var parts: [UInt32] = []
@@ -29,7 +29,7 @@ package struct Candidacy: Hashable, Sendable {
     if broken.contains(.olderReportsKept), case .candidate(let candidacy) = older { reports = candidacy.reports }
   }
 
-  /// Adds one part of a voter's hints.
+  /// Adds the entries in one vote response to the sender's report.
   ///
   /// - Returns: Whether all parts have arrived, so that the vote can be counted.
   mutating func add(_ message: Message) -> Bool {

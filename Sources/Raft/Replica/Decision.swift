@@ -5,7 +5,7 @@ public enum Decision: Hashable, Sendable {
   case roleChanged(role: Role, term: Term, leader: NodeID?)
   /// The node started a campaign. `last` is the end of its leader-approved log (rule R8).
   case campaignStarted(term: Term, preVote: Bool, last: EntryPosition)
-  /// The node granted its vote and reported `hints` entries above the candidate's log (rules R8, R9).
+  /// The node granted its vote. `hints` is the number of entries above the candidate's log that it reported (rules R8, R9).
   case voteGranted(candidate: NodeID, term: Term, preVote: Bool, candidateLast: EntryPosition, ownLast: EntryPosition, hints: Int)
   /// The node rejected a vote request.
   case voteRefused(
@@ -26,7 +26,7 @@ public enum Decision: Hashable, Sendable {
   case fastProposalRepeated(index: LogIndex, content: ContentID)
   /// A self-approved entry was replaced by a different value from the leader (rule R7).
   case slotReplaced(index: LogIndex, content: ContentID, leader: NodeID)
-  /// A proposal filled an empty slot (rule R2: `lastLeaderTerm` equals `term`).
+  /// A proposal filled an empty slot. Rule R2 requires the term of the last leader-approved entry, `lastLeaderTerm`, to equal `term`.
   case slotFilled(index: LogIndex, content: ContentID, proposer: NodeID, lastLeaderTerm: Term, term: Term)
   /// The slot was already occupied, so the node votes for the value it holds (rule R2).
   case slotTaken(index: LogIndex, held: ContentID, proposed: ContentID)
@@ -42,10 +42,11 @@ public enum Decision: Hashable, Sendable {
   /// counted yet. That value influences the choice but is not included in the vote counts.
   case decided(
     index: LogIndex, content: ContentID, votesForContent: Int, votes: Int, ownSlot: ContentID, voters: Int, cause: DecisionCause)
-  /// An index committed on the fast track (rule R5). `holders` have the value, and `quorum` out of `voters` are required. Every holder
-  /// voted for it, except possibly the leader, which has it in its log.
+  /// An index committed on the fast track (rule R5). `holders` are the nodes that have the value, and `quorum` of the `voters` voters are
+  /// required. Every holder voted for the value, except possibly the leader, which has it in its log.
   case committedFast(index: LogIndex, content: ContentID, holders: [NodeID], votesForContent: Int, quorum: Int, voters: Int)
-  /// The entries after `from` through `to` committed on the classic track (rule R6). `count` lists the matching voters in each half.
+  /// The entries above index `from`, up to and including `to`, committed on the classic track (rule R6). `count` lists the voters that have
+  /// replicated them.
   case committedClassic(from: LogIndex, to: LogIndex, count: QuorumCount)
   /// A follower learned a new commit index or fast frontier from the leader (rule R15).
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
@@ -75,7 +76,7 @@ public enum Decision: Hashable, Sendable {
   case confChangeApplied(ConfState)
   /// A proposed membership change was replaced by an empty entry.
   case confChangeRefused(reason: ConfChangeRefusal)
-  /// The leader did not hear from a quorum within an election timeout (CheckQuorum). `count` lists the active voters in each half.
+  /// The leader did not hear from a quorum within an election timeout (CheckQuorum). `count` lists the voters that were active.
   case quorumLost(count: QuorumCount)
   /// The leader started a leadership transfer.
   case transferStarted(to: NodeID)
@@ -115,7 +116,7 @@ public enum AppendCause: Hashable, Sendable {
   case proposal
   /// A configuration change.
   case confChange
-  /// The no-op that follows an applied configuration change (rule R14.3).
+  /// A barrier: the no-op that follows an applied configuration change (rule R14.3).
   case barrier
 }
 
@@ -133,14 +134,15 @@ public enum ClassicReason: Hashable, Sendable {
   case confChange
   /// There is no known leader to count the votes.
   case noLeader
-  /// The node is yielding to other proposers (``Config/yieldsUnderContention``). Its last `quiet` proposals were uncontended, and `caution`
-  /// are required.
+  /// The node is yielding to other proposers (``Config/yieldsUnderContention``). Its last `quiet` proposals were uncontended, but it needs
+  /// `caution` in a row to use the fast track.
   case contention(quiet: Int, caution: Int)
 }
 
 /// Why a fast proposal was not stored in a slot.
 public enum SlotRefusal: Hashable, Sendable {
-  /// The leader-approved log, which ends at the given index, already covers the slot. `by` is the value there, unless it was compacted.
+  /// The leader-approved log, which ends at the given index, already has an entry at the proposal's index. `by` is that entry's content ID,
+  /// unless the entry was compacted.
   case covered(LogIndex, by: ContentID)
   /// The node's last leader-approved entry is not from the current term (rule R2).
   case gateClosed(lastLeaderTerm: Term, term: Term)
@@ -164,15 +166,15 @@ public enum DecisionCause: Hashable, Sendable {
   case quorum(Int)
   /// The index timed out waiting for votes (rule L3). With zero ticks, the leader did not wait at all; see ``eager``.
   case overdue(ticks: Int)
-  /// A classic entry is about to be appended after it (rule L3).
+  /// The leader is about to append a classic entry, so it must first decide the pending indexes (rule L3).
   case classicFollows
   /// The fast track is closed, so the leader doesn't wait for votes (rule R14.2).
   case fastTrackClosed
-  /// A proposer that lost an index retried with the leader only (rule L1).
+  /// The proposal was sent only to the leader, as a retry after losing an earlier index, so no votes will arrive (rule L1).
   case askedAlone
 
-  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or the index is a gap below one
-  /// (``Config/avoidsStalls``).
+  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or the index is a gap below a
+  /// proposal (``Config/avoidsStalls``).
   public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 
@@ -200,7 +202,8 @@ public struct HintReport: Hashable, Sendable {
   public var voter: NodeID
   /// The value that the voter holds at the index, or ``ContentID/none`` if it holds nothing.
   public var content: ContentID
-  /// The entry's term: either the term in which the voter inserted it or the term of the stale leader that appended it.
+  /// The entry's term. For a self-approved entry, this is the term in which the voter inserted it. Otherwise it is the term of the earlier
+  /// leader that appended it.
   public var term: Term
   /// Whether the entry is self-approved or leader-approved.
   public var insertedBy: InsertedBy

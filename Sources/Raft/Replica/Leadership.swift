@@ -10,7 +10,7 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
-  /// The index of the snapshot that predates a member and for which a replacement was requested, or 0.
+  /// The index of the latest snapshot if it was taken before some member joined and the leader has requested a newer one, otherwise 0.
   var snapshotOutgrown: LogIndex = 0
   package var fast: FastLeadership
 
@@ -19,8 +19,8 @@ package struct Leadership: Hashable, Sendable {
     fast = FastLeadership(noop: noop)
   }
 
-  /// Whether `size` more bytes fit within the uncommitted size limit. Empty proposals always fit, as does any proposal if the tail is
-  /// empty.
+  /// Whether `size` more bytes fit within the uncommitted size limit. Empty proposals always fit, and so does any proposal while the
+  /// uncommitted size is 0.
   func admits(_ size: UInt64, sizeMax: UInt64) -> Bool { uncommittedSize == 0 || size == 0 || uncommittedSize + size <= sizeMax }
 
   mutating func increaseUncommittedSize(by size: UInt64) { uncommittedSize += size }

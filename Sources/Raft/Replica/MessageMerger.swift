@@ -1,15 +1,15 @@
 /// Merges the queued messages that have the same recipient and kind (``Config/mergesMessages``).
 ///
-/// A merged message claims nothing that its parts did not. It takes the place of the first part, which only reorders messages of different
-/// kinds or to different peers, as the network may do anyway. Messages that wait for a write are in a queue of their own, so none is sent
-/// earlier than it would have been.
+/// A merged message carries the same information as its parts, and takes the place of the first part in the queue. This reorders only
+/// messages of different kinds or to different peers, which the network may do anyway. Messages that wait for a write are in a separate
+/// queue, so merging never sends one too early.
 struct MessageMerger {
   /// The maximum size of the entries in a merged message.
   let sizeMax: UInt64
   /// Enables the `mergesAcrossTerms` mutant.
   let ignoresTerms: Bool
 
-  /// Complexity: linear in the number of messages and entries, times the number of peers.
+  /// Merges `messages` in place. Complexity: linear in the number of messages and entries, times the number of peers.
   func merge(_ messages: inout [Message]) {
     guard messages.count > 1 else { return }
     var keptCount: Int = 0
@@ -47,7 +47,9 @@ struct MessageMerger {
     }
   }
 
-  /// - Returns: False if `later` does not continue `message`, which is then unchanged.
+  /// Merges `later` into `message`.
+  ///
+  /// - Returns: False if `later` does not directly follow `message`, which is then left unchanged.
   @inline(__always)
   private static func absorb(_ later: Message, into message: inout Message) -> Bool {
     switch message.kind {

@@ -8,7 +8,7 @@ public struct MessagePromise: Hashable, Sendable {
   public enum Order: Hashable, Sendable {
     /// Immediately, because it doesn't depend on any pending write.
     case atOnce
-    /// After all the writes that the node requested before it have completed, in order.
+    /// After all the writes that the node requested before this message have completed, in order.
     case afterWrites
     /// Once the node's incarnation, which is part of the message's content IDs, is durable.
     case afterIncarnation

@@ -34,6 +34,6 @@ package enum NodeInput: Hashable, Sendable {
   case advance
   /// The application compacted the stored log before this index.
   case compacted(firstIndex: LogIndex)
-  /// The node read this application-written snapshot from storage.
+  /// The node read this snapshot, which the application had written, from storage.
   case snapshotRead(Snapshot)
 }

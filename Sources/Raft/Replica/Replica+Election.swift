@@ -114,7 +114,8 @@ extension Replica {
     let canVote = vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote || broken.contains(.severalVotesInTerm)
     if !canVote { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
     if !candidateLast.isUpToDate(with: ownLast) && !broken.contains(.logsNotCompared) { return .logNotUpToDate }
-    // Safety net for rule R12: reject a candidate that lacks entries this node has compacted, since they can no longer be reported.
+    // As a safety net for rule R12, reject a candidate that lacks entries this node has compacted, since the node can no longer report
+    // them.
     if fastPath && candidateLast.index + 1 < log.firstIndex && !broken.contains(.belowCompactedGranted) {
       return .belowCompacted(log.firstIndex - 1)
     }
@@ -144,8 +145,8 @@ extension Replica {
       if role == .preCandidate {
         campaign(.election)
       } else if !fastPath || votes.vote(of: id) == true || broken.contains(.ledBeforeOwnVoteDurable) {
-        // Rule R10: the candidate's own report is part of recovery, so wait for its own vote, which may arrive last with asynchronous
-        // writes. Until then, neither its term nor the incarnation used in its content IDs is durable.
+        // Rule R10: recovery includes the candidate's own entries, so it must wait for its own vote, which may arrive last with
+        // asynchronous writes. Until that vote arrives, neither the candidate's term nor the incarnation in its content IDs is durable.
         becomeLeader()
         lead { $0.broadcastAppend(&$1) }
       }
@@ -170,7 +171,7 @@ extension Replica {
       // Make `candidacy` uniquely referenced to avoid copying the reports.
       state = .follower
       defer { state = .candidate(candidacy) }
-      // Rule R9: a granted vote counts only once all of its hints have arrived. Rejections carry no hints.
+      // Rule R9: a granted vote counts only once all the entries reported with it have arrived. Rejections report no entries.
       if fastPath && !message.reject && !candidacy.add(message) && !broken.contains(.grantCountsInParts) { return nil }
       candidacy.votes.record(message.from, granted: isGranted)
       return candidacy.votes

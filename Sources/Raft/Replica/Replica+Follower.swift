@@ -84,14 +84,14 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Rule R15: the leader's fast frontier is valid on a follower only as far as their logs are known to match. Sender and receiver both
-  /// clamp it.
+  /// Clamps the leader's fast frontier to `lastMatching`, because it is valid on a follower only as far as their logs are known to match
+  /// (rule R15). Both the sender and the receiver apply this limit.
   @inline(__always)
   func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
     broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
   }
 
-  /// Rule R15: a fast commit does not advance the commit index.
+  /// Advances the fast frontier. A fast commit does not advance the classic commit index (rule R15).
   @inline(__always)
   mutating func raiseFastFrontier(to index: LogIndex) {
     log.commitFast(to: index)
@@ -117,7 +117,7 @@ extension Replica {
   /// Appends the leader's entries if the log matches at the preceding index.
   mutating func handleAppend(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
-    // Use the classic commit index, because a fast commit doesn't fix terms (rule R15).
+    // Use the classic commit index, because the term of a fast-committed entry can still change (rule R15).
     let known = broken.contains(.appendShortcutReadsFast) ? log.frontier : log.committed
     if message.index < known {
       // The append starts below the commit index, so just tell the leader how far this log is committed.
@@ -147,7 +147,7 @@ extension Replica {
     do { return try log.matches(position) } catch { throw .storage(error) }
   }
 
-  /// Rejects an append, with a hint at where the logs may match: the last entry whose index and term don't exceed the message's.
+  /// Rejects an append, with a hint of where the logs may match: the last entry whose index and term don't exceed those in the message.
   private mutating func rejectAppend(_ message: Message, previous: EntryPosition) {
     let ownTerm = log.termOrZero(at: message.index)
     note(

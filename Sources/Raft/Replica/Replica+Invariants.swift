@@ -16,7 +16,8 @@ extension Replica {
     }
   }
 
-  /// Rule R15: without the fast track, etcd/raft's index ordering must hold. With it, all slots must be above the log.
+  /// Checks rule R15. Without the fast track, only classically committed entries may be applied, as in etcd/raft. With it, all slots must
+  /// be above the end of the log.
   private mutating func checkFrontiers() throws(BrokenInvariant) {
     if fastPath {
       guard let slot = slots.firstIndex else { return }
@@ -52,7 +53,7 @@ extension Replica {
   }
 }
 
-/// Checks that must run at the time of the event, because the resulting state would not reveal a violation.
+/// Invariant checks that run at the moment of a fast commit or a recovery, because the resulting state would not reveal a violation.
 extension Replica {
   /// Checks rule R5: a fast commit is for the next index, its entry is from the leader's term, and a fast quorum of distinct voters holds
   /// it.

@@ -45,7 +45,8 @@ extension Replica {
       }
       try admitAndAppend(entries, &leadership)
     } catch {
-      // The proposal failed, but the indexes decided above remain. Replicate them now instead of waiting for a heartbeat.
+      // The proposal failed, but the fast-track indexes that were decided first stay in the log. Replicate them now instead of waiting for
+      // a heartbeat.
       if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
@@ -137,8 +138,9 @@ extension Replica {
     send(Message(kind: .appendResponse, to: id, index: last))
   }
 
-  /// Appends a fast-track entry or a no-op in the leader's term. It bypasses the uncommitted size limit but still counts toward it (rule
-  /// L3). A recovered entry that is already applied (rule R15) is not counted, because its size would never be subtracted again.
+  /// Appends a recovered entry or a no-op in the leader's term. The entry is never rejected by the uncommitted size limit, but still counts
+  /// toward it (rule L3). A recovered entry that is already applied (rule R15) is not counted, because its size would never be subtracted
+  /// again.
   mutating func appendUnlimited(_ entry: Entry, cause: AppendCause?, _ leadership: inout Leadership) {
     if log.lastIndex >= log.applied { leadership.increaseUncommittedSize(by: entry.payloadSizeInBytes) }
     let entry = stamped(entry, index: log.lastIndex + 1)

@@ -49,7 +49,8 @@ extension Replica {
       }
       return
     }
-    // Abort the transfer first, so that the indexes it blocked are decided before the barrier.
+    // If the transfer target is no longer a voter, abort the transfer now, so that the indexes it blocked are decided before the barrier
+    // entry is appended.
     if !tracker.config.voters.contains(leadership.transferee) { leadership.transferee = noNode }
     if fastPath { raiseBarrier(&leadership) }
     replicateToChangedMembers(&leadership)
@@ -66,7 +67,8 @@ extension Replica {
     }
   }
 
-  /// Rule R14.3: closes the fast track until everything up to the change, plus one later entry, has committed under the new configuration.
+  /// Rule R14.3: appends a barrier, which is a no-op after the configuration change. The fast track stays closed until the barrier has
+  /// committed under the new configuration.
   private mutating func raiseBarrier(_ leadership: inout Leadership) {
     if broken.contains(.barrierMissing) { return }
     // Rule L3: decide pending fast-track indexes before appending a classic entry.

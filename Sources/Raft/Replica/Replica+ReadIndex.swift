@@ -19,8 +19,8 @@ extension Replica {
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }
 
-  /// Whether no other node can have been elected. A removed leader may still be acting as leader while the sole remaining voter elects
-  /// itself.
+  /// Whether this leader is the only voter, so that no other node can have been elected. A single-voter configuration alone is not enough:
+  /// a removed leader may still act as leader while the remaining voter elects itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
   private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }

@@ -53,7 +53,7 @@ extension Replica {
     return true
   }
 
-  /// Sends a heartbeat to every peer, tagged with the newest pending read (``ReadOnlyRequests/context``).
+  /// Sends a heartbeat to every peer. `context` identifies the newest pending read (``ReadOnlyRequests/context``).
   mutating func broadcastHeartbeat(_ context: [UInt8]) {
     for position in tracker.progress.indices where tracker.progress.ids[position] != id { sendHeartbeat(position, context: context) }
   }
@@ -100,8 +100,8 @@ extension Replica {
     }
   }
 
-  /// Whether the commit index can wait for the next append or heartbeat, because the fast frontier already lets followers apply those
-  /// entries.
+  /// Whether announcing the new commit index can wait for the next append or heartbeat. It can if the fast frontier already lets followers
+  /// apply those entries.
   @inline(__always)
   private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
 
@@ -168,7 +168,7 @@ extension Replica {
   mutating func handleHeartbeatResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].recentActive = true
     tracker.progress[at: position].messageAppendFlowPaused = false
-    // The in-flight window may be full of lost messages. Even an empty append gets a response, which unblocks it.
+    // The in-flight window may be full of lost messages. Even an empty append gets a response, which frees the window.
     if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe {
       sendAppend(position, &leadership)
     }

@@ -113,7 +113,7 @@ extension Replica {
   ///
   /// - Returns: Whether the snapshot was restored.
   private mutating func restore(_ snapshot: Snapshot) throws(RaftError) -> Bool {
-    // Compare with the classic commit index, not the applied index (rule R15).
+    // A snapshot is obsolete only if it is at or below the classic commit index. The applied index must not be used here (rule R15).
     if snapshot.index <= snapshotFrontier && !broken.contains(.olderSnapshotRestored) { return false }
     guard snapshot.confState.names(id) || broken.contains(.snapshotOfStrangersRestored) else {
       note(
@@ -135,7 +135,8 @@ extension Replica {
     let emptyTracker = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
     let restored = try Changer(tracker: emptyTracker, lastIndex: snapshot.index).restore(snapshot.confState)
     note(.info, "log [\(log)] starts to restore snapshot [index: \(snapshot.index), term: \(snapshot.term)]")
-    // Rule R12: anything above the snapshot may be part of a fast quorum, so demote those log entries and keep those slots.
+    // Rule R12: any entry above the snapshot may be part of a fast quorum, so move such log entries into slots and keep the existing slots
+    // above it.
     let cut = try entriesToDemote(above: snapshot.index)
     log.restore(snapshot)
     slots.removeCovered(through: snapshot.index)

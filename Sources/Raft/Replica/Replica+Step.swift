@@ -28,8 +28,8 @@ extension Replica {
     }
   }
 
-  /// A node that has heard from a leader within the minimum election timeout neither votes nor updates its term (Raft thesis, section
-  /// 4.2.3).
+  /// Returns whether a vote request must be ignored because of the leader's lease. A node that has heard from a leader within the minimum
+  /// election timeout neither votes nor updates its term (Raft thesis, section 4.2.3).
   private mutating func refusesDuringLease(_ message: Message) -> Bool {
     guard message.kind == .vote || message.kind == .preVote else { return false }
     let isForced = message.context == CampaignKind.transferContext
@@ -140,7 +140,8 @@ extension Replica {
     lead { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)
-      // Resume decisions that were blocked by the uncommitted size limit or an unapplied configuration change (rule L4).
+      // Resume deciding the fast-track indexes that were blocked by the uncommitted size limit or an unapplied configuration change (rule
+      // L4).
       if replica.fastPath { replica.advanceFastTrack(&leadership) }
     }
   }
@@ -152,10 +153,11 @@ extension Replica {
   }
 
   private mutating func leaveJointAutomatically(_ leadership: inout Leadership) {
-    // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The next applied entry retries.
+    // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The leader tries again when the
+    // next entry is applied.
     if fastPath && !leadership.fast.isNoopCommitted(log.committed) { return }
-    // An empty payload decodes to the empty change and is never rejected by a size limit. A leadership transfer can reject it, in which
-    // case the next applied entry retries.
+    // An empty payload decodes to the empty change and is never rejected by a size limit. If a leadership transfer causes it to be
+    // rejected, the leader tries again when the next entry is applied.
     do throws(RaftError) {
       try handleProposal([Entry(kind: .confChangeV2)], &leadership)
       note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")

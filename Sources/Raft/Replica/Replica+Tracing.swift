@@ -25,7 +25,8 @@ extension Replica {
     if !cut.isEmpty { emit(.demote, detail: .entries(cut)) }
   }
 
-  /// Runs `body`, tracing it as a single event in the full form and as its individual events in etcd/raft's form.
+  /// Runs `body`. With `TraceForm.full`, it is traced as the single event `name`. With `TraceForm.etcd`, the events inside it are traced
+  /// instead.
   mutating func tracing(as name: TraceEventName, _ body: (inout Replica) throws(RaftError) -> TraceEventDetail) throws(RaftError) {
     let logger = traceLogger
     if traces(.full) { traceLogger = nil }

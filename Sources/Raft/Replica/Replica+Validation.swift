@@ -1,5 +1,5 @@
 extension Replica {
-  /// Rule R17: if one member has the fast path enabled, all members must.
+  /// Whether peers must have the fast path enabled. If one member has it enabled, all members must (rule R17).
   @inline(__always)
   var demandsFastPathOfPeers: Bool { fastPath && !broken.contains(.memberWithFastPathOff) }
 
@@ -25,7 +25,8 @@ extension Replica {
     case .fastVote: if fastPath { try Self.validateFastVote(message, broken) }
     case .propose, .readIndex: try Self.require(!message.entries.isEmpty, message, "carries no entry")
     case .snapshot:
-      // A bootstrap snapshot has term 1 but is sent in term 0. A missing snapshot is ignored, as in etcd.
+      // A bootstrap snapshot has term 1 but is sent in term 0. A message without a snapshot passes validation and is ignored later, as in
+      // etcd/raft.
       try Self.require(
         message.snapshot.map { $0.index < numberMax && $0.term.value < numberMax && ($0.term <= max(message.term, 1) || takesTermless) }
           ?? true,
@@ -124,9 +125,10 @@ extension MessageKind {
     }
   }
 
-  /// Whether this kind is used to install a snapshot manually before the first election.
+  /// Whether this kind of message is used to bootstrap a node from a snapshot before the first election, when it has no term yet.
   fileprivate var isOfBootstrap: Bool { self == .snapshot || self == .appendResponse }
 
-  /// Whether this kind could harm a fast-track node if it came from a member without the fast track (rule R17).
+  /// Whether a message of this kind must be ignored if its sender has the fast track off, because it could harm a node that has it on (rule
+  /// R17).
   var demandsSameFastPath: Bool { demandsTerm || self == .fastProposal || self == .fastVote }
 }

@@ -18,7 +18,6 @@
 package struct Replica: Sendable {
   package let config: Config
   package var id: NodeID { config.id }
-  /// The current term.
   package internal(set) var term: Term = 0
   /// The candidate that the node voted for in the current term, or `noNode`.
   package internal(set) var vote: NodeID = noNode
@@ -44,8 +43,8 @@ package struct Replica: Sendable {
   /// The number of messages in the previous `Ready`, used to reserve capacity for the next.
   private var messageCountLast = 0
   private var messageAfterAppendCountLast = 0
-  /// Reads received as leader that are waiting for an entry of its term to commit. They survive role changes: if the node is re-elected,
-  /// its first commit answers them (etcd/raft's `pendingReadIndexMessages`).
+  /// Read requests that the node received as leader and that wait for an entry of its term to commit (etcd/raft's
+  /// `pendingReadIndexMessages`). They survive role changes: if the node is re-elected, it answers them after its first commit.
   package internal(set) var postponedReads: [Message] = []
   var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
@@ -128,7 +127,7 @@ package struct Replica: Sendable {
     }
   }
 
-  /// Returns the last stored normal entry. Whether it has a content ID shows which setting it was written with.
+  /// Returns the last stored normal entry. Whether it has a content ID shows whether the fast track was enabled when it was written.
   private func newestPlainEntry() throws(RaftError) -> Entry? {
     var index = log.lastIndex
     while index >= log.firstIndex {
@@ -150,7 +149,7 @@ package struct Replica: Sendable {
     vote = broken.contains(.voteForgotten) ? noNode : state.voteOrNoNode
   }
 
-  /// Initializes the applied index from the configuration.
+  /// Initializes the applied index from `Config.applied`.
   ///
   /// Applied entries are committed, but a crash may have rolled back the stored commit index, which can be written after the application's
   /// state and is not synced. Without the fast track, the commit index is therefore raised to the applied index. With it, applied entries
@@ -189,7 +188,7 @@ extension Replica {
     if let logger { logger.log(level, text()) }
   }
 
-  /// Records a decision if recording is enabled. Callers should check that first if the record is expensive to build.
+  /// Records a decision if `Config.recordsDecisions` is set. If the decision is expensive to build, check that setting before calling.
   @inline(__always)
   mutating func record(_ decision: Decision) {
     if config.recordsDecisions { decisions.append(decision) }
@@ -236,7 +235,7 @@ extension Replica {
     return Int(UInt64.drawn(seed: config.seed, ordinal: draws, subject: id.value) % UInt64(bound))
   }
 
-  /// Queues a message, either for immediate sending or until the writes it depends on are durable (rules R11, R18).
+  /// Queues a message. It is either sent immediately or held until the writes it depends on are durable (rules R11, R18).
   mutating func send(_ message: consuming Message) {
     if message.from == noNode { message.from = id }
     message.fastPath = fastPath
@@ -268,7 +267,8 @@ extension Replica {
     }
   }
 
-  /// Rule R18. Only asynchronous writes require holding vote requests, since otherwise a `Ready` is persisted before its messages are sent.
+  /// Whether vote requests are held until pending writes are durable (rule R18). Only asynchronous writes need this, because otherwise a
+  /// `Ready` is persisted before its messages are sent.
   @inline(__always)
   private var holdsVoteRequests: Bool {
     config.asyncStorageWrites && !config.sendsVoteRequestsBeforeDurable
@@ -276,7 +276,8 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Whether the recipient may respond with fast votes or rejections, and so needs to know if they may omit payloads (rule E2).
+  /// Whether the recipient may respond with fast votes or rejections, and therefore needs to know whether it may omit their payloads (rule
+  /// E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.
@@ -304,7 +305,7 @@ extension Replica: StateEncodable {
     encoder.encode(proposer)
     encoder.encode(isLearner)
     if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
-    // A value from an earlier term is equivalent to nil, since it can never match again.
+    // A `lastVoteTarget` from an earlier term is equivalent to nil, since it can never match again.
     encoder.encode(lastVoteTarget?.term == term ? lastVoteTarget : nil)
     encoder.encode(messages)
     encoder.encode(messagesAfterAppend)
@@ -314,8 +315,8 @@ extension Replica: StateEncodable {
   }
 
   private func encodeClocks(into encoder: inout StateEncoder) {
-    // With CheckQuorum, the time since the last contact with the leader determines its lease, so it affects elections. With
-    // `avoidsStalls`, it selects the track of a new proposal.
+    // `electionElapsed` can matter even when timers are omitted. With CheckQuorum it determines the leader's lease, which affects
+    // elections. With `avoidsStalls` it determines which track a new proposal takes.
     if !encoder.omits(.clocks) || config.checkQuorum || config.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
     if !encoder.omits(.clocks) {
       encoder.encode(randomizedElectionTimeout)
@@ -338,7 +339,7 @@ extension Replica: StateArchivable {
     archive.serialize(&isLearner)
     archive.serialize(&lastVoteTarget, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.serialize(&$1) }
     passQueues(through: &archive)
-    // The recording format stores this field here for every role.
+    // `snapshotOutgrown` is leader state, but the recording format stores it at this position for every role.
     var outgrown = snapshotOutgrown
     archive.serialize(counter: &outgrown)
     lead { $1.snapshotOutgrown = outgrown }

@@ -3,9 +3,9 @@ package enum RoleState: Hashable, Sendable {
   case follower
   case preCandidate(CampaignVotes)
   case candidate(Candidacy)
-  /// The state is boxed because it is moved out and back for every message.
+  /// The leader's state is boxed, because it is moved out of this enum and back for every message.
   case leader(Boxed<Leadership>)
-  /// The leader, while its state is moved out for in-place mutation. This case never occurs between steps.
+  /// A placeholder for `leader` while its state is moved out to be mutated in place. This case never occurs between calls into the node.
   case leading
 
   @inline(__always)

@@ -23,7 +23,7 @@ public struct PeerProgress: Hashable, Sendable {
   /// The in-flight append messages, used in ``ProgressState/replicate``.
   public package(set) var inflights: Inflights
 
-  /// Creates a progress in the probe state.
+  /// Creates a progress record in the probe state.
   package init(match: LogIndex = 0, next: LogIndex, inflights: Inflights, isLearner: Bool = false, recentActive: Bool = false) {
     self.match = match
     self.next = next
@@ -44,13 +44,15 @@ extension PeerProgress {
     inflights.reset()
   }
 
-  /// Messages beyond `next - 1` were lost or rejected, so the peer cannot have learned either frontier beyond that index.
+  /// Lowers the commit index and fast frontier recorded as sent to `next - 1`. Later appends were lost or rejected, so the peer cannot have
+  /// learned of a commit beyond that index.
   private mutating func lowerSentFrontiers() {
     sentCommit = min(sentCommit, next - 1)
     sentFastCommit = min(sentFastCommit, next - 1)
   }
 
-  /// Switches to probing after `match` or, if a snapshot was sent, after the snapshot, assuming that it arrived.
+  /// Switches to the probe state. Probing starts after `match` or, if a snapshot was sent, after that snapshot, which is assumed to have
+  /// arrived.
   package mutating func becomeProbe() {
     let snapshot = state == .snapshot ? pendingSnapshot : 0
     reset(to: .probe)
@@ -123,13 +125,13 @@ extension PeerProgress {
     }
   }
 
-  /// Whether sending `index` as the commit index could advance the peer's. A peer cannot commit beyond `next - 1`.
+  /// Whether sending `index` as the commit index could advance the peer's commit index. A peer cannot commit beyond `next - 1`.
   package func canBumpCommit(_ index: LogIndex) -> Bool { index > sentCommit && sentCommit < next - 1 }
 
   /// Records the commit index that was sent.
   package mutating func sentCommit(_ index: LogIndex) { sentCommit = index }
 
-  /// Whether sending `index` as the fast frontier could advance the peer's. Peers clamp it like the commit index (rule R15).
+  /// Whether sending `index` as the fast frontier could advance the peer's frontier. Peers clamp it like the commit index (rule R15).
   package func canBumpFast(_ index: LogIndex) -> Bool { index > sentFastCommit && sentFastCommit < next - 1 }
 
   /// Records the fast frontier that was sent.

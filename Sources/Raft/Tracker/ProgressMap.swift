@@ -1,6 +1,7 @@
 /// The progress of each member, sorted by node ID.
 ///
-/// It uses parallel arrays, so that a lookup scans only a few IDs and a progress is mutated in place without copying its in-flight window.
+/// It uses parallel arrays, so that a lookup scans only a few IDs and a progress record is mutated in place without copying its in-flight
+/// window.
 public struct ProgressMap: Hashable, Sendable {
   /// The members' IDs in ascending order.
   public private(set) var ids: [NodeID] = []
@@ -99,7 +100,7 @@ public struct ProgressMap: Hashable, Sendable {
 }
 
 extension ProgressMap: CustomStringConvertible {
-  /// One newline-terminated line per member, sorted by ID: `1: StateProbe match=0 next=1`.
+  /// One newline-terminated line per member, sorted by ID, such as `1: StateProbe match=0 next=1`.
   public var description: String {
     pairs.reduce(into: "") { $0 += "\($1.id): \($1.progress)\n" }
   }

@@ -25,7 +25,7 @@ public struct ProgressTracker: Hashable, Sendable {
   /// Whether the configuration has exactly one voter and is not joint.
   public var isSingleton: Bool { config.voters.incoming.voters.count == 1 && !config.voters.isJoint }
 
-  /// The voters of both halves, sorted by ID.
+  /// The incoming and outgoing voters, sorted by ID.
   public var voterNodes: [NodeID] { config.voters.voters.ids }
 
   /// The learners, sorted by ID.
@@ -72,7 +72,8 @@ extension ProgressTracker {
   /// Returns the highest index reached by a quorum of voters, using `index` to get each voter's value.
   @inline(__always)
   package func committedIndex(by index: (PeerProgress) -> LogIndex) -> LogIndex {
-    // Each half queries its voters in ID order, which is also the order of the map, so a cursor avoids a lookup per voter.
+    // The incoming and outgoing voters are each queried in ID order, which is also the order of the progress map, so a cursor avoids a
+    // lookup per voter.
     var cursor = 0
     return config.voters.committedIndex { id in
       if cursor >= progress.count || progress.ids[cursor] > id { cursor = 0 }

@@ -4,7 +4,7 @@ public struct TrackerConfig: Hashable, Sendable {
   public var voters: JointConfig
   /// Whether the leader automatically leaves a joint configuration.
   public var autoLeave: Bool
-  /// Members that replicate the log but don't vote. A learner is never a voter in either half.
+  /// Members that replicate the log but don't vote. A learner is never also an incoming or outgoing voter.
   public var learners: NodeIDSet
   /// Outgoing voters that become learners when the cluster leaves the joint configuration. Until then they still vote.
   public var learnersNext: NodeIDSet

@@ -31,7 +31,7 @@ extension Message {
     return text
   }
 
-  /// Puts a single item inline, and multiple items on separate lines.
+  /// Encloses the items in brackets. A single item stays on the same line, and several items get one line each.
   private func bracketed(_ items: [String], _ indentation: String) -> String {
     if items.count == 1 { return "[\(items[0])]" }
     return "[" + items.reduce(into: "") { $0 += "\n\(indentation)  \($1)" } + "\n\(indentation)]"

@@ -1,7 +1,8 @@
 /// A mutant: a check in the core that can be deliberately disabled to see what breaks. Each case is named for the resulting faulty
 /// behavior.
 ///
-/// The mutant catalog describes the consequences of each. Every mutant is a single conditional at the point where its rule is enforced.
+/// The mutant catalog describes the consequences of each mutant. Each one is implemented as a single conditional at the point where its
+/// rule is enforced.
 package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   /// R1: ⌈n/2⌉ counts as a classic quorum.
   case halfIsClassicQuorum
@@ -15,11 +16,11 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case cutEntriesDropped
   /// R9: stale leader-approved entries are not reported.
   case staleEntriesUnreported
-  /// R8: slots count when logs are compared.
+  /// R8: self-approved slots count as log entries when a voter compares logs.
   case slotsCountAsLog
   /// R2: fast votes from earlier terms are counted.
   case votesOfOlderTermsCount
-  /// R9: voters send no hints.
+  /// R9: voters don't report their entries to the candidate.
   case nothingReported
   /// R10: recovery always prefers the candidate's own slot.
   case ownSlotWins
@@ -31,9 +32,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastCommitOutOfOrder
   /// R10: recovered entries keep their old term.
   case recoveredKeepOldTerm
-  /// R10, harmless: recovery stops at the first index without a majority.
+  /// R10, harmless: recovery stops at the first index where no value has a majority of the reports.
   case recoveryStopsWithoutMajority
-  /// R10, harmless: recovery fills an index without a majority with an empty entry and continues.
+  /// R10, harmless: where no value has a majority of the reports, recovery appends an empty entry and continues.
   case recoveryFillsWithoutMajority
   /// R10: recovery requires a majority of all voters instead of a majority of those that granted their vote.
   case recoveryByMajorityOfAllVoters
@@ -41,9 +42,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case decisionReplaced
   /// R12: the log is compacted beyond the classic commit index.
   case compactionBeyondCommit
-  /// R7: slots above a conflict are dropped.
+  /// R7: when a conflict truncates the log, the slots above the conflict are cleared too.
   case slotsAboveConflictDropped
-  /// R14.3: no barrier is appended after a configuration change.
+  /// R14.3: the leader appends no barrier entry after a configuration change.
   case barrierMissing
   /// R14.5: nodes campaign with unapplied configuration changes.
   case campaignWithUnappliedConfChange
@@ -53,9 +54,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case confChangesInSlots
   /// R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
-  /// R15: the check for already committed appends uses the fast frontier.
+  /// R15: a follower uses the fast frontier instead of the commit index to detect appends that are already committed.
   case appendShortcutReadsFast
-  /// R15: the check for obsolete snapshots uses the applied index.
+  /// R15: a follower uses the applied index instead of the commit index to detect obsolete snapshots.
   case snapshotShortcutReadsApplied
   /// R15: the hard state stores the fast frontier as the commit index.
   case hardStateStoresFast
@@ -65,7 +66,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case snapshotWipesSlots
   /// R12: restoring a snapshot drops the log entries above it instead of demoting them.
   case rebasingDropsEntries
-  /// R16: reads are served as soon as any entry of the term is committed.
+  /// R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
   case readsBeforeNoop
   /// Content IDs: the incarnation is not incremented on restart.
   case incarnationForgotten
@@ -189,7 +190,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastDespiteConfChange
   /// R14.2: the fast track opens although an inherited configuration change is not applied.
   case fastDespiteInheritedConfChange
-  /// R14.3: the fast track opens before the barrier has committed.
+  /// R14.3: the fast track reopens before the barrier entry that follows a configuration change has committed.
   case barrierUnheeded
 
   // MARK: Fast votes and commits
@@ -202,7 +203,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case leaderVotesBeforeDurable
   /// R14.6: learners' fast votes are counted.
   case learnersCommitFast
-  /// R5: acknowledgements count as fast votes.
+  /// R5: append acknowledgements count as fast votes.
   case acknowledgementsCountAsVotes
   /// R5: an entry from an earlier term is fast-committed.
   case fastCommitOfOlderTerm
@@ -214,7 +215,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case namedBeforeIncarnationDurable
   /// R11: demoted entries are persisted later than the entries that replaced them.
   case slotsWrittenAfterEntries
-  /// R7: a slot's earlier content is restored instead of the demoted entry.
+  /// R7: when an entry is demoted, the slot gets back the value it held earlier instead of the demoted entry.
   case formerSlotContentWins
   /// R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
   case fastFrontierClampedByOwnLog
@@ -224,9 +225,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastFrontierFalls
   /// L1: a rejection moves a proposal to another index.
   case refusalMovesProposal
-  /// L5: slots are filled regardless of the window.
+  /// L5: slots are filled even beyond the fast window.
   case windowUnbounded
-  /// L4: votes are not repeated.
+  /// L4: vote messages don't repeat earlier fast votes, which may have been lost.
   case votesNotRepeated
   /// L4: a node never votes for slots that it filled before it knew the leader.
   case heldSlotsNotVotedFor
@@ -243,17 +244,17 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   // MARK: Reports and recovery
 
-  /// R9: a report ends at the first gap.
+  /// R9: a voter stops reporting its entries at the first index where it holds none.
   case hintsCutAtGap
-  /// R9: a report omits entries that are known to be committed.
+  /// R9: a voter doesn't report entries that it knows to be committed.
   case hintsCutAtCommit
-  /// R9: a report is truncated to one message.
+  /// R9: a voter reports only as many entries as fit in one message.
   case hintsCutBySize
   /// R9: a vote is counted before all parts of its report have arrived.
   case grantCountsInParts
-  /// R9: a repeated vote response carries no hints.
+  /// R9: a repeated vote response doesn't report the voter's entries.
   case repeatedGrantWithoutHints
-  /// R9: reports carry over from one campaign to the next.
+  /// R9: a candidate keeps the voters' reports from its previous campaign.
   case olderReportsKept
   /// R10: a candidate ignores its own slots during recovery.
   case ownSlotsNotRecovered
@@ -294,6 +295,6 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case compactedRejectionMovesProposal
   /// E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
   case decidesWithoutPayload
-  /// Merging: messages from different terms are merged.
+  /// Message merging: messages from different terms are merged into one.
   case mergesAcrossTerms
 }

@@ -1,4 +1,5 @@
-/// Which messages mutants accept and send. Searches use the same queries, so that they prune only messages that no node would act on.
+/// Queries about which messages a node with disabled rules accepts and sends. State-space searches use the same queries, so they prune only
+/// messages that no node would act on.
 extension BrokenRules {
   /// Whether a proposal overwrites an occupied slot.
   @inline(__always)

@@ -1,7 +1,7 @@
 /// A set of checks that are deliberately disabled for mutation testing.
 ///
-/// The set is not accessible through public API. Without the `Program` trait every query is a constant, so the optimizer removes the hooks
-/// and library users get a core with no mutants.
+/// The set is not accessible through public API. Without the `Program` package trait, every query is a constant, so the optimizer removes
+/// the hooks and library users get a core with no mutants.
 package struct BrokenRules: Hashable, Sendable {
   @inline(__always)
   private static var hooksAreCompiledIn: Bool {
@@ -83,7 +83,8 @@ extension BrokenRules {
   }
 }
 
-/// Alternative tie-breaks. These are not mutants: rules R4 and R10 allow any of the tied values to win.
+/// Alternative ways to break a tie between values with equal votes. These are not mutants: rules R4 and R10 allow any of the tied values to
+/// win.
 extension BrokenRules {
   /// Makes the highest content ID win ties at every index, instead of the lowest.
   package static let tiesToHighest = (1...tiedIndexMax).reduce(into: BrokenRules()) { $0.formUnion(tiesToHighest(at: $1)) }

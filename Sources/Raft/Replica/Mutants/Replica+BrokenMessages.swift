@@ -14,9 +14,11 @@ extension Replica {
 }
 
 extension Message {
-  /// How many indexes a vote request claims beyond the end of the sender's log. Correct nodes leave this at 0 and never read it.
+  /// The number of indexes by which a vote request overstates the length of the sender's log. Correct nodes leave this at 0 and never read
+  /// it.
   ///
-  /// The rule R8 mutant stores it in a field that vote requests don't use, so that voters still report everything that rule R9 requires.
+  /// The `slotsCountAsLog` mutant (rule R8) stores it in `rejectHint`, which vote requests don't use. Voters subtract it, so that they
+  /// still report every entry that rule R9 requires.
   var overclaim: LogIndex {
     get { min(rejectHint, index) }
     set { rejectHint = newValue }

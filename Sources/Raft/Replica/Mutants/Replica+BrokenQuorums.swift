@@ -1,6 +1,7 @@
 /// Mutants that miscount quorums (rule R1).
 extension Replica {
-  /// The index acknowledged by a quorum of one half, using this node's possibly wrong quorum size. An empty half imposes no limit.
+  /// Returns the highest index acknowledged by a quorum of the voters in `half`, using this node's quorum size, which a mutant may have
+  /// changed. An empty set of voters imposes no limit.
   private func indexMatched(in half: MajorityConfig) -> LogIndex {
     let matches = half.voters.ids.compactMap { tracker.progress[$0]?.match }.sorted(by: >)
     return matches.isEmpty ? .max : matches[decisionQuorum(voters: matches.count) - 1]
