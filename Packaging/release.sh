@@ -8,7 +8,7 @@ fail() {
   exit 2
 }
 
-# need COMMAND PACKAGE
+# need COMMAND PACKAGE: fails unless COMMAND is installed, and names the Debian package that provides it.
 need() {
   command -v "$1" >/dev/null || fail "$1 is not installed; it is in the Debian package $2"
 }
@@ -20,7 +20,7 @@ need_program() {
 version=$(sed -n 's/^let programVersion\(: String\)\{0,1\} = "\(.*\)"$/\2/p' Sources/fastraft/Version.swift)
 out=${OUT:-.build/packages}
 
-# Prints the commit, followed by + if files were modified, or nothing if it is unknown. A source tarball stores it in a file.
+# Prints the commit hash, with a + if files were modified, or nothing if it is unknown. A source tarball has the hash in Packaging/commit.
 commit() {
   if [ -e .git ] && command -v git >/dev/null; then
     git describe --always --dirty=+ --exclude='*'

@@ -88,7 +88,7 @@ func (d *driver) processReady(position int) {
 	}
 }
 
-// commit proposes the cell's entries and runs until every node has applied them.
+// commit proposes the benchmark case's entries and runs until every node has applied them.
 func (d *driver) commit(c cell) {
 	proposer, proposed := 0, 0
 	if c.at == "follower" {

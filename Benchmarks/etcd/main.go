@@ -1,4 +1,4 @@
-// Benchmarks etcd/raft and `fastraft-bench core` alternately, cell by cell, and prints the ratios.
+// Benchmarks etcd/raft and `fastraft-bench core` alternately, one parameter combination (cell) at a time, and prints the ratios.
 //
 //	compare-with-etcd PATH/OF/fastraft-bench [PART OF A CELL'S NAME, SUCH AS "n=3 window=1 "]
 package main
@@ -47,7 +47,7 @@ func (c cell) cost() float64 {
 	return least
 }
 
-// ours returns fastraft-bench's result for the same cell, using the storage defined outside the library's module.
+// ours returns fastraft-bench's result for the same parameters, using the storage defined outside the library's module.
 func (c cell) ours(program, track string, flags ...string) float64 {
 	arguments := append([]string{"core", "--only", c.name() + " track=" + track}, flags...)
 	output, err := exec.Command(program, arguments...).Output()

@@ -8,7 +8,7 @@ struct BadFileTests {
 
   init() throws { files = try TemporaryFiles() }
 
-  /// The screen, `--plain` and `run` all read scenarios the same way.
+  /// Expects the same error for a bad scenario file from the interactive screen, `--plain` and `run`.
   private func check(_ file: String, _ line: String) throws {
     for arguments in [[file], ["--plain", file], ["run", file]] {
       let result = try Fastraft.run(arguments, in: files.directory)

@@ -48,8 +48,8 @@ import Testing
     }
   }
 
-  /// Each token and the session of the same name hold the same run. The token's digest, and the expectations at the end of the
-  /// session, are what the release computed.
+  /// Each share token describes the same run as the saved session of the same name. The released build computed the token's digest and the
+  /// expectations at the end of the session.
   @Test func tokensAndSavedSessions() throws {
     for (token, session) in zip(try unpack("tokens", of: "f82a46a"), try unpack("sessions", of: "f82a46a")) {
       #expect(try output(of: ["run", "--quiet", session]).contains(": holds;"))

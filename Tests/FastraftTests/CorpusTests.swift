@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new ones.
+/// Replays the fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new inputs.
 @Suite("No input crashes a parser")
 struct CorpusTests {
   private static let corpus = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent(

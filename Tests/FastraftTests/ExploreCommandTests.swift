@@ -5,7 +5,7 @@ import Testing
 struct ExploreCommandTests {
   private static let small = ["--user-indexes", "2", "--log", "3", "--terms", "2", "--crashes", "0", "--compactions", "0", "--quiet"]
 
-  /// The output without timings.
+  /// Returns the lines of the output with the timings removed.
   private func untimed(_ output: String) -> [String] {
     output.split(separator: "\n").map { line in
       if line.contains(" of processor time") { return "" }

@@ -45,7 +45,7 @@ struct ExploreFromTests {
     let replayed = try Fastraft.run(["run", "--quiet", found])
     #expect(replayed.errors == "")
     #expect(replayed.status == 0)
-    // With the rule on, the expected violation does not occur.
+    // With the safety rule re-enabled, the violation that the scenario expects does not occur, so the run fails.
     try files.write(text.replacingOccurrences(of: " break=M16", with: ""), to: "kept.fastraft")
     #expect(try Fastraft.run(["run", "--quiet", files.file("kept.fastraft").path]).status != 0)
   }

@@ -9,7 +9,7 @@ enum Fastraft {
   static let usage =
     "usage: fastraft [<file>] [--nodes <count>] [--seed <number>] [--classic] [--plain] [--ascii] [--theme <name|path>] [--color <when>] [--mouse] [--present] [--autoplay] [--no-motion] [--names <paper|etcd>]"
 
-  /// Uses a minimal environment, so that the developer's configuration has no effect.
+  /// Runs the program in a minimal environment, so that the developer's configuration has no effect.
   static func run(
     _ arguments: [String], input: String = "", environment: [String: String] = [:], in directory: URL? = nil
   ) throws -> Invocation.Result {

@@ -55,7 +55,7 @@ struct KeyboardTests {
     try screen.command("cut 1 2")
     try terminal.wait(for: "Cut: S1↔S2")
     let before = try terminal.settledScreen()
-    // Focus events, a colour report, a cursor report, a key release and a version report, each whole and in pieces.
+    // Send focus events, a colour report, a cursor report, a key release and a version report, both whole and split into pieces.
     for sequence in [
       "\u{1B}[I", "\u{1B}[O", "\u{1B}]11;rgb:ffff/ffff/ffff\u{7}", "\u{1B}[24;80R", "\u{1B}[97;1:3u", "\u{1B}P>|term\u{1B}\\",
     ] {

@@ -4,7 +4,7 @@ import Foundation
 struct LiveScreen {
   let terminal: TerminalHarness
 
-  /// Opens a terminal and starts the program in it, ready for keys.
+  /// Opens a terminal, starts the program in it, and waits for the first frame.
   init(
     width: Int = 120, height: Int = 36, term: String = "tmux-256color", locale: String = "C.UTF-8", environment: [String: String] = [:],
     style: String = "default", _ arguments: String...
@@ -14,10 +14,9 @@ struct LiveScreen {
     try terminal.wait(for: " event ")
   }
 
-  /// The status line.
   func status() throws -> String { try terminal.screen().split(separator: "\n").first.map(String.init) ?? "" }
 
-  /// The numbers of the current and the last event.
+  /// The event numbers in the status line: the current event and the last one in the run.
   func events() throws -> (current: Int, last: Int) {
     try terminal.poll("an event number") {
       let words = try status().split(separator: " ")
@@ -41,7 +40,7 @@ struct LiveScreen {
     let _: Bool = try terminal.poll("“\(text)” in the row of \(node)") { try row(node).contains(Regex(text)) ? true : nil }
   }
 
-  /// Presses `l`, one event at a time, until a condition holds.
+  /// Steps forward one event at a time, by pressing `l`, until a condition holds.
   func step(until what: String, eventsMax: Int = 200, _ isSo: () throws -> Bool) throws {
     for _ in 0..<eventsMax {
       if try isSo() { return }

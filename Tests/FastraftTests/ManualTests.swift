@@ -60,7 +60,7 @@ import Testing
     #expect(result.output.contains("⌈") || result.output.contains("→"))
   }
 
-  /// The page without escapes.
+  /// Returns the manual page with its roff escapes removed.
   private func plain(_ page: String) -> String {
     var text = page
     for (escape, character) in [("\\-", "-"), ("\\(dq", "\""), ("\\(aq", "'"), ("\\(ga", "`"), ("\\(ha", "^"), ("\\(ti", "~")] {

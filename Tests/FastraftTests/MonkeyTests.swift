@@ -37,7 +37,7 @@ struct MonkeyTests {
     Issue.record("seed \(seed), status \(last.status), minimal actions:\n\(last.output)\(last.errors)")
   }
 
-  /// Shrinks a failing seed's actions by removing halves, quarters and so on for as long as it still fails.
+  /// Shrinks a failing seed's list of actions by removing halves, then quarters and so on, as long as the failure still occurs.
   private func shortest(seed: Int) throws -> [Int] {
     var acts = Array(0..<Self.actsPerSeed)
     var size = acts.count / 2
@@ -75,7 +75,7 @@ struct MonkeyTests {
       try terminal.send(bytes: bytes)
     }
     #expect(try !terminal.hasEnded(), "seed \(seed)")
-    // Ctrl-C must quit even with a dialog open or a sequence unfinished.
+    // Ctrl-C must quit even if a dialog is open or an escape sequence is incomplete.
     try terminal.resize(width: 120, height: 36)
     try terminal.press("C-c")
     #expect(try terminal.exitStatus() == 130, "seed \(seed)")

@@ -29,7 +29,7 @@ struct OnwardCommandTests {
     #expect(whole.output.hasSuffix("exhausted: no violation\n") && whole.status == 0)
     let part = try Fastraft.run(["onward", start, "--states", "50", "--quiet"])
     #expect(part.output.hasSuffix("not exhausted: no violation so far\n") && part.status == 3)
-    // --break switches a rule off.
+    // `--break` disables a safety rule.
     #expect(try Fastraft.run(["onward", start, "--steps", "1", "--break", "M2", "--quiet"]).status == 0)
   }
 

@@ -5,7 +5,7 @@ import RaftSimulation
 import Testing
 
 @Suite("fastraft open") struct OpenCommandTests {
-  /// Records a small cluster.
+  /// Writes the recordings of a small cluster to `directory`.
   private func record(in directory: String, fastPath: Bool = true) throws {
     try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
     var cluster = Cluster(settings: ClusterSettings(nodeCount: 3, fastPath: fastPath), traceLogger: nil) { _ in

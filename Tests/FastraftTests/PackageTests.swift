@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The scripts in Packaging. Small wrappers replace the release programs, so their size and libraries are not checked here.
+/// Tests the scripts in Packaging. Small wrappers replace the release binaries, so binary size and linked libraries are not checked here.
 @Suite("Installation") struct PackageTests {
   private static let packaging = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Packaging").standardized.path
   private static func has(_ tool: String) -> Bool { FileManager.default.isExecutableFile(atPath: "/usr/bin/\(tool)") }
@@ -74,7 +74,7 @@ import Testing
   @Test("Certificates pass strict X.509 verification", .enabled(if: has("dpkg-deb") && has("openssl"), "Debian's openssl is not installed"))
   func certificates() throws {
     #expect(try run("examples/make-certificates", ["keys", "1=10.0.0.1,one.example", "client"]).status == 0)
-    // A second call uses the same authority.
+    // A second call reuses the existing certificate authority.
     #expect(try run("examples/make-certificates", ["keys", "12=::1"]).status == 0)
     let verify = ["verify", "-x509_strict", "-CAfile", "keys/authority.pem", "-purpose"]
     for check in [

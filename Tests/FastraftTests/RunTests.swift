@@ -7,7 +7,7 @@ struct RunTests {
   func builtIn() throws {
     let list = try Fastraft.run(["run", "--list"])
     #expect(list.status == 0)
-    // Headings are not indented, and names are indented by two spaces.
+    // In the list, headings are not indented, and scenario names are indented by two spaces.
     let lines = list.output.split(separator: "\n").filter { $0.hasPrefix("  ") }
     let names = lines.compactMap { $0.split(separator: " ").first.map(String.init) }
     #expect(names.count >= 8)

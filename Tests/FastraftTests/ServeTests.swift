@@ -3,14 +3,14 @@ import TestSupport
 import Testing
 
 @Suite("fastraft serve hands over to fastraft-node") struct ServeTests {
-  /// Copies a program in a child process. If this process wrote it, a child of another test could inherit the open file, and running it would
-  /// fail with ETXTBSY.
+  /// Copies a program using a child process. If this process wrote the copy, another test's child could inherit the open file descriptor,
+  /// and running the copy would fail with ETXTBSY.
   private func install(_ file: String, as program: String) throws {
     let result = try Invocation(program: "/usr/bin/env", arguments: ["install", "-m", "755", file, program]).run()
     try #require(result.status == 0, "\(result.errors)")
   }
 
-  /// Runs fastraft in an empty directory, optionally with a script as fastraft-node.
+  /// Runs fastraft in an empty directory. If `script` is given, it is installed in place of fastraft-node.
   private func serve(_ arguments: [String], script: String? = nil) throws -> Invocation.Result {
     let files = try TemporaryFiles()
     let program = files.directory.appending(path: "fastraft")

@@ -1,6 +1,6 @@
 import Testing
 
-/// A user's first five minutes, with the built program in a real terminal.
+/// Simulates a user's first five minutes with the built program in a real terminal.
 @Suite(
   "A user at the terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
 struct StoryTests {
@@ -26,7 +26,7 @@ struct StoryTests {
     #expect(try screen.row("S1").contains("crashed"))
     try terminal.press("t")
     try terminal.wait(for: ":campaign 2")
-    // S2 may lose if other nodes have more of the old leader's log. They then time out in turn.
+    // S2 may lose the election if other nodes have more of the old leader's log. In that case, keep stepping until another node wins.
     try screen.step(until: "a new leader") { try screen.status().contains("leader S") }
     #expect(try !screen.status().contains("leader S1"))
     try screen.command("settle")
@@ -83,7 +83,7 @@ struct StoryTests {
     try terminal.resize(width: 40, height: 10)
     try terminal.wait(for: "80x24")
     for node in ["S1", "S5"] { _ = try screen.row(node) }
-    // The program must survive sizes that are too small to draw.
+    // The program must survive terminal sizes that are too small for its layout.
     for (width, height) in [(12, 2), (1, 1), (40, 10)] { try terminal.resize(width: width, height: height) }
     try terminal.wait(for: "80x24")
     try terminal.resize(width: 200, height: 60)
@@ -147,7 +147,7 @@ struct StoryTests {
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))
     try screen.terminal.send("\u{1B}[M %\(Character(code))")
     try screen.terminal.wait(for: "▸S3")
-    // A press and its release in one read, as a touchpad's tap sends them.
+    // Send a mouse press and its release together, as a tap on a touchpad does.
     let below = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S4 ") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
     try screen.terminal.send("\u{1B}[M %\(Character(below))\u{1B}[M#%\(Character(below))")
     try screen.terminal.wait(for: "▸S4")

@@ -9,7 +9,7 @@ final class TerminalHarness {
     var description: String
   }
 
-  /// The path of tmux, if it is installed.
+  /// The path of tmux, or nil if it is not installed.
   static let tmux: String? = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/tmux" }
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
@@ -62,7 +62,6 @@ final class TerminalHarness {
     try? FileManager.default.removeItem(at: directory)
   }
 
-  /// The clipboard's contents.
   func clipboard() throws -> String { try tmux("show-buffer") }
 
   /// Returns the path of a file in the terminal's private directory.
@@ -121,8 +120,8 @@ extension TerminalHarness {
     try poll("the process to start") { (try? String(contentsOf: self.file("pid"), encoding: .utf8)).flatMap { Int32($0.dropLast()) } }
   }
 
-  /// The terminal state that the program failed to restore: modes, alternate screen, cursor, mouse, keypad, attributes or earlier contents.
-  /// Empty if everything was restored. The program must have exited.
+  /// Lists the terminal state that the program failed to restore: modes, alternate screen, cursor, mouse, keypad, attributes or earlier
+  /// contents. Empty if everything was restored. The program must have exited.
   func remains() throws -> [String] {
     // Retry, because the restoring sequences may still be on their way to the terminal.
     var remains = try look()
@@ -150,7 +149,7 @@ extension TerminalHarness {
   }
 }
 
-// Keys, the screen, and waiting.
+// Sending keys, reading the screen, and waiting.
 extension TerminalHarness {
   /// Types a line at the shell.
   func type(_ line: String) throws {
@@ -199,7 +198,7 @@ extension TerminalHarness {
   /// The screen's contents, without trailing spaces.
   func screen() throws -> String { try tmux("capture-pane", "-p") }
 
-  /// The screen's contents once two captures in a row are equal. A frame may arrive in pieces.
+  /// Captures the screen until two consecutive captures are equal, because a frame may arrive in pieces.
   func settledScreen() throws -> String {
     var last = try screen()
     return try poll("the screen to settle") {

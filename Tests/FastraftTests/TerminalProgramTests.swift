@@ -63,7 +63,7 @@ struct TerminalProgramTests {
   func idle() throws {
     let terminal = try LiveScreen().terminal
     let process = try terminal.processIdentifier()
-    // /proc shows the blocking system call: pselect6, whose fifth argument is the timeout, or 0 for none.
+    // /proc shows the system call that the process is blocked in. The fifth argument of pselect6 is the timeout, or 0 for none.
     func waitUntilAsleep(limited: Bool) throws {
       let _: Bool = try terminal.poll("the program to sleep \(limited ? "for a while" : "without a limit")") {
         let words = try? String(contentsOfFile: "/proc/\(process)/syscall", encoding: .utf8).split(separator: " ")

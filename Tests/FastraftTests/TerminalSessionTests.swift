@@ -41,13 +41,13 @@ struct TerminalSessionTests {
     try terminal.send("\u{1B}[M +(")
     try terminal.wait(for: "press")
     #expect(try terminal.screen().contains("x: 10, y: 7"))
-    // A drag adds another 32. Motion without a button is not reported.
+    // For a drag, the button byte is another 32 higher. Mouse motion without a button is not reported.
     try terminal.send("\u{1B}[M@,(")
     try terminal.wait(for: "drag")
     #expect(try terminal.screen().contains("x: 11, y: 7"))
     try terminal.send("\u{1B}[M#,(")
     try terminal.wait(for: "release")
-    // A press and a release in one read are both delivered, in order.
+    // A mouse press and a release that arrive in a single read are both delivered, in order.
     try terminal.send("\u{1B}[M -(\u{1B}[M#-(")
     try terminal.wait(for: "release(TerminalUI.MouseEvent.Button.left), position: TerminalUI.Point(x: 12")
     let heard = try terminal.screen()
@@ -92,7 +92,7 @@ struct TerminalSessionTests {
     try terminal.start(probe)
     try terminal.wait(for: "depth")
     let process = try terminal.processIdentifier()
-    // /proc shows the blocking system call: pselect6, whose fifth argument is the timeout.
+    // /proc shows the system call that the process is blocked in. The fifth argument of pselect6 is the timeout.
     let call: [Substring] = try terminal.poll("the program to sleep") {
       let words = try? String(contentsOfFile: "/proc/\(process)/syscall", encoding: .utf8).split(separator: " ")
       return words.flatMap { $0.count > 5 && ["270", "72"].contains($0[0]) ? $0 : nil }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The environment for running TLC, or nil if it or Java is missing.
+/// The environment for running the TLC model checker, or nil if TLC or Java is missing.
 private let checker: [String: String]? = {
   let environment = ProcessInfo.processInfo.environment
   let jar = environment["FASTRAFT_TLC"] ?? URL(filePath: #filePath).appending(path: "../../../.build/tla2tools.jar").standardized.path
@@ -15,13 +15,14 @@ private let checker: [String: String]? = {
   "fastraft traces checks runs against the specification", .serialized,
   .enabled(if: checker != nil, "TLC or Java is not installed; Specification/check --install fetches TLC"))
 struct TracesCommandTests {
-  /// A fast commit that only the leader knows of, its recovery, a read, a restart, a snapshot and a joint change.
+  /// A scenario that covers a fast commit known only to the leader, its recovery, a read, a restart, a snapshot and joint consensus.
   private static let story = """
     campaign 1;settle;block 1>2 1>3 MsgApp;propose 2 x;step 12;crash 1;drop all;heal;campaign 2;settle;propose 2 y;read 2 k;settle
     compact 2;restart 1;settle;joint add 4 remove 3;settle;propose 4 z;settle
     """.replacing(";", with: "\n")
 
-  /// Each changes the first line that has the event and matches the pattern, or drops the line if there is no replacement.
+  /// Ways to corrupt a trace. Each edits the first line that has the event and matches the pattern, or drops that line if `replacement` is
+  /// nil.
   private static let damages: [(event: String, pattern: String, replacement: String?, verdict: String)] = [
     ("Start", #""incarnation":2"#, #""incarnation":1"#, "another incarnation"),
     ("Start", #""vote":"1""#, #""vote":"0""#, "another vote"),

@@ -20,7 +20,7 @@ struct InputDecoderTests {
     ("\u{1B}[97;2u", .character("A")), ("\u{1B}[27u", .escape), ("\u{1B}[13;2u", .enter), ("\u{1B}[9;2u", .backTab),
     ("\u{1B}[27;2;65~", .character("A")), ("\u{1B}[63;2u", .character("?")), ("\u{1B}[32;2u", .modified(.shift, .character(" "))),
     ("\u{1B}[97:65;2;65u", .character("A")), ("\u{1B}[27;5;9~", .modified(.control, .tab)), ("\u{1B}[57417u", .left),
-    // Alt.
+    // Keys pressed with Alt.
     ("\u{1B}x", .alt("x")), ("\u{1B}é", .alt("é")), ("\u{1B}\r", .modified(.alt, .enter)), ("\u{1B}\u{7F}", .modified(.alt, .backspace)),
     // Mouse reports in the SGR, X10 and urxvt formats.
     ("\u{1B}[<0;11;8M", .mouse(MouseEvent(.press(.left), at: Point(x: 10, y: 7)))),

@@ -4,7 +4,7 @@ import TerminalUI
 import Testing
 
 @Suite("Searching from the state at the cursor") struct ExploreScreenTests {
-  /// A scenario with a rule switched off, a few events before the violation.
+  /// Opens a scenario with a safety rule disabled, and rewinds to `count` events before the violation.
   private func driver(eventsBefore count: Int) throws -> ScreenDriver {
     let driver = try ScreenDriver()
     driver.command("open break-m2")

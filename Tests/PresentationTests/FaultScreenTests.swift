@@ -8,7 +8,7 @@ import Testing
 @Suite("The screen of real nodes that accept faults") struct FaultScreenTests {
   private let driver: ScreenDriver
 
-  /// Three nodes. S1 leads, and S2 is selected.
+  /// Sets up three nodes, with S1 as the leader and S2 selected.
   init() throws {
     var settings = ClusterSettings(nodeCount: 3)
     settings.isRecorded = true

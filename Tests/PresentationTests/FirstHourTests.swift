@@ -7,7 +7,7 @@ import TerminalUI
 import Testing
 
 @Suite("A new user needs no manual, because the screen shows what to press next") struct FirstHourTests {
-  /// Whether the 80x24 screen shows a text.
+  /// Whether `text` appears on an 80×24 screen.
   private func shows(_ driver: ScreenDriver, _ text: String) -> Bool { driver.picture(80, 24).contains(text) }
 
   @Test("from the first screen to a fast commit, a crashed leader, the recovery view and a branch")

@@ -7,7 +7,7 @@ import RaftSimulation
 import Testing
 
 @Suite("Real nodes with IDs above 9") struct HighNodeIDTests {
-  /// Observes a cluster that elects its second node and commits `first`.
+  /// Returns an observer's view of a cluster that elects its second node and commits the value "first".
   private func observed(_ ids: [NodeID] = [3, 10, 250]) throws -> Run {
     let streams = ids.map { _ in RecordingStream(byteCountMax: 1 << 20) {} }
     let recorders = ids.map { _ in FlightRecorder() }

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Regressions that the screen monkey found.
+/// Regression tests for bugs that the random UI tester, screen-monkey, found.
 @Suite("Too many nodes, and too many messages") struct LargeClusterTests {
   @Test("A cluster of nine neither offers nor accepts a tenth node") func tenthNode() throws {
     let driver = try ScreenDriver(nodes: 9)

@@ -42,7 +42,7 @@ import Testing
     for stop in try #require(application.lesson.pane).stops {
       let page = picture(&application, 80, 24)
       let messages = stop.highlights.count { if case .message = $0 { true } else { false } }
-      // Neighbouring cells share the column between them, and the messages of a broadcast share a row.
+      // Count the highlight markers. Adjacent log cells share one marker column, and the messages of a broadcast share one row.
       let marks = page.count { $0 == "«" }
       #expect(marks >= (stop.highlights.count - messages + 1) / 2 && (marks > 0) == (stop.highlights.count > messages), "\(page)")
       #expect(page.contains(/»(S\d|all)\S*→/) == (messages > 0), "\(page)")
@@ -116,7 +116,7 @@ import Testing
     application.handle(.enter)
     #expect(picture(&application).contains("3 of"))
     #expect(application.wakeAfterMilliseconds == nil)
-    // Any other key stops the playback and acts on a new branch.
+    // Any other key stops the lesson's playback and takes effect on a new branch of the run.
     application.handle(.character("a"))
     let event = application.run.cursor
     application.handle(.character("x"))
@@ -171,7 +171,7 @@ import Testing
     let lesson = try #require(BuiltInLesson.named(name))
     let playback = try LessonPlayback(try lesson.lesson(), file: name)
     var application = try application(name)
-    // Drawing is slow, so check the smallest size at every stop and the others in turn.
+    // Drawing is slow, so check the smallest screen size at every stop in the lesson, and rotate through the other sizes.
     let others = [(120, 36), (200, 60), (40, 10)]
     for (position, stop) in playback.stops.enumerated() {
       let question = stop.question.map { $0.isPointedAt ? $0.text : $0.options.last?.text ?? "" }
@@ -186,7 +186,7 @@ import Testing
         #expect(isWhole || saysMore, "\(width)×\(height): …\(last.suffix(40))")
       }
       application.handle(.enter)
-      // If the text did not fit in the pane, the first press only scrolled it.
+      // If the text did not fit in the pane, the first key press only scrolled it, so press Enter again.
       if application.lesson.pane?.position == position { application.handle(.enter) }
     }
     #expect(application.run.branch == 0)

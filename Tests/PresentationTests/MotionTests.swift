@@ -28,7 +28,7 @@ import Testing
       pictures.append(moving.picture(120, 36))
     }
     #expect(Set(pictures).count > 4 && pictures.last == after)
-    // Only the diagram moves. The logs change in the last frame.
+    // Only the message in flight is animated. The logs do not change until the last frame.
     let logs = pictures.map { $0.split(separator: "\n")[2..<8].joined() }
     #expect(Set(logs.dropLast()).count == 1 && logs.last != logs.first)
   }

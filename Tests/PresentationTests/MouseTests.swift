@@ -18,7 +18,7 @@ private struct Pointer {
 
   func picture() -> String { driver.application.frame(size: size, glyphs: .unicode).picture() }
 
-  /// The position of a text's lowest occurrence, because most hints are at the bottom.
+  /// The position of the occurrence of `text` nearest the bottom of the screen, where most key hints are.
   func place(of text: String) -> Point? {
     let wanted = Array(text)
     for (y, row) in cells().enumerated().reversed() {
@@ -71,7 +71,7 @@ private struct Pointer {
       let named: [String: KeyEvent] = ["Space": .character(" "), "Tab": .tab, "Enter": .enter, "→": .right, "←": .left]
       typed.driver.press(named[key] ?? .character(Character(key)))
       #expect(clicked.picture() == typed.picture(), "\(hint)")
-      // With nothing in flight there is no other row to select.
+      // `j` changes nothing here, because with no messages in flight there is no other row to select.
       if key != "j" { #expect(clicked.picture() != model.picture(), "\(hint) does something") }
     }
   }
@@ -87,7 +87,7 @@ private struct Pointer {
     let number = pointer.driver.application.run.cursor
     pointer.click("S2→all propose x, index 2")
     #expect(pointer.driver.application.run.cursor == number)
-    // The row is unfolded now. A click on the selected message delivers it.
+    // The broadcast is now expanded into one row per message. Clicking the selected message delivers it.
     pointer.click("S2→S1 propose x")
     #expect(pointer.driver.application.run.cursor == number + 1)
     pointer.click("client at S2 proposes")

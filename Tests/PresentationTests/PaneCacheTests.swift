@@ -25,7 +25,7 @@ import Testing
       forgetting.handle(key)
     }
 
-    /// Whether both look the same after the given time.
+    /// Whether the two screens look the same after the given time has passed.
     mutating func isSame(after milliseconds: Int, size: Size) -> Bool {
       _ = keeping.elapse(milliseconds: milliseconds)
       _ = forgetting.elapse(milliseconds: milliseconds)

@@ -49,7 +49,7 @@ import Testing
       driver.type(":" + text)
       _ = driver.picture(80, 24)
     }
-    // Quadratic behaviour would take minutes here.
+    // A quadratic algorithm would take minutes on this input.
     #expect(time < .seconds(60))
     #expect(driver.shows("fox."))
   }

@@ -13,7 +13,7 @@ import Testing
     return driver
   }
 
-  /// Advances time by each requested sleep until the screen is idle.
+  /// Repeatedly advances time to the screen's next requested wake-up, until the screen is idle.
   private func playToEnd(_ driver: ScreenDriver, stepsMax: Int = 10_000) -> Int {
     var milliseconds = 0
     for _ in 0..<stepsMax {

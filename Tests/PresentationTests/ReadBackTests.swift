@@ -38,7 +38,7 @@ import Testing
     #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"])
   }
 
-  /// - Returns: How many messages had no room.
+  /// Checks the drawn messages against those in flight, and returns the number that did not fit on the screen.
   private func checkMessages(_ reader: ScreenReader, _ cluster: Cluster, seed: UInt64) -> Int {
     var missing = cluster.network.messages.map {
       ScreenReader.PendingMessage(kind: "\($0.message.kind)", from: $0.sender, to: $0.message.to)
@@ -55,7 +55,7 @@ import Testing
     return hidden
   }
 
-  /// - Returns: The states that were seen.
+  /// Checks the drawn roles and logs against the cluster, and returns the entry states that occurred, such as "conflict".
   private func checkLogs(_ reader: ScreenReader, _ cluster: Cluster, seed: UInt64) -> Set<String> {
     var seen: Set<String> = []
     let logs = reader.logs
@@ -77,7 +77,7 @@ import Testing
     return seen
   }
 
-  /// The state of a cell and the texts that may show it, without spaces.
+  /// Returns the expected state of a node's entry at `index`, and the acceptable ways to draw it, ignoring spaces.
   private func expectation(_ node: SimulatedNode, _ index: LogIndex, reference: Entry?) -> (state: String, texts: [String]) {
     let slot = node.raft.map { $0.replica.slots.entry(at: index) } ?? node.disk.slots.first { $0.index == index }
     guard let entry = node.approved(at: index) ?? slot else { return ("empty", [""]) }

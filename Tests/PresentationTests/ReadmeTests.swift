@@ -27,7 +27,7 @@ import UserFiles
     case fastCommit = "fast-commit"
     case demo, lesson, race, recovery, messages, violation
 
-    /// Performs the keys that lead to the picture, and exports it.
+    /// Presses the keys that produce this README picture, and exports the screen as SVG.
     func svg(theme: Theme) throws -> String? {
       let driver = try ScreenDriver()
       switch self {
@@ -58,7 +58,7 @@ import UserFiles
       return driver.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
     }
 
-    /// A fast commit, one delivery per frame.
+    /// Returns an animation of a fast commit, with one message delivery per frame.
     private static func demo(theme: Theme) throws -> String {
       var run = try ScreenDriver().application.run
       var frames: [(buffer: CellBuffer, milliseconds: Int)] = []

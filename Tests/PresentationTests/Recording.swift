@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// Compares texts with recorded ones. `FASTRAFT_RECORD=1` records them again; review the diff before you commit it.
+/// Compares test output with golden files. `FASTRAFT_RECORD=1` regenerates the files; review the diff before you commit it.
 enum Recording {
   static let isOn = ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] == "1"
 
   /// The package's root directory.
   static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-  /// Compares a text with the one recorded in `Screens/NAME.txt`.
+  /// Compares `text` with the golden file `Screens/NAME.txt`.
   static func expect(_ text: String, as name: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
     let file = root.appendingPathComponent("Tests/PresentationTests/Screens/\(name).txt")
     if isOn {

@@ -4,11 +4,11 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// An application without a terminal: keys in, text pictures out.
+/// Drives the UI without a terminal. Tests send keys and read the screen back as text.
 final class ScreenDriver {
   var application: ClusterScreen
 
-  /// A new cluster as the program opens it, with a leader.
+  /// Creates a cluster with an elected leader, as the program does at startup.
   init(nodes: Int = 5, seed: UInt64 = 1, isFast: Bool = true, keys: [(action: String, keys: [String])] = []) throws {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: seed, fastPath: isFast))
     _ = try run.perform(line: "campaign 1")
@@ -18,7 +18,6 @@ final class ScreenDriver {
     application = ClusterScreen(run: run, themeNames: ["dark", "light", "mono"], keyMap: try map.checked())
   }
 
-  /// Wraps an existing screen.
   init(_ application: ClusterScreen) { self.application = application }
 
   /// Presses one key per character.
@@ -26,33 +25,32 @@ final class ScreenDriver {
     for character in keys { application.handle(.character(character)) }
   }
 
-  /// Presses one key.
   func press(_ keys: KeyEvent...) {
     for key in keys { application.handle(key) }
   }
 
-  /// Performs a line in the palette.
+  /// Types a command into the command palette and runs it.
   func command(_ line: String) {
     type(":")
     type(line)
     press(.enter)
   }
 
-  /// Takes the pending effects.
+  /// Removes and returns the side effects that the screen has requested.
   func effects() -> [ScreenEffect] { application.takeEffects() }
 
-  /// The screen as text.
+  /// Renders the screen as text at the given size.
   func picture(_ width: Int, _ height: Int, glyphs: GlyphSet = .unicode) -> String {
     application.frame(size: Size(width: width, height: height), glyphs: glyphs).picture() + "\n"
   }
 
-  /// The footer at 120×36.
+  /// The bottom row of a 120×36 screen, which shows the key hints.
   var keyBar: String { picture(120, 36).split(separator: "\n").last.map(String.init) ?? "" }
 
-  /// Whether the screen at 120×36 shows a text.
+  /// Whether `text` appears on a 120×36 screen.
   func shows(_ text: String) -> Bool { picture(120, 36).contains(text) }
 
-  /// A node's block at an index, without spaces: `(x)`, `[xt1]` or `xt1✓`.
+  /// The text drawn for a node's log entry at `index`, with spaces removed, such as `(x)`, `[xt1]` or `xt1✓`.
   func block(_ node: NodeID, _ index: LogIndex) -> String? {
     ScreenReader(application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)).logs[node]?.blocks[index]?.text
   }

@@ -1,7 +1,7 @@
 import Raft
 import TerminalUI
 
-/// Reads the panes back from the drawn cells alone, without the view model.
+/// Parses the panes' contents from the rendered terminal cells alone, without using the view model.
 struct ScreenReader {
   let buffer: CellBuffer
   private let rows: [[Character]]
@@ -18,7 +18,7 @@ struct ScreenReader {
     return nil
   }
 
-  /// The words of a part of a row, each with the column at which it starts.
+  /// The words in the given columns of row `y`, each with the column at which it starts.
   private func words(_ y: Int, _ columns: Range<Int>) -> [(x: Int, text: String)] {
     rows[y][columns].split(separator: " ").map { ($0.startIndex, String($0)) }
   }
@@ -28,7 +28,7 @@ struct ScreenReader {
     var style: Style
   }
 
-  /// Each node's role and its blocks by index.
+  /// Each node's role and its log entries by index, as drawn in the logs pane.
   var logs: [NodeID: (role: String, blocks: [LogIndex: Block])] {
     guard let header = find(" index ") else { return [:] }
     let end = rows[header.y][(header.x + 1)...].firstIndex(of: "│") ?? buffer.size.width
@@ -61,7 +61,7 @@ struct ScreenReader {
     var to: NodeID
   }
 
-  /// Returns the messages that are marked as pending in labelled rows, and the number of hidden messages shown in the pane's border.
+  /// The pending messages that the screen lists, and the number of hidden messages that the pane's border reports.
   var pendingMessages: (drawn: [PendingMessage], hidden: Int) {
     guard let title = find("─ Messages: "), let right = rows[title.y][title.x...].firstIndex(of: "╮") else { return ([], 0) }
     let lanes = words(title.y + 1, title.x..<right).compactMap { word in NodeID(word.text.dropFirst()).map { (node: $0, x: word.x + 1) } }

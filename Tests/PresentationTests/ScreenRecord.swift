@@ -11,7 +11,7 @@ struct ScreenRecord {
   var ascii: CellBuffer
   var dark: Theme
   var mono: Theme
-  /// The rows that are recorded.
+  /// The range of screen rows to include in the record.
   var rows: Range<Int>
 
   var text: String {
@@ -25,7 +25,7 @@ struct ScreenRecord {
     return parts.joined(separator: "\n") + "\n"
   }
 
-  /// A legend of the style letters, followed by the rows.
+  /// Describes the screen's styles in a theme: a legend that gives each style a letter, followed by the run-length encoded rows.
   private func looks(_ theme: Theme, at depth: ColorDepth) -> [String] {
     var names: [String] = []
     var lines: [String] = []
@@ -48,7 +48,7 @@ struct ScreenRecord {
 
   private static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
 
-  /// `74`, `231 bold`, `253 on 236`; empty for the terminal's own colours without attributes.
+  /// Formats a style as `74`, `231 bold` or `253 on 236`. The terminal's default style gives an empty string.
   private static func name(of style: ResolvedStyle) -> String {
     var words: [String] = []
     if style.foreground != .terminalDefault { words.append(name(of: style.foreground)) }

@@ -8,7 +8,7 @@ import UserFiles
 @Suite("Whole screens as text") struct ScreenTests {
   static let sizes = [(80, 24), (120, 36), (200, 60)]
 
-  /// Key moments of a first session.
+  /// The UI states that have golden files. The first group covers a typical first session.
   enum Moment: String, CaseIterable {
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
@@ -23,7 +23,7 @@ import UserFiles
     // Content that must be truncated or scrolled.
     case nineNodes, longValues, wideValues
 
-    /// The sizes to record: one, or all if the layout is under test.
+    /// The screen sizes to record. Most states need only one, but those that test the layout use every size.
     var recordedSizes: [(Int, Int)] {
       switch self {
       case .first, .diagram, .joint, .lesson, .presenter, .lessonPresented, .race: ScreenTests.sizes
@@ -38,7 +38,7 @@ import UserFiles
     }
   }
 
-  /// The screen at each moment, built once for all tests.
+  /// The screen for each `Moment`, built once and shared by all tests.
   private static let screens = Result {
     try Dictionary(uniqueKeysWithValues: Moment.allCases.map { ($0, try ScreenTests().screen(at: $0)) })
   }
@@ -182,7 +182,7 @@ import UserFiles
 
   private static let library = ThemeLibrary { _ in nil }
 
-  /// Nine nodes, one of them down, another one cut off, terms of two digits.
+  /// Sets up nine nodes with two-digit terms. One node is down and another is partitioned.
   private func nineNodes(_ driver: ScreenDriver) throws {
     driver.application = try ScreenDriver(nodes: 9).application
     driver.command("crash 7")
@@ -193,7 +193,7 @@ import UserFiles
     driver.type("12l")
   }
 
-  /// A message in each state: received, in flight, held, lost, and blocked by a cut link or a crashed node.
+  /// Sets up a message in each state: received, in flight, held, lost, and blocked by a cut link or a crashed node.
   private func diagramInTime(_ driver: ScreenDriver) {
     driver.type("P3l")
     driver.command("hold 2>1")
@@ -203,7 +203,7 @@ import UserFiles
     driver.type("2lEa")
   }
 
-  /// Values that are wide, long, combining or unprintable.
+  /// Sets up values that have wide, combining or unprintable characters, or are very long.
   private func longValues(_ driver: ScreenDriver) {
     for value in ["界界界界", "e\u{301}e\u{301}", String(repeating: "long", count: 40), "a\u{7}\u{1B}[31mb", "👩‍👩‍👧"] {
       driver.type("p\(value)")
@@ -211,7 +211,7 @@ import UserFiles
     }
   }
 
-  /// Each screen that is recorded, by its name.
+  /// Returns the screens to record for a `Moment`, each with its name.
   private func screens(of moment: Moment) throws -> [(name: String, record: ScreenRecord)] {
     let driver = try driver(at: moment)
     return try moment.recordedSizes.map { width, height in

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// One row from each of many screens, so that a change to the status line changes only one record.
+/// Collects one row, such as the status line, from many screens, so that a change to that row affects only one golden file.
 struct SharedRows {
   let record: ScreenRecord
 

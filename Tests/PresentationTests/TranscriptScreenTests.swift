@@ -73,7 +73,7 @@ import Testing
     #expect(effects == [.quit])
   }
 
-  /// A step with many lines, of which one is missing, one is changed, and one is extra.
+  /// Opens a transcript with a long expected output in which one line is missing, one is changed, and one is extra.
   private func long() throws -> TranscriptScreen {
     let setup = "add-nodes 9 voters=(1,2,3,4,5,6,7,8,9) index=2\n----\n"
     var lines = try TranscriptRunner.run(setup, name: "t").outcomes[0].actual.split(separator: "\n").map(String.init)

@@ -5,7 +5,7 @@ import TerminalUI
 import Testing
 
 @Suite("Branches, comparisons, the network and members at the keyboard") struct TravelTests {
-  /// Two branches that fork at event 28. S4 crashes on the second.
+  /// Returns a run with two branches that fork at event 28. S4 crashes on the second branch.
   private func branched() throws -> ScreenDriver {
     let driver = try ScreenDriver()
     driver.type("p")
@@ -221,7 +221,7 @@ import Testing
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("committed: fast 3, classic 3 of 3   overall, classic leads by"))
     #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 11 ms"))
-    // Show the same race in message delays, then rerun it from the start.
+    // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")
     #expect(driver.picture(80, 24).contains("Message delays until") && driver.shows("FAST by 1 delay"))
     driver.type("ag")

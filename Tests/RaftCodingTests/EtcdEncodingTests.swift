@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test("Unknown fields of any wire type are skipped") func unknownFields() throws {
-    // Field 20 in each of protobuf's encodings.
+    // Field number 20, which the schema does not define, in each of protobuf's wire types.
     let unknown: [UInt8] = [0xa0, 1, 0x80, 1, 0xa1, 1, 1, 2, 3, 4, 5, 6, 7, 8, 0xa2, 1, 2, 9, 9, 0xa5, 1, 1, 2, 3, 4]
     #expect(try Message(decodingProtobuf: unknown + Self.newest + unknown) == append)
     #expect(try HardState(decodingProtobuf: unknown) == HardState())

@@ -4,9 +4,9 @@ import RaftSimulation
 
 @testable import RaftExplanation
 
-/// Follows an answer to "why not" and checks the resulting state, without using the search that produced the answer.
+/// Verifies a "why not" answer by following its advice and checking the resulting state, independently of the search that produced it.
 struct AnswerWitness {
-  /// The number of delivery sets, waits and "impossible" answers that were checked.
+  /// The number of answers checked, by what they advise: delivering messages, waiting, or nothing.
   private(set) var counts: [String: Int] = [:]
 
   /// Describes an error in an answer, or returns nil if there is none.
@@ -38,7 +38,7 @@ struct AnswerWitness {
     }
     guard let ticks = answer.ticks else {
       counts["none", default: 0] += 1
-      // A remedy that needs only commands counts as a way.
+      // A remedy that only runs commands, with no faults to remove, counts as a solution.
       return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
     }
     counts["waits", default: 0] += 1
@@ -50,7 +50,7 @@ struct AnswerWitness {
     return Self.hasHappened(answer.subject, in: after.cluster) ? nil : "\(ticks) ticks are not enough"
   }
 
-  /// If the answer offers no way to get elected, tries a transfer and several campaigns.
+  /// Checks the claim that a node cannot be elected, by trying a leadership transfer and several campaigns.
   private static func election(of subject: WhyNot.Subject, _ run: Run) -> String? {
     guard case .elect(let node) = subject else { return nil }
     let attempts: [(String, [Input])] = [
@@ -66,7 +66,7 @@ struct AnswerWitness {
     return nil
   }
 
-  /// A value that was in a log and that the elected node has replaced, if there is one.
+  /// Returns an uncommitted value that was in some log before the election and that the new leader replaced, if any.
   private static func loss(by subject: WhyNot.Subject, _ before: Cluster, _ after: Cluster) -> String? {
     guard case .elect(let id) = subject, let log = after.node(id)?.raft?.replica.log else { return nil }
     let leading = leader(of: before)?.raft?.replica.log
@@ -77,7 +77,7 @@ struct AnswerWitness {
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
         }
-        // An entry that was already doomed does not count.
+        // Ignore an entry that already conflicted with the old leader's log or with a committed entry.
         let current = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
         if current.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }
@@ -98,7 +98,8 @@ struct AnswerWitness {
     return nil
   }
 
-  /// The entry that a question about an index refers to: the leader's or, without a leader, the only one that any node has.
+  /// The entry that a question about an index refers to. This is the leader's entry or, with no leader, the only value stored at that
+  /// index.
   private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
     guard case .commit(let index, nil) = subject else { return nil }
     if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }
@@ -126,7 +127,7 @@ struct AnswerWitness {
     }
   }
 
-  /// The leader, unless most of its voters are in a higher term.
+  /// The current leader, or nil if a majority of its voters have moved to a higher term.
   private static func leader(of cluster: Cluster) -> SimulatedNode? {
     guard let leader = cluster.leader.flatMap(cluster.node), let status = leader.raft?.basicStatus else { return nil }
     let config = leader.raft?.replica.tracker.config.voters

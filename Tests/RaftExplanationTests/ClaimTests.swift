@@ -9,7 +9,7 @@ import Testing
   private static func run(_ cluster: String, _ lines: String) throws -> Run { try Story(cluster, lines.replacing("; ", with: "\n")).run }
 
   @Test("Wrong claims are caught, and their correct twins are accepted") func wrongClaims() throws {
-    // The append of index 2 is lost, the one of index 3 is in flight, and S3 is down.
+    // The append for index 2 is lost, the append for index 3 is in flight, and S3 is down.
     let run = try Self.run("nodes=3 classic", "campaign 1; settle; propose 1 a; drop all; propose 1 b; crash 3")
     let cluster = run.cluster
     let (toS2, toS3) = try (
@@ -95,11 +95,11 @@ import Testing
       try Self.run("nodes=3 classic", "campaign 1; settle; propose 2 x").openQuestions(about: 1).first == .commit(index: 2, content: nil))
   }
 
-  /// Follows the remedy as a user would. Returns what went wrong, if anything.
+  /// Follows the answer's suggested remedy as a user would. Returns what went wrong, if anything.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
     guard !answer.hasHappened, !answer.isOutOfQuestion, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
     guard let remedy = answer.remedy else {
-      // A read cannot be saved if its node is about to crash, because disarming the crash restarts the node.
+      // A pending read has no remedy if its node is set to crash, because cancelling the crash restarts the node.
       if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,
         answer.claims.contains(.fault(fault: .armedCrash(node)))
       {

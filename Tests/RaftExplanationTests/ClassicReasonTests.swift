@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Commits from older terms, joint configurations, conflicts and lost elections.
+/// Tests the explanations of commits from older terms, joint configurations, log conflicts and lost elections.
 @Suite("Explanations of classic Raft") struct ClassicReasonTests {
   private func run(_ cluster: String, _ lines: String) throws -> Run {
     let scenario = try Scenario.parse("# A test\ncluster \(cluster)\n", file: "test")
@@ -12,7 +12,7 @@ import Testing
     return run
   }
 
-  /// The texts of all events, in order.
+  /// The text of every line in the event log, in order.
   private func texts(_ run: Run) -> [String] { (1...run.cursor).flatMap { run.lines(of: $0).map(\.text) } }
 
   // MARK: - Figure 8
@@ -42,7 +42,7 @@ import Testing
         + "so S1 will treat it as committed once index 3 commits.")
     #expect(answer.needs.map(\.text) == ["Acknowledgements of index 3: 1 of the 2 needed (S1)"])
     #expect(!answer.lines.contains { $0.hasSuffix("enough") || $0.contains("fast") })
-    // The suggested way really commits the entry.
+    // Check that the suggested solution really commits the entry.
     var after = try run("nodes=3 classic message=0", figure8)
     let way = try #require(answer.ways.first)
     after.carryOut(way)

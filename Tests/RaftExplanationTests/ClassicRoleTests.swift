@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// The wording for leaders, candidates, followers and learners in classic Raft.
+/// Tests how events are described for leaders, candidates, followers and learners in classic Raft.
 @Suite("Roles in classic Raft") struct ClassicRoleTests {
   // MARK: - Stepping down
 
@@ -56,7 +56,7 @@ import Testing
       own.node == 1
         && own.text.hasPrefix("ignores S2's request for term 2: it is the leader of term 1"))
     #expect(leaders.node == 3 && leaders.text.contains("it follows S1, whose lease lasts ") && leaders.rule == .leaderLease)
-    // As the line says, no response was sent.
+    // The event log says that the request was ignored, so there must be no response.
     #expect(!story.run.cluster.network.messages.contains { $0.message.kind == .voteResponse })
   }
 
@@ -77,7 +77,7 @@ import Testing
       answer.headline
         == "S1 is not the leader. It has started an election. It cannot win term 1: S2 and S4 are no longer free to vote for it."
     )
-    // Another campaign asks in a new term, in which no node has voted.
+    // Campaigning again starts a new term, in which no node has voted yet.
     #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)
   }
 

@@ -7,13 +7,13 @@ import Testing
 @testable import RaftExplanation
 
 @Suite("Claims about events") struct EventClaimTests {
-  /// Checks every claim of every line of the event at the cursor, and returns the false ones in words.
+  /// Checks every claim that the explanations of the current event make, and returns descriptions of the false ones.
   static func falseClaims(in run: Run, before: Cluster, kinds: inout [String: Int]) -> [String] {
     guard let record = run.record(of: run.cursor) else { return ["the event has no record"] }
     let transition = Transition(run: run, record: record, before: before, after: run.cluster)
     return run.lines(of: record).flatMap { line -> [String] in
       guard let why = run.explainWhy(event: line.event, part: line.part) else { return ["\(line.plainText) has no explanation"] }
-      // Exporting claims is slow, so long runs only count them.
+      // Finding the kind of a claim is slow, so seeds above 20 count all claims as "other".
       for kind in run.settings.seed <= 20 ? why.statements.map(\.kind) : why.claims.map({ _ in "other" }) { kinds[kind, default: 0] += 1 }
       return why.claims.filter { !transition.holds($0) }.map {
         "\(line.plainText) [\("\($0)".replacing(/Raft\w*\.(\w+\.)?/, with: "").prefix(150))]"

@@ -1,11 +1,11 @@
-/// Explanations that depend on the context of the event.
+/// Test cases for explanations that depend on the context of the event.
 extension EventContextTests {
   private static let slow = "nodes=3 classic message=0 slow-disks"
   private static let lying = "campaign 1; settle; lie 2; propose 1 x; deliver 1>2 MsgApp; persist 2"
   private static let lease = "campaign 1; settle; put 1 k old; settle; isolate 1; "
 
   static let circumstances = [
-    // Ticks, and messages that are answered.
+    // The explanation of a tick or a delivery lists the messages that it sends.
     Case(
       lines: "campaign 1; settle; tick 1", line: "all clocks tick",
       present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "No message"]),
@@ -51,7 +51,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=1 classic learners=1", lines: "campaign 1; settle; remove 1; settle", line: "keeps its configuration",
       present: ["S2 keeps its configuration", "To shut it down, stop its nodes."], absent: ["remains the leader"]),
-    // Answers to leaders of old terms.
+    // A node receives a message from the leader of an older term.
     Case(
       cluster: "nodes=3 classic message=0 checkquorum", lines: "campaign 1; settle; remove 3; deliver all; campaign 3; settle",
       line: "ignores MsgApp from S1", present: ["S3 is not a member of S1's configuration"],
@@ -88,7 +88,7 @@ extension EventContextTests {
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
       present: ["The leader's identity is not stored on disk"],
       absent: ["heard of no leader"]),
-    // Writes, self-counting and lying disks.
+    // Disk writes: when a node may count itself towards a quorum, and disks that falsely report success.
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "writes ‘x’ at index 2",
       present: ["survive a crash.", "S2 sends MsgAppResp to S1."], absent: ["count"]),
@@ -107,7 +107,7 @@ extension EventContextTests {
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
       present: ["survive a crash"]),
-    // A disk that has lost an entry has lost no vote, and one that has lost a vote has lost it in that term only.
+    // Losing an entry does not imply that the disk lost a vote, and a lost vote matters only in its own term.
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
@@ -121,7 +121,7 @@ extension EventContextTests {
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
       present: ["This would be guaranteed if disks never lost"]),
-    // What a leader's full tail consists of.
+    // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
       lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",
@@ -135,7 +135,7 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; remove 3; add 3", line: "replaces the membership change",
       present: ["an earlier change may still be pending"]),
-    // Why a lease did not hold.
+    // The explanation of a stale read says why the leader's lease did not protect it.
     Case(
       cluster: "nodes=3 classic message=0 checkquorum lease-reads",
       lines: lease
@@ -157,7 +157,7 @@ extension EventContextTests {
     Case(lines: "latency 1>2 0", line: "nothing happens", present: ["that link has no extra latency"]),
     Case(lines: "clock 2 100", line: "nothing happens", present: ["the clock of S2 already runs at normal speed"]),
     Case(lines: "latency 1>2 40; latency 1>2 0", line: "latency is back to normal on S1>S2"),
-    // A pre-vote request is not a vote request.
+    // A pre-vote request must not be described as a vote request.
     Case(
       cluster: "nodes=3 classic message=0 prevote",
       lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal; campaign 3; deliver all; deliver all",
@@ -165,7 +165,7 @@ extension EventContextTests {
       present: ["pre-vote request"], absent: ["'s vote request"]),
   ]
 
-  /// Lines that must not appear.
+  /// Lines that must not appear in the event log.
   static let absentLines = [
     Case(lines: "campaign 1; settle; remove 3; add 3; settle", line: "already has that membership"),
     Case(lines: "campaign 1; settle; joint add 2 explicit; settle", line: "already has that membership"),

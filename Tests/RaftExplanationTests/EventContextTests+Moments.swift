@@ -1,9 +1,10 @@
-/// Explanations that depend on the state at the event: counted votes, the leader, writes, applied entries and disabled rules.
+/// Test cases for explanations that depend on the cluster's state at the event: votes, the leader, writes, applied entries and disabled
+/// rules.
 extension EventContextTests {
   private static let uncontended = "campaign 1; settle; propose 2 x; "
 
   static let moments = [
-    // The leader's own slot is not a vote yet.
+    // A value in the leader's own slot does not count as a vote yet.
     Case(
       cluster: "nodes=3 fast slow-disks",
       lines: uncontended
@@ -18,7 +19,7 @@ extension EventContextTests {
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver 2>1 MsgFastProp",
       line: "notes that it has ‘x’ at index 4", present: ["the configuration is joint, so it does not wait for votes"],
       absent: ["learns that S1"]),
-    // Enough votes, but the leader cannot act on them yet.
+    // The leader has enough votes, but cannot act on them yet.
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended
@@ -43,7 +44,7 @@ extension EventContextTests {
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
       line: "stores ‘a’ in slot 2",
       present: ["but cannot vote until it knows the leader"], absent: ["votes for it"]),
-    // What was committed and applied before, and what cannot be applied yet.
+    // A node learns of a commit, but has already applied the entries or cannot apply them yet.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
       line: "learns from S1 that the log is committed up to index 2",
@@ -86,13 +87,13 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
       absent: ["the node"]),
-    // A disabled rule does not delay replies.
+    // If the rule that replies wait for the write is disabled, the explanation must not say that they wait.
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues the no-op at index 1", present: ["So this is not guaranteed: a crash would lose this write"],
       absent: ["have to wait"]),
-    // Event numbers are given only for other events.
+    // An explanation cites an event number only when it refers to a different event.
     Case(
       lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(event"]),
     Case(
@@ -123,7 +124,7 @@ extension EventContextTests {
       lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat", present: ["The link does not let this message through."],
       absent: ["A network may"]),
     Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
-    // The names of membership changes.
+    // Membership changes are described by what they do.
     Case(lines: "campaign 1; settle; remove 3", line: "appends the removal of S3"),
     Case(lines: "campaign 1; settle; learner 2", line: "appends the change that makes S2 a learner"),
   ]

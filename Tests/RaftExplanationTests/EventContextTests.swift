@@ -3,12 +3,12 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// A line and its explanation describe what actually happened, not what the message would have meant earlier or to a correct core.
+/// An event log line and its explanation must describe what actually happened, even if the message is stale or a safety rule is disabled.
 @Suite("Explanations in context") struct EventContextTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
-    /// How the line begins.
+    /// The start of the event log line to check.
     let line: String
     /// Phrases that must, and must not, appear in the line or its explanation.
     var present: [String] = []
@@ -39,7 +39,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
       line: "ignores the request: it is already campaigning"),
-    // A crash comes before the write.
+    // The node crashes before its write completes.
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "starts writing ‘a’ at index 2",
@@ -54,7 +54,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
       present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
-    // Resends, discards and losses that no command asked for.
+    // Retransmissions, discarded slots and data loss that happen without a user command.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
       present: ["does not know yet what is committed at index 2"]),
@@ -76,7 +76,7 @@ import Testing
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
       line: "receives MsgPreVoteResp", present: ["refuses the pre-vote, in term 1"], absent: ["refuses its vote"]),
-    // Counts with a rule switched off.
+    // Vote counts when a safety rule is disabled.
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Explanations describe this message and these nodes, not the usual case.
+/// An explanation must describe the specific message and nodes involved, rather than the typical case.
 @Suite("Explanations of single events") struct EventReasonTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
@@ -28,7 +28,7 @@ import Testing
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
       present: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
-    // A snapshot that arrives, but whose confirmation cannot.
+    // A snapshot arrives, but the response to it cannot be delivered.
     Case(
       lines: snapshot,
       present: [
@@ -54,7 +54,7 @@ import Testing
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
       present: ["S1 cannot compact its log yet: a snapshot at 2 can only be used once the commit index, now 1, reaches it"],
       absent: ["nothing to compact"]),
-    // A proposer that yields sends its retry to the leader alone.
+    // A proposer that backs off under contention sends its retry only to the leader.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",
       present: ["to S1 only (attempt 2)", "sent this proposal to the leader only"], absent: ["to all nodes (attempt 2)"]),

@@ -1,10 +1,11 @@
 import Raft
 import RaftSimulation
 
-/// Re-evaluates the guards of recorded decisions, from the record's numbers and the states before and after the event.
+/// Rechecks the preconditions (guards) of each decision that the core recorded, using the record's numbers and the states before and after
+/// the event.
 struct GuardWitness {
   private var tallies: [Place: [NodeID: ContentID]] = [:]
-  /// How many guards were evaluated, by the name of the decision.
+  /// The number of preconditions checked, by decision name.
   private(set) var counts: [String: Int] = [:]
 
   private struct Place: Hashable {
@@ -13,7 +14,7 @@ struct GuardWitness {
     var index: LogIndex
   }
 
-  /// What is wrong with the record, if anything is.
+  /// Describes an error in the event record, or returns nil if there is none.
   mutating func objection(to record: EventRecord, before: Cluster, after: Cluster) -> String? {
     var terms: [NodeID: Term] = [:]
     var isFirst: [NodeID: Bool] = [:]
@@ -64,7 +65,7 @@ struct GuardWitness {
       if untouched.log.lastPosition.term != lastLeaderTerm || untouched.term != term { return "the gate was not as told" }
       if untouched.slots.entry(at: index) != nil || untouched.log.lastIndex >= index { return "the index was taken" }
       if holds(node, content, index, in: after) || after.node(node)?.isAlive == false { return nil }
-      // A leader that has votes may decide at once, for another value too.
+      // A leader that already has votes may decide the index immediately, possibly for a different value.
       return after.node(node)?.raft?.replica.log.lastIndex ?? 0 >= index ? nil : "it is not there"
     case .slotTaken(let index, let held, _):
       count("taken")

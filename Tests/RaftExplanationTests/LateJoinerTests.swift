@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// `W` for a member that joined after the leader's latest snapshot.
+/// Tests the "why not" answers for a member that joined after the leader's latest snapshot.
 @Suite("A member that waits for a newer snapshot") struct LateJoinerTests {
   /// S1 has compacted its log, and S4 has joined since. The newer snapshot is waiting for S1's slow disk.
   private let joined = """
@@ -58,7 +58,7 @@ import Testing
     #expect(answer.ways.isEmpty && answer.opening.isEmpty)
   }
 
-  /// Follows the first way, and checks that the new member catches up from a snapshot.
+  /// Follows the first suggested solution, and checks that the new member catches up from a snapshot.
   private func expectSnapshot(_ answer: WhyNot, in start: Run) throws {
     var run = start
     for input in answer.opening { run.apply(input) }

@@ -1,8 +1,8 @@
 import Foundation
 
-/// Swift parses a regex literal each time it is evaluated, which would dominate the witness's run time.
+/// Caches regexes. Swift parses a regex literal each time it is evaluated, which would dominate the run time of these tests.
 enum Patterns {
-  /// The pattern of a line of code, parsed once for each thread.
+  /// Returns `pattern`, parsing it only once per call site and thread.
   static func once<Output>(_ pattern: @autoclosure () -> Regex<Output>, file: String = #fileID, line: Int = #line) -> Regex<Output> {
     let (known, key) = (Thread.current.threadDictionary, "\(file):\(line)")
     if let parsed = known[key] as? Regex<Output> { return parsed }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import RaftExplanation
 
-/// A random run with faults, in one of the kinds of cluster whose explanations are checked.
+/// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {
   enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads }
 
@@ -28,14 +28,14 @@ struct RandomRun {
     (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
   }
 
-  /// Most runs start by electing a leader undisturbed.
+  /// Applies one input. Most runs elect a leader before any faults are injected.
   mutating func step() {
     let (event, seed) = (run.cursor + 1, run.settings.seed)
     let isCalm = seed % 4 != 0 && event < 30 && run.cluster.commits.lastIndex == 0
     run.apply(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
   }
 
-  /// The faults that are specific to this kind of cluster, and those that ``RandomInputs`` does not inject.
+  /// Returns a fault that is specific to this cluster configuration, or one that ``RandomInputs`` does not inject.
   private func disturbance(_ event: Int, _ seed: UInt64) -> Input? {
     let turn = event / 7 + Int(seed)
     let (node, other) = (NodeID(1 + turn % 3), NodeID(1 + (turn + 1 + event % 2) % 3))
@@ -61,7 +61,7 @@ struct RandomRun {
     }
   }
 
-  /// One question of each kind that applies to the cluster.
+  /// One "why not" question of each kind that applies to the cluster.
   var questions: [WhyNot.Subject] {
     let node = run.cluster.nodes[Int(run.settings.seed / 3) % run.cluster.nodes.count].id
     let read = run.cluster.nodes.flatMap(\.reads).first.map { WhyNot.Subject.read($0.number) }
@@ -70,11 +70,11 @@ struct RandomRun {
   }
 }
 
-/// `FASTRAFT_SEEDS=1000` runs that many seeds of each kind.
+/// Set `FASTRAFT_SEEDS=1000` to run 1000 seeds for each cluster configuration.
 @Suite("Claims in random runs") struct RandomClaimTests {
   @Test("Every claim of every event holds", arguments: RandomRun.Kind.allCases) func events(kind: RandomRun.Kind) {
     var kinds: [String: Int] = [:]
-    // The extra seeds crash a leader as it commits, and have a voter change its pre-vote.
+    // The extra seeds cover a leader that crashes as it commits, and a voter that changes its pre-vote.
     for seed in Array(Seeds.range(usual: 6)) + [259, 617, 860] {
       var random = RandomRun(kind, seed: seed)
       for _ in 1...120 {
@@ -85,7 +85,7 @@ struct RandomRun {
         }
       }
     }
-    // Only the first seeds record the kinds of their claims.
+    // Only low seeds record which kinds of claim occur, so skip this check if they did not run.
     if Seeds.range(usual: 6).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
     print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }
@@ -94,7 +94,7 @@ struct RandomRun {
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)
-    // In the extra seeds, a remedy depends on its timing, an election needs two campaigns, and a winner loses its own entry.
+    // The extra seeds cover a remedy that depends on timing, an election that needs two campaigns, and a winner that loses its own entry.
     for seed in Array(Seeds.range(usual: 8)) + [187, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }

@@ -5,7 +5,7 @@ import Testing
 @testable import RaftExplanation
 @testable import RaftSimulation
 
-/// Random runs do not produce these claims, so each check is shown to accept a right claim and to reject wrong ones.
+/// Random runs never produce these kinds of claim, so these tests verify that each check accepts a true claim and rejects false ones.
 @Suite("Claims about errors, recordings and violations") struct RareClaimTests {
   private func transition(_ run: Run) throws -> Transition {
     Transition(run: run, record: try #require(run.record(of: run.cursor)), before: run.at(run.cursor - 1).cluster, after: run.cluster)

@@ -22,7 +22,7 @@ import Testing
     #expect(report.candidate == 5)
     #expect(report.term == 2)
     #expect(report.headline == "S5 won term 2 with 3 votes and recovered 1 entry")
-    // S2's grant arrived after the election was decided, so it is shown but not counted.
+    // S2's vote arrived after the election was decided, so it is shown but not counted.
     #expect(report.grants.map(\.voter) == [5, 3, 4, 2])
     #expect(report.grants.map(\.isLate) == [false, false, false, true])
     #expect(report.grants.map(\.reportedCount) == [1, 1, 1, 1])
@@ -93,7 +93,7 @@ import Testing
   }
 }
 
-/// Independently tracks the core's election records and the messages that carried grants.
+/// Independently tracks the core's election records and the messages that granted votes.
 private struct ElectionWitness {
   private var recovered: [Term: [NodeID: [Decision]]] = [:]
   private var grants: [MessageNumber: Message] = [:]

@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// A request without an effect gets a line with the rule and the numbers.
+/// When a request is rejected or ignored, the event log must name the rule and the values that caused it.
 @Suite("Rejected and ignored requests") struct RefusalTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let cluster: String
@@ -127,7 +127,7 @@ import Testing
         let lines = run.lines(of: run.cursor)
         let isAsked = lines[0].text.hasPrefix("is asked to ") || lines[0].text.hasPrefix("is told to ")
         if isAsked && lines.count < 2 { Issue.record("seed \(seed), event \(run.cursor): nothing came of: \(lines[0].plainText)") }
-        // If the event has only one line, its explanation must add something.
+        // If the event has only one line in the log, its explanation must say more than that line.
         if lines.count == 1, case .deliver? = run.input(of: run.cursor), let why = run.explainWhy(event: run.cursor) {
           #expect(!why.paragraph.contains(lines[0].text), "seed \(seed), event \(run.cursor): \(why.paragraph)")
         }

@@ -1,12 +1,12 @@
 import Raft
 import RaftSimulation
 
-/// Re-evaluates the guard of each recorded decision from the previous state and the delivered message, without trusting the record's
-/// numbers.
+/// Rechecks the precondition (guard) of each decision that the core recorded, using the previous state and the delivered message. It does
+/// not trust the numbers in the record.
 struct StateWitness {
-  /// How many guards were evaluated, by the name of the decision.
+  /// The number of preconditions checked, by decision name.
   private(set) var counts: [String: Int] = [:]
-  /// The entries that the grants of a campaign reported, by candidate, term and voter.
+  /// The entries that voters reported when granting their votes, by campaign and voter.
   private var reported: [Campaign: [NodeID: [Entry]]] = [:]
 
   private struct Campaign: Hashable {
@@ -14,7 +14,7 @@ struct StateWitness {
     var term: Term
   }
 
-  /// What a guard is evaluated on.
+  /// The state and input against which a decision is checked.
   private struct Context {
     let node: NodeID
     let before: Replica
@@ -26,7 +26,7 @@ struct StateWitness {
     /// The node's term after it has processed the message's term.
     var term: Term { max(before.term, message.map { $0.from == noNode ? 0 : $0.term } ?? 0) }
 
-    /// The voters known to have a value at an index, with the vote that arrived.
+    /// The voters known to have `content` at `index`, including this node and the sender of a vote that has just arrived.
     func voters(for content: ContentID, at index: LogIndex) -> Set<NodeID> {
       var voters = Set(before.fastTallies.first { $0.index == index }?.candidates.first { $0.content == content }?.voters ?? [])
       if let message, message.kind == .fastVote, message.entries.contains(where: { $0.index == index && $0.content == content }) {
@@ -42,7 +42,7 @@ struct StateWitness {
     }
   }
 
-  /// What is wrong with the record, if anything is.
+  /// Describes an error in the event record, or returns nil if there is none.
   mutating func objection(to record: EventRecord, before: Cluster) -> String? {
     var message: Message?
     if case .delivered(let item)? = record.facts.first { message = item.message }
@@ -111,7 +111,7 @@ extension StateWitness {
     }
   }
 
-  /// What a voter's grant said that it holds at an index; the candidate's own slots come from the previous state.
+  /// The entry that a voter reported at `index` when granting its vote. For the candidate itself, this is its slot before the event.
   private func report(of voter: NodeID, at index: LogIndex, _ context: Context) -> Entry? {
     if voter == context.node { return context.before.slots.entry(at: index) }
     return reported[Campaign(candidate: context.node, term: context.before.term)]?[voter]?.first { $0.index == index }
@@ -172,7 +172,7 @@ extension StateWitness {
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
-      // A rejection may have reported more indexes as taken, up to the end of the window (L5).
+      // A rejection may have told the proposer that more indexes are taken, up to the end of the fast-track window (L5).
       let taken = min(before.proposer.taken, before.log.lastIndex + before.config.fastWindow)
       return hold(
         "aimed", (index == max(held, taken) + 1, "it holds or has in flight all up to \(held), and heard that \(taken) is taken (L6)"))
@@ -188,7 +188,8 @@ extension StateWitness {
     }
   }
 
-  /// Whether a count has the right voters, quorum and supporters for each half. With `isSame` false, a subset of the supporters is enough.
+  /// Whether `count` has the right voters, quorum size and supporters for each half of a joint configuration. If `isSame` is false, a
+  /// subset of the supporters is enough.
   private func halves(
     _ count: QuorumCount, of before: Replica, isSame: Bool = true, _ agrees: (NodeID) -> Bool?
   ) -> Bool {
@@ -224,7 +225,7 @@ extension StateWitness {
         (count.isReached && matching.isSuperset(of: count.agreeing), "only \(matching.sorted()) are known to have it (R6)"))
     case .frontiersLearned(_, let commit, let fast):
       guard let message = context.message, message.kind == .append || message.kind == .heartbeat else { return nil }
-      // A late message may advance one frontier and leave the other unchanged.
+      // A delayed message may advance only one of the two commit indexes, classic or fast.
       let (knownCommit, knownFast) = (before.log.committed, before.log.fast)
       return hold(
         "learned",

@@ -6,7 +6,7 @@ import RaftSimulation
 struct Story {
   private(set) var run: Run
 
-  /// Takes the settings of a scenario's first line, and performs the commands.
+  /// Creates a cluster with the settings in `cluster`, written as in a scenario file, and runs the commands in `lines`.
   init(_ cluster: String, _ lines: String) throws {
     run = Run(settings: try ScenarioSettings.parse("cluster \(cluster)"))
     try perform(lines)
@@ -19,15 +19,15 @@ struct Story {
   /// All lines of the event log, in order.
   var lines: [EventLine] { run.cursor == 0 ? [] : run.lines(of: 1...run.cursor) }
 
-  /// Their texts.
+  /// The text of each line of the event log.
   var texts: [String] { lines.map(\.text) }
 
-  /// The last line whose text matches.
+  /// The last line of the event log whose text satisfies the predicate.
   func line(where fits: (String) -> Bool) throws -> EventLine {
     guard let line = lines.last(where: { fits($0.text) }) else { throw Missing(log: texts.suffix(12).joined(separator: "\n")) }
     return line
   }
 
-  /// No line matches. The payload is the end of the log.
+  /// Thrown when no line matches. `log` holds the end of the event log.
   struct Missing: Error { let log: String }
 }

@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// No explanation relies on a rule that is switched off.
+/// An explanation must not rely on a safety rule that is disabled.
 @Suite("Explanations with a rule switched off") struct SwitchedOffTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let name: String
@@ -120,7 +120,7 @@ import Testing
 
 /// Re-evaluates a comparison such as `2·2 > 3`, `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (old voters)`.
 enum Comparison {
-  /// Text without a comparison counts as true.
+  /// Whether the comparison in `text` is true. Text without a comparison counts as true.
   static func holds(_ text: String) -> Bool {
     for relation in ["≥", "≤", "≠", "<", ">", "="] {
       let sides = text.components(separatedBy: " \(relation) ")
@@ -139,7 +139,7 @@ enum Comparison {
     return true
   }
 
-  /// The numbers of one side, with products and sums evaluated.
+  /// Returns the numbers on one side of a comparison, with products and sums evaluated.
   private static func numbers(_ side: String) -> [Int] {
     let numbers = side.matches(of: /\d+/).compactMap { Int($0.0) }
     if side.contains("·") { return [numbers.reduce(1, *)] }

@@ -65,7 +65,7 @@ private struct VoteWitness {
     }
     for candidate in tally.candidates {
       let own = known.filter { $0.value == candidate.content }.map(\.key).filter { $0 != leader }.sorted()
-      // The leader's own copy counts for what it has chosen, without a vote.
+      // Exclude the leader, which is counted for the value that it has chosen even if it did not vote for it.
       if candidate.voters.filter({ $0 != leader }) != own {
         return "\(candidate.tag) is shown with \(candidate.voters), counted were \(own)"
       }

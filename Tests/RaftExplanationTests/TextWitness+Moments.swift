@@ -2,7 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// Checks what a text says about the state at its event: leaders, votes, writes and applied entries.
+/// Checks an explanation's statements about the cluster's state at the event: leaders, votes, writes and applied entries.
 extension TextWitness {
   /// Describes an error in a line or its explanation, or returns nil if there is none.
   mutating func objection(to why: Why, before: Cluster, after: Cluster) -> String? {
@@ -12,11 +12,11 @@ extension TextWitness {
       ?? hold("causes", (!why.causes.contains { $0.event == why.event }, "the event is its own cause"))
   }
 
-  /// `puts ‘x’ at index 2: 2 of 3 voters have voted`: every voter has an entry at that index on disk.
+  /// Checks text such as `puts ‘x’ at index 2: 2 of 3 voters have voted`. At least that many nodes must have the index on disk.
   private mutating func decision(_ why: Why, _ before: Cluster, _ after: Cluster) -> String? {
     guard let match = why.headline.firstMatch(of: Patterns.once(/^puts .* at index (\d+): (\d+) of \d+ voters? ha/)) else { return nil }
     let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)
-    // Where no vote has arrived, the last one is the leader's own, whose slot was written in this very event.
+    // If no vote arrived in this event, the deciding vote is the leader's own, so look at the leader's disk after the event.
     let hasVoteArrived = before.network.messages.contains {
       $0.message.kind == .fastVote && before.network.linkStatus(of: $0) == .inFlight && after.network.message($0.number) == nil
     }
@@ -25,7 +25,8 @@ extension TextWitness {
     return hold("decisions", (votes <= holders, "only \(holders) can have voted"))
   }
 
-  /// `Of the 3 voters, 3 have voted there`: a quorum leads to a decision, or the text says why not.
+  /// Checks text such as `Of the 3 voters, 3 have voted there`. If a quorum has voted, the index must be decided or the text must say why
+  /// not.
   private mutating func idleVotes(_ why: Why, _ leader: NodeID, _ after: Cluster) -> String? {
     guard let match = (why.headline + why.paragraph).firstMatch(of: Patterns.once(/at index (\d+) .*Of the (\d+) voters, (\d+) ha/)),
       why.headline.hasSuffix("needed)")
@@ -35,7 +36,7 @@ extension TextWitness {
     return hold("votes", (votes < voters / 2 + 1 || isDecided, "a quorum has voted, and nothing is decided"))
   }
 
-  /// `S1 is the leader.`, `S1, the leader, has …`.
+  /// Checks that a node described as the leader, as in `S1 is the leader.`, really was the leader.
   private mutating func leaders(_ why: Why, _ before: Cluster) -> String? {
     let text = "\(why.headline). \(why.paragraph)"
     for match in text.matches(
@@ -47,7 +48,7 @@ extension TextWitness {
     return nil
   }
 
-  /// `learns from S1 that the log is committed up to index 2`, and what the node does with that.
+  /// Checks that text such as `learns from S1 that the log is committed up to index 2` is right about which entries the node has applied.
   private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
     let known = now.raft?.replica.log.frontier ?? 0
@@ -65,7 +66,7 @@ extension TextWitness {
     return hold("not applied", (now.isApplicationHeld || now.application.appliedIndex < known, "it has applied all"))
   }
 
-  /// `accepts indexes 2–3 from S1`: there is something new in it; `already has index 2 from S1`: there is not.
+  /// Checks that a line says `accepts indexes 2–3` only if the append had new entries, and `already has index 2` only if it had none.
   private mutating func accepted(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard let match = why.headline.firstMatch(of: Patterns.once(/^(accepts|already has) index(?:es)? (?:\d+–)?(\d+) from S\d+/)),
       let last = LogIndex(match.2),

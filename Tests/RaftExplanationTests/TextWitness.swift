@@ -38,13 +38,13 @@ struct TextWitness {
     cluster.node(id).map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } ?? HardState()
   }
 
-  /// The voters of each half of a node's configuration.
+  /// A node's voters as one list, or as two lists (the halves) in a joint configuration.
   private static func halves(of id: NodeID, in cluster: Cluster) -> [[NodeID]] {
     guard let config = cluster.node(id)?.raft?.replica.tracker.config.voters else { return [] }
     return config.isJoint ? [config.incoming.voters.ids, config.outgoing.voters.ids] : [config.incoming.voters.ids]
   }
 
-  /// `commits ‘x’ at index 5: 2 of 3 voters have it (2 needed)`, once for each half.
+  /// Checks the counts in text such as `commits ‘x’ at index 5: 2 of 3 voters have it (2 needed)`, for each half of a joint configuration.
   private mutating func commit(_ text: String, _ leader: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) (?:new |old )?voters? ha(?:s|ve) (?:it|them) \((\d+) needed\)/)).map {
       match in
@@ -55,7 +55,7 @@ struct TextWitness {
       return nil
     }
     let halves = [before, after].map { Self.halves(of: leader, in: $0) }
-    // An application that applies a membership change in the same event may leave another configuration behind.
+    // The same event may also apply a membership change, so accept the configuration from either before or after it.
     guard let config = halves.first(where: { $0.map(\.count) == counts.map(\.voters) }) else { return "the halves have \(halves) voters" }
     let isDeposed = after.nodes.contains { Self.state($0.id, in: after).term > Self.state(leader, in: after).term }
     let holders = config.map { half in half.count { (after.node($0)?.disk.lastIndex() ?? 0) >= index } }
@@ -64,7 +64,7 @@ struct TextWitness {
       (isDeposed || zip(holders, counts).allSatisfy { $0 >= $1.agreeing }, "only \(holders) have \(index) on disk"))
   }
 
-  /// `counts S3's vote: 2 for, 0 against, 2 needed`, once for each half.
+  /// Checks the counts in text such as `counts S3's vote: 2 for, 0 against, 2 needed`, for each half of a joint configuration.
   private mutating func ballots(_ text: String, _ candidate: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard text.hasPrefix("counts ") else { return nil }
     let counts = text.matches(of: Patterns.once(/(\d+) for, (\d+) against, (\d+) needed/)).map { match in
@@ -74,7 +74,7 @@ struct TextWitness {
     let halves = Self.halves(of: candidate, in: after.node(candidate)?.isAlive == true ? after : before)
     guard counts.count == halves.count else { return counts.isEmpty ? nil : "there are \(halves.count) halves" }
     let term = max(Self.state(candidate, in: before).term, 1)
-    // A pre-vote leaves no trace on a disk, and a node may give several.
+    // Pre-votes cannot be recounted, because they are not persisted and a node may grant several.
     let isPreVote = text.contains("pre-vote")
     let possible = halves.map { half in
       half.count { voter in
@@ -89,14 +89,14 @@ struct TextWitness {
       (text.hasSuffix("can no longer win") == isLost, "it \(isLost ? "cannot" : "can") win"))
   }
 
-  /// `loses its quorum: it has heard from only 1 of 3 voters`.
+  /// Checks that the count in text such as `loses its quorum: it has heard from only 1 of 3 voters` is less than a majority.
   private mutating func quorumLost(_ text: String) -> String? {
     guard text.hasPrefix("loses its quorum") else { return nil }
     let counts = text.matches(of: Patterns.once(/(\d+) of (?:the )?(\d+)/)).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
     return hold("quorum lost", (counts.contains { $0.0 < $0.1 / 2 + 1 }, "a quorum was heard"))
   }
 
-  /// `steps down as leader of term 1: it has seen term 2`.
+  /// Checks the terms in text such as `steps down as leader of term 1: it has seen term 2`.
   private mutating func deposed(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard
       let match = text.firstMatch(
@@ -114,7 +114,7 @@ struct TextWitness {
       (new.map { $0 > old && (isDown || now >= $0) } ?? true, "its term is \(now)"))
   }
 
-  /// `ignores S2's request for term 2`.
+  /// Checks text such as `ignores S2's request for term 2`. The node must neither respond nor change its term.
   private mutating func silence(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard text.contains("'s request for term ") else { return nil }
     let sent = after.network.messages.contains {
@@ -124,7 +124,7 @@ struct TextWitness {
       "silent", (!sent, "it answers"), (Self.state(node, in: before).term == Self.state(node, in: after).term, "it takes the term over"))
   }
 
-  /// `no candidate can win term 1: …`: tries every node with every vote that is left.
+  /// Checks text such as `no candidate can win term 1`. No node may reach a majority even if it gets all the remaining votes.
   private mutating func split(_ text: String, _ after: Cluster) -> String? {
     guard let term = text.firstMatch(of: Patterns.once(/^no candidate can win term (\d+)/)).flatMap({ UInt64($0.1) }).map({ Term($0) })
     else {

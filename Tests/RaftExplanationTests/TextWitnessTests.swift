@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// `FASTRAFT_SEEDS=1000` runs that many seeds of each kind.
+/// Set `FASTRAFT_SEEDS=1000` to run 1000 seeds for each cluster configuration.
 @Suite("Rendered text against an independent witness") struct TextWitnessTests {
   enum Kind: CaseIterable {
     case classic, fast, fastSlowDisks, joint, slowDisks, leases
@@ -50,7 +50,7 @@ import Testing
       }
     }
     #expect(witness.counts["commits", default: 0] > 0 && witness.counts["ballots", default: 0] > 10, "\(witness.counts)")
-    // A reworded sentence must not silently escape its check.
+    // Each check must have run. Otherwise rewording a sentence could silently disable its check.
     for name in ["accepted", "leaders"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
       #expect(witness.counts[name, default: 0] > 0, "\(name)")
     }
@@ -59,7 +59,7 @@ import Testing
       "\(kind): sentences counted again: \(witness.counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }), answers \(answers)")
   }
 
-  /// Every request has an outcome, and every delivery has an explanation.
+  /// Checks that the event log shows an outcome for every request, and that every delivery has an explanation.
   private static func silence(_ run: Run, before: Cluster, _ witness: inout TextWitness) -> String? {
     let lines = run.lines(of: run.cursor)
     guard lines.count == 1, let line = lines.first else { return nil }
@@ -75,7 +75,7 @@ import Testing
     return witness.objection(toReason: reason, of: message, after: run.cluster).map { "\(reason) \($0)" }
   }
 
-  /// Random inputs, with extra writes, membership changes or ticks, depending on the kind.
+  /// Returns a random input. Depending on `kind`, disk writes, membership changes or ticks are more frequent.
   static func input(_ event: Int, _ kind: Kind, _ run: Run, _ inputs: inout RandomInputs) -> Input {
     switch kind {
     case .slowDisks where event % 2 == 0, .fastSlowDisks where event % 2 == 0: return run.nextStepInput()
@@ -89,7 +89,7 @@ import Testing
     }
   }
 
-  /// Every suggested way commits the index. If there is none, no short schedule does.
+  /// Checks that the suggested solutions commit the next index. If none is suggested, checks that no short schedule commits it.
   private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
     let index = run.cluster.commits.lastIndex + 1
     let answer = run.whyNot(.commit(index: index, content: nil))
@@ -107,7 +107,7 @@ import Testing
   }
 }
 
-/// Tries schedules.
+/// A brute-force search over short schedules.
 enum Schedules {
   /// Searches for at most `steps` pending deliveries and writes, including replies, that commit the index.
   static func committing(_ index: LogIndex, from cluster: Cluster, steps: Int) -> [Input]? {
@@ -115,8 +115,8 @@ enum Schedules {
   }
 
   /// - Parameters:
-  ///   - last: the last message that waited at first.
-  ///   - number: the last message of the set so far. Those before it were tried without it.
+  ///   - last: The last message that was in flight when the search began. Of the later messages, only responses are delivered.
+  ///   - number: The last message delivered so far. Only later messages are tried, so that each set is visited once.
   private static func committing(
     _ index: LogIndex, from cluster: Cluster, steps: Int, last: MessageNumber, behind number: MessageNumber
   ) -> [Input]? {

@@ -7,7 +7,7 @@ import Testing
 @testable import RaftExplanation
 
 @Suite("The table of verbs") struct VerbTableTests {
-  /// An input of each kind, in turn. A missing kind does not compile.
+  /// Enumerates one sample of each kind of `Input`. The switch is exhaustive, so a new kind does not compile until it is added here.
   private static func next(after input: Input?) -> Input? {
     switch input {
     case nil: .propose(node: 1, value: "two words")

@@ -1,21 +1,22 @@
-/// The advice picks the way that loses the fewest entries: a transfer, delivering entries first, another campaign, or waiting for leases.
+/// Test cases for advice on electing a node. It must prefer whatever loses the fewest entries: a leadership transfer, delivering entries
+/// first, another campaign, or waiting for leases to expire.
 extension WhyNotEndTests {
   static let adviceCases = elections + prices + waysBack + others + leaderless + fastTracks
 
   private static let elections = [
-    // A healthy cluster transfers leadership, regardless of leases.
+    // In a healthy cluster, the advice is a leadership transfer, which works regardless of leases.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle", subject: .elect(2),
       present: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
     Case(
       cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), present: ["After `transfer 4`"]),
-    // A vote lasts for one term.
+    // A vote binds a node for only one term, so campaigning again can succeed.
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3),
       present: ["After `campaign 3` twice", "S3 is elected"]),
     Case(
       lines: "campaign 2; campaign 3; settle; crash 1; campaign 2; campaign 3; deliver all", subject: .elect(3), present: ["S3 is elected"]),
-    // A lease ends.
+    // The advice is to wait for the old leader's lease to expire, and then campaign.
     Case(
       cluster: "nodes=3 seed=3 classic checkquorum", lines: "campaign 1; settle; crash 1", subject: .elect(3),
       present: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
@@ -69,14 +70,14 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2),
       isPossible: false, present: ["the link S1>S2 blocks MsgVoteResp"]),
-    // A silent node is not blamed on a link.
+    // If a node ignores a vote request, the answer must not blame the network.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
       subject: .elect(2), present: ["S1: ignores vote requests while it is the leader"], absent: ["would grant"]),
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
       subject: .elect(2), isPossible: false, present: ["S3: ignores vote requests until S1's lease expires"]),
-    // A refusal keeps its reason.
+    // The answer still gives the reason for a vote that was refused earlier.
     Case(
       lines:
         "campaign 1; settle; cut 1 2; propose 1 a; deliver S1>S3 MsgApp 2; campaign 2; deliver S2>S3 MsgVote; deliver S3>S2 MsgVoteResp",
@@ -92,7 +93,7 @@ extension WhyNotEndTests {
   ]
 
   private static let others = [
-    // A node that has applied less has an older view of the membership.
+    // A node that is behind in applying entries has an outdated view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
       present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "too many"]),
@@ -116,7 +117,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp 14 S1>S3"],
       absent: ["S1>S2", "MsgHeartbeat"]),
-    // One proposal is on its way to one index.
+    // A pending proposal is mentioned only in the answer about the index that it would occupy.
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 5, content: nil), isPossible: false, absent: ["‘d’"]),
     Case(
@@ -149,7 +150,7 @@ extension WhyNotEndTests {
   ]
 
   private static let fastTracks = [
-    // A voter has to hear the proposer, and the leader the voter.
+    // A fast vote needs working links only from the proposer to the voter and from the voter to the leader.
     Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, absent: ["would not commit"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; cut 1>2; cut 1>3; cut 1>4; cut 1>5", subject: .fastTrack,

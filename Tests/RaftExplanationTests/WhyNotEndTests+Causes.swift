@@ -1,4 +1,4 @@
-/// Answers that must name a cause which the counts alone do not show.
+/// Test cases in which the answer must name a cause that the quorum counts alone do not show.
 extension WhyNotEndTests {
   private static let settled = "campaign 1; settle; "
 
@@ -43,7 +43,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 fast", lines: settled + "campaign 2; deliver 2>3", subject: .fastTrack,
       present: ["The fast track needs a working leader. S1 has lost its quorum"], absent: ["closed"]),
-    // A voter that crashes at the write of its vote never sends the grant.
+    // A voter that crashes right after persisting its vote never sends the response.
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,

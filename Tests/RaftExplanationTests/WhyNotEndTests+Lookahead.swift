@@ -1,4 +1,4 @@
-/// Answers that look ahead: doomed entries, deposed leaders, pending membership changes and transfers.
+/// Test cases in which the answer must look ahead: entries that will be overwritten, deposed leaders, membership changes and transfers.
 extension WhyNotEndTests {
   static let lookaheadCases = handovers + oldLeaders + changes
 
@@ -42,7 +42,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
       present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),
-    // An old leader that still reaches a quorum leads.
+    // A leader that can still reach a quorum is treated as the leader, even if an isolated node has a higher term.
     Case(
       lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), absent: ["lost its quorum"]
     ),
@@ -79,7 +79,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
       present: ["Index 3, the removal of S3, is not committed yet"]),
-    // A pending change before the index alters the quorum, and the answer says so.
+    // A pending membership change at a lower index alters the quorum, and the answer must say so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
       present: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),

@@ -1,6 +1,6 @@
 import RaftExplanation
 
-/// Answers in which a row, a prediction and the search could contradict each other.
+/// Test cases in which the parts of an answer could contradict each other: the per-node status, the prediction and the search result.
 extension WhyNotEndTests {
   static let predictionCases = [
     Case(
@@ -37,7 +37,7 @@ extension WhyNotEndTests {
         "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1; drop all; campaign 2; deliver 2>3 MsgVote; "
         + "deliver 3>2 MsgVoteResp", subject: .commit(index: 2, content: nil),
       present: ["Index 2 is committed", "S2, does not know yet", "will treat it as committed once index 3 commits"]),
-    // A grant that is in flight counts, even if its sender has moved on to a higher term.
+    // A granted vote that is in flight counts, even if the voter has since moved to a higher term.
     Case(
       lines: "crash 3; campaign 1; deliver 1>2; campaign 2; drop 2>1 MsgVote; restart 3; campaign 3; drop 3>1 MsgVote", subject: .elect(1),
       present: ["It would win"], absent: ["cannot win"]),

@@ -1,4 +1,5 @@
-/// Answers about silent nodes. A reply in flight counts even if its sender has crashed, and a faulty link is named with its fix.
+/// Test cases for nodes that do not respond. A reply in flight counts even if its sender has crashed, and a faulty link is reported along
+/// with the command that fixes it.
 extension WhyNotEndTests {
   static let silenceCases = filters + senders + windows + waits + idleQuestions
 
@@ -14,7 +15,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
       subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["MsgAppResp 15 S2>S1 (acknowledges index 2) cannot be delivered"]),
-    // A read is about heartbeats.
+    // A read waits for a round of heartbeats, so the answer names the links that block them.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
       present: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], absent: ["no heartbeat"]),
@@ -43,18 +44,18 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
       present: ["MsgHeartbeatResp 15 S2>S1 is in flight"],
       absent: ["S2: is down"]),
-    // A disk that is stalled and has nothing to write yet.
+    // A stalled disk is reported even if it has nothing to write yet.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .lag(3), isPossible: false,
       present: ["has a stalled disk (fix: `stall 3 off`)"], absent: [") is in flight"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .commit(index: 2, content: nil),
       present: ["S3: has a stalled disk"]),
-    // A fast vote that was given counts, and new ones need a way to the leader.
+    // A fast vote that was already cast counts, but a future vote counts only if it can reach the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
       present: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),
-    // No request is sent before the candidate's own vote is written.
+    // A candidate sends no vote requests until its own vote is persisted.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
       present: ["has to write its own vote to disk before it can ask for votes"], absent: ["no vote request"]),
@@ -77,7 +78,7 @@ extension WhyNotEndTests {
   ]
 
   private static let waits = [
-    // A leader that checks its quorum steps down, and the next one commits what it has sent.
+    // With CheckQuorum, a leader that gets no responses steps down, and its successor commits the entries that it had replicated.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x",
       subject: .commit(index: 2, content: nil), isPossible: false, present: ["Waiting is enough"]),

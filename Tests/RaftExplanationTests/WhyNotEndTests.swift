@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// A way must reach the goal itself, even if that takes messages that are not sent yet, a new leader or time.
+/// A solution (a "way") in a "why not" answer must reach the goal, even if that requires future messages, a new leader or waiting.
 @Suite("Suggested ways reach the goal") struct WhyNotEndTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
@@ -46,7 +46,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
       isPossible: false, present: ["instead of ‘x’"]),
-    // Entries in flight make a log new enough for an election, or complete a transfer.
+    // Entries in flight can bring a node's log up to date, so that it wins an election or completes a leadership transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
       present: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
@@ -56,7 +56,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
       present: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
-    // Queued writes are part of a way, however many there are.
+    // A solution includes all the queued disk writes that it needs.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
       present: [
@@ -79,11 +79,11 @@ import Testing
       present: ["S2: is already in term 2, which is higher than term 1"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["after 1 tick"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
-    // A message to another node triggers the one that helps.
+    // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
       present: ["MsgHeartbeat 14 S1>S3"]),
-    // A node's knowledge of fast commits counts.
+    // The answer takes into account the fast commits that a node knows of.
     Case(
       cluster: "nodes=3 fast",
       lines:

@@ -13,7 +13,7 @@ import Testing
 
   private func text(_ answer: WhyNot) -> String { answer.lines.joined(separator: "\n") }
 
-  /// Follows the first way, and checks that the goal is reached.
+  /// Follows the first suggested solution, and returns whether it reaches the goal.
   private func works(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> Bool {
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)

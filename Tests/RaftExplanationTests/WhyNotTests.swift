@@ -27,7 +27,7 @@ import Testing
     #expect(answer.needs[0].text == "Fast votes for ‘x’: 2 of the 4 needed (S1 and S3)")
     #expect(answer.needs[0].short == 2)
     #expect(answer.isComplete)
-    // Three votes are in flight, any two of them are enough.
+    // Three votes are in flight, and any two of them are enough.
     #expect(answer.ways.count == 3)
     #expect(answer.ways.allSatisfy { $0.steps.count == 2 && $0.steps.allSatisfy { $0.kind == .fastVote } })
     #expect(answer.ways[0].outcome == "‘x’ commits at index 2 on the fast track")
@@ -44,7 +44,7 @@ import Testing
     let answer = run.whyNot(.fastTrack)
     #expect(answer.headline == "The fast track is closed at S1: its no-op at index 1 is not committed yet.")
     #expect(answer.needs[0].text == "Acknowledgements of index 1: 1 of the 3 needed (S1)")
-    // Four appends are in flight; two of them with their answers are enough.
+    // Four appends are in flight. Delivering any two of them and their responses is enough.
     #expect(answer.ways.count == 6)
     #expect(answer.ways.allSatisfy { $0.steps.allSatisfy { $0.kind == .append && $0.answerTo == 1 } })
     #expect(answer.rule == .r3)
@@ -69,7 +69,7 @@ import Testing
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down (fix: `restart 1`)")
     #expect(answer.obstacles.filter { $0.text.contains("would refuse") }.map(\.node) == [2, 3, 4])
     let other = run.whyNot(.elect(4))
-    // S2, S3 and S5 would grant; with its own vote any two of them elect it.
+    // S2, S3 and S5 would vote for S4. Together with its own vote, any two of them elect it.
     #expect(other.ways.count == 3)
     #expect(other.ways.allSatisfy { $0.steps.count == 2 && $0.outcome == "S4 is elected" })
   }
@@ -115,7 +115,7 @@ import Testing
     #expect(run.cluster.network.messages.contains { $0.message.to == 4 && $0.message.kind == .fastProposal })
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(!answer.obstacles.contains { $0.node == 4 })
-    // S2 has neither voted nor acknowledged, and the proposal to it helps.
+    // S2 has neither voted nor acknowledged the entry, so delivering the proposal to S2 would help.
     #expect(answer.obstacles.first { $0.node == 2 }?.text.hasSuffix("S3>S2 (‘x’ at index 2) is in flight") == true)
     #expect(answer.ways.allSatisfy { way in way.steps.allSatisfy { $0.link.to != 4 } })
   }
@@ -172,7 +172,7 @@ import Testing
     return nil
   }
 
-  /// Tries every set of the messages that are in flight to the leader: one that commits the index contains one of the sets.
+  /// Tries every subset of the messages in flight to the leader. Any subset that commits the index must contain a suggested solution.
   private func checkNothingElse(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let kinds: [MessageKind] = [.fastVote, .appendResponse, .fastProposal]
@@ -190,7 +190,7 @@ import Testing
     return nil
   }
 
-  /// Tries sets of messages of every kind, with their immediate replies. Any set that commits the index must contain one of the ways.
+  /// Tries sets of messages of every kind, with their immediate replies. Any set that commits the index must contain a suggested solution.
   private func checkAnyDeliveries(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let deliverable = start.cluster.network.messages.filter { start.cluster.network.status(of: $0) == .inFlight }

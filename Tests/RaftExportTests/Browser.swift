@@ -34,7 +34,7 @@ enum Browser {
     defer { try? FileManager.default.removeItem(at: folder) }
     let file = folder.appending(path: "run.html")
     try page.write(to: file, atomically: true, encoding: .utf8)
-    // Virtual time keeps the tests independent of the machine's speed. No host name resolves.
+    // Virtual time keeps the tests independent of the machine's speed. Host name resolution is disabled.
     let arguments = [
       "--headless=new", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--host-resolver-rules=MAP * ~NOTFOUND",
       "--virtual-time-budget=5000", "--dump-dom", file.absoluteString,

@@ -30,7 +30,7 @@ import TextFormats
     #expect(TextTemplate.fill(Array("{{a}} {{{b}}} {{c}} {{a {{".utf8), with: values) == "{{b}} {{{a}}} {{c}} {{a {{")
   }
 
-  /// The lengths cover each case of the padding. The hashes are from Python's hashlib.
+  /// The input lengths cover every case of the hash function's padding. The expected hashes come from Python's hashlib.
   @Test(arguments: [
     (0, "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='"),
     (55, "'sha256-n0OQ+NMMLdkuyfCVtl4rmumwqSWlJY4kHJ8ekQ9zQxg='"),

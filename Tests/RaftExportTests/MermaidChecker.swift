@@ -98,7 +98,7 @@ struct MermaidChecker {
     return Self.textProblem(String(rest[rest.index(after: colon)...]), isRequired: true)
   }
 
-  /// The first arrow before any colon: everything after a colon is text.
+  /// Finds the first arrow that precedes any colon. Everything after a colon is message text.
   private static func arrow(in line: String) -> Range<String.Index>? {
     let head = line[..<(line.firstIndex(of: ":") ?? line.endIndex)]
     var place = head.startIndex

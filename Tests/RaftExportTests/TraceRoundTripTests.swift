@@ -10,7 +10,7 @@ import Testing
 
 @Suite("A run that is exported as a trace and opened again")
 struct TraceRoundTripTests {
-  /// The other properties concern disks and internals, which a trace does not show.
+  /// The safety properties that can be checked from a trace. The others concern disks and internal state, which a trace does not show.
   private static let visible: Set<String> = [
     "one-leader", "one-vote", "log-matching", "leader-append-only", "leader-completeness", "one-value", "linearizable",
   ]

@@ -53,7 +53,7 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  /// Compares the page's history of the logs with whole logs that are rebuilt at every event.
+  /// Checks the log history stored in the web page against complete logs rebuilt from the run at every event.
   private func expectWholeLogs(of run: Run, checksRivals: Bool) throws {
     let data = try data(of: WebPageExport.text(of: run))
     let logs = try #require(data["logs"] as? [[[Any]]])

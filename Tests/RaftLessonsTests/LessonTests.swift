@@ -62,8 +62,8 @@ import Testing
       while let open = line[from...].firstIndex(of: "{"), let bar = line[open...].firstIndex(of: "|") {
         met += 1
         from = line.index(after: bar)
-        // Each corrupted claim reruns the whole lesson, so test only every third. That is enough to catch a kind of claim that is never
-        // checked.
+        // Corrupting a claim means rerunning the whole lesson, so corrupt only every third claim. That is enough to detect a kind of claim
+        // that is never checked.
         guard met % 3 == 1 else { continue }
         var wrong = lines
         wrong[position] = line.replacingText(line.index(after: open)..<bar, with: "seventeen")
@@ -79,7 +79,7 @@ import Testing
   @Test("Marking the wrong option as right fails the check", arguments: names) func wrongOption(name: String) throws {
     let lines = try lines(of: name)
     for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
-      // Mark an adjacent option of the same question as right.
+      // Corrupt the quiz by marking an adjacent option as the correct answer.
       var wrong = lines
       var other = position
       while lines[other].hasPrefix("-") || lines[other].hasPrefix("+") { other -= 1 }

@@ -195,7 +195,7 @@ import Testing
   }
 }
 
-/// A race with random proposals and faults, and an independent checker for each lane.
+/// A race between the classic and fast tracks with random proposals and faults, and an independent checker for each of the two clusters.
 private struct RandomRace {
   private(set) var race: Race
   private(set) var fast: RaceWitness
@@ -209,7 +209,7 @@ private struct RandomRace {
     randomness = Randomness(seed: seed)
   }
 
-  /// The race after one more event, or nil at its end.
+  /// Advances the race by one event and returns it, or returns nil if it has ended.
   mutating func next() -> Race? {
     stepCount += 1
     if stepCount > 140 { return nil }

@@ -3,8 +3,8 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// An independent check of one lane, from the cores' recorded commits and the messages that each proposal travelled in. It uses
-/// neither the lane's results nor the simulation's commit history.
+/// Independently checks the results of one of the two clusters in a race. It uses only the cores' recorded commits and the messages that
+/// carried each proposal, not the race's own results or the simulation's commit history.
 struct RaceWitness {
   /// A proposal's outcome according to the cores.
   struct Fate {
@@ -22,7 +22,7 @@ struct RaceWitness {
   private typealias Path = (request: RequestID?, delay: Int)
 
   private(set) var fates: [RequestID: Fate] = [:]
-  /// The causal path of each event. The messages that it sent are one delay further along.
+  /// The chain of messages that led to each event. Messages that the event sends extend the chain by one message delay.
   private var paths: [Int: Path] = [:]
   private var live: Set<NodeID>
   private var frontiers: [NodeID: LogIndex] = [:]
@@ -87,7 +87,7 @@ struct RaceWitness {
     _ reach: LogIndex, _ track: CommitTrack, at node: NodeID, _ path: Path, _ record: EventRecord, _ cluster: Cluster
   ) {
     let first = frontiers[node, default: 0] + 1
-    // A commit counts as classic if a quorum acknowledges it in the same event as the last vote.
+    // A commit counts as classic if the classic quorum is reached in the same event as the fast quorum.
     if track == .classic {
       for (request, fate) in fates where fate.event == record.number && fate.index ?? .max <= reach { fates[request]?.track = .classic }
     }

@@ -18,8 +18,8 @@ import Testing
       }
     }
     for mode in [TrackMode.eager, .tuned] { #expect(ratios[mode]?.max() ?? .infinity <= 1, "\(mode)") }
-    // The networks must include ones on which the fast track wins, and ones on which the published rule loses. It cannot lose with three
-    // nodes, where the votes of the proposer and the leader are already a classic quorum.
+    // The fast track must win on some of the networks, and Fast Raft as published must lose on some. It cannot lose with three nodes, where
+    // the votes of the proposer and the leader already form a classic quorum.
     #expect((ratios[.fast]?.max() ?? 0 > 1.05) == (nodeCount > 3))
     #expect(ratios[.tuned]?.min() ?? 1 < 1)
   }

@@ -72,7 +72,7 @@ private struct Respeller {
 }
 
 @Suite("How a file is typed and saved does not change its run") struct RespellingTests {
-  /// A run is a function of its settings and commands, so every seed compares those. The first seed also compares the final state.
+  /// Settings and commands determine a run, so comparing the parsed scenarios is enough. The first seed also compares the final states.
   @Test(arguments: BuiltInScenario.all.map(\.name)) func scenarios(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     let clean = try builtIn.scenario()
@@ -134,7 +134,7 @@ private struct Respeller {
     #expect(throws: ScenarioError.self) { try play("repeat 2\n| {S1|leader}\nend\n| Text.") }
   }
 
-  /// Each of these merges with a neighbouring delimiter into one `Character`, or is otherwise easy to mishandle.
+  /// Text that merges with a neighbouring delimiter into a single `Character`, or is otherwise easy to mishandle.
   private static let awkward = [
     "\u{301}", "\u{1F3FD}", "\u{E33}", "\u{200D}", "\u{FE0F}", "\u{600}", "\u{110BD}", "\u{1}", "\u{1B}", "\u{7F}", "\u{FFFF}", "\u{FFFE}",
     "e\u{301}", "é",

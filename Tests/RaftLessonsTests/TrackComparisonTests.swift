@@ -29,7 +29,7 @@ import Testing
 
   @Test("Eager append is never slower than classic Raft or the published rule, for any proposer", arguments: NetworkPlan.all)
   func eagerNeverLoses(plan: NetworkPlan) throws {
-    // Jitter is drawn per message, and the modes send different messages, so only a network without it can be compared exactly.
+    // Jitter is random per message, and the modes send different messages, so an exact comparison needs a network without jitter.
     var plan = plan
     plan.jitterMicroseconds = 0
     let workloads = plan.followers.map(TrackWorkload.node) + [.leader, .contended]
@@ -97,7 +97,7 @@ import Testing
       #expect(row[.classic].committedCount == window)
       #expect(row[.fast].fastCount == 0)
       #expect(row[.eager].committedCount == window)
-      // The published rule costs one extra message delay of 10 to 12 ms. Eager append stays within the jitter.
+      // Fast Raft as published costs one extra message delay of 10 to 12 ms. With eager append, the difference stays within the jitter.
       #expect((row.extraMilliseconds(.fast) ?? .infinity) < 20)
       #expect((row.extraMilliseconds(.eager) ?? .infinity) < 4)
     }

@@ -69,7 +69,7 @@ import Testing
     #expect(observed.run?.cursor == moment / 2 && observed.run?.isAtLiveHead == false)
     observed.change { $0.seek(to: $0.eventCount) }
     try expectSameLogs(observed, "after looking back")
-    // A command at the head of a live run creates a simulated branch.
+    // Running a command at the latest event of a live run creates a simulated branch.
     try observed.change { run in
       let end = run.eventCount
       _ = try run.perform(line: "propose leader beside")

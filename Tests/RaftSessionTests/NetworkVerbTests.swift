@@ -5,7 +5,7 @@ import Testing
 
 /// Runs each network command on three nodes and checks what happens to every message.
 @Suite("Network commands") struct NetworkVerbTests {
-  /// S2 has proposed x and S3 has proposed y. Each proposal is in flight to both peers, and each proposer's vote to S1.
+  /// S2 has proposed x and S3 has proposed y. Each proposal is in flight to both peers, and each proposer's vote is in flight to S1.
   private func run() throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 3))
     for line in ["campaign 1", "settle", "propose 2 x", "propose 3 y"] { try run.perform(line: line) }
@@ -59,7 +59,7 @@ import Testing
     #expect(held.dropFirst(2).allSatisfy { !$0.hasPrefix("S2>S1 MsgFast") })
     let released = try log("hold 2>1 MsgFastVote", "release all", "deliver 2>1 MsgFastVote")
     #expect(released == ["S2>S1 MsgFastVote is held", "S2>S1 MsgFastVote is released", "S2>S1 MsgFastVote arrives"])
-    // The passage of time does not release it.
+    // A held message stays held as time passes.
     var run = try run()
     try run.perform(line: "hold 2>1 MsgFastVote")
     try run.perform(line: "tick 5")
@@ -83,7 +83,7 @@ import Testing
       run.playForward()
       if run.cluster.time > first.dueAt + 500_000 { break }
     }
-    // In play mode it arrives when it is due, not before.
+    // During playback, the message arrives at its scheduled time and no earlier.
     while run.cluster.network.message(first.number) != nil { run.playForward() }
     #expect(run.cluster.time == first.dueAt + 500_000)
   }

@@ -50,7 +50,7 @@ import Testing
 /// Types random commands, and sometimes rewinds and continues from an earlier event.
 private struct RandomSession {
   private(set) var run: Run
-  /// The number of times that each verb succeeded.
+  /// The number of times that each command succeeded, by name.
   private(set) var verbs: [String: Int] = [:]
   private let randomness: Randomness
   private var ordinal: UInt64 = 0
@@ -95,7 +95,7 @@ private struct RandomSession {
 
   private mutating func node() -> Int { 1 + draw(5) }
 
-  /// These commands only succeed in this order.
+  /// Returns a random sequence of commands that succeed only when run in order, and so would rarely occur by chance.
   private mutating func sequence() -> [String] {
     let node = node()
     switch draw(4) {

@@ -2,8 +2,8 @@ import Raft
 import RaftSimulation
 import Testing
 
-/// Shows why it makes no difference whether a follower clamps an append's commit index and fast frontier to the last new index or to the
-/// end of its own log.
+/// A follower clamps the classic and fast commit indexes in an append. These tests show why it makes no difference whether the limit is the
+/// append's last index or the end of the follower's log.
 @Suite("The end of an accepted append") struct ClampTests {
   @Test("Any entries after it came from the same term's leader", arguments: 1...UInt64(8))
   func endsWithLog(seed: UInt64) {

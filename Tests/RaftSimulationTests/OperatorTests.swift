@@ -93,8 +93,8 @@ import Testing
     #expect(end.isSettled && end.interventions == [.leaveJoint], "\(end.interventions)")
   }
 
-  /// Regression seeds from soak runs. In the first, S1 has an outdated configuration and campaigns in vain until its term exceeds that of
-  /// the leader, which needs S1 for its quorum. In the second, a joint configuration is never left.
+  /// Regression seeds from soak runs. With the first seed, S1 has an outdated configuration and campaigns until its term exceeds the
+  /// leader's, although the leader needs S1 for its quorum. With the second seed, the cluster never leaves a joint configuration.
   @Test("Clusters that once stalled in a soak now settle", arguments: [(74837, 4), (12470, 5), (52555, 7)])
   func foundBySoaks(seed: UInt64, nodeCount: Int) {
     var schedule = RandomSchedule(seed: seed, nodeCount: nodeCount, fastPath: false)

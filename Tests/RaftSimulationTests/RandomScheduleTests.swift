@@ -24,7 +24,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
       }
     }
     print(coverage)
-    // Guard against a vacuous pass. Situations that are too rare for this few seeds are left to `fastraft soak`.
+    // Guard against a vacuous pass. Situations that are too rare to occur in so few seeds are left to `fastraft soak`.
     let rare: Set<Sometimes> = [.leaderRemoved, .snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
     #expect(coverage.missing().filter { !rare.contains($0) } == [])
     // `voteBelowCompacted` is defense in depth: among correct nodes, a candidate's log never ends before a voter's compaction point (rule

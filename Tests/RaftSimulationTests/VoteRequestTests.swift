@@ -36,7 +36,7 @@ import Testing
   func waits(mode: String) throws {
     var run = try committed(mode)
     try perform("campaign 2", "expect messages 0 MsgVote from 2", "persist 2", "expect messages 0 MsgVote from 2", on: &run)
-    // The first write was x. The second persists the campaign.
+    // The first write stored x. This second write persists the candidate's new term and vote.
     try perform("persist 2", "expect messages 2 MsgVote from 2", on: &run)
     #expect(run.cluster.violations.isEmpty)
   }

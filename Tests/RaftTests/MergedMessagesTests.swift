@@ -94,7 +94,7 @@ import Testing
     #expect(responses == (isBroken ? ["ack 5 in 4"] : ["ack 5 in 2", "ack 3 in 4"]) + ["reject 9 in 4", "reject 8 in 4"])
   }
 
-  /// The simulator handles a `Ready` after every message, so it rarely merges. Here many inputs precede each `Ready`.
+  /// The simulator handles a `Ready` after every input, so it rarely merges messages. In this test, many inputs precede each `Ready`.
   @Test("Random bursts with losses, reordering, elections and restarts commit one sequence", arguments: [false, true])
   func random(fast: Bool) throws {
     var mergedCount = 0

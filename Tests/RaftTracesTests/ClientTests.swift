@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Client histories")
 struct ClientTests {
-  /// Tries every order.
+  /// A brute-force linearizability check that tries every order of the operations.
   private func isLinearizable(_ rest: [KeyOperation], value: [UInt8] = []) -> Bool {
     if rest.allSatisfy({ $0.end == nil }) { return true }
     return rest.contains { first in

@@ -9,7 +9,7 @@ struct PaperRaftTests {
     .commitsOldTermByCount: .commitOwnTerm, .commitsBeyondLastNewEntry: .commitMatchedEntries,
   ]
 
-  /// Every fourth seed reports everything. The others choose at random which events to report, and in which order.
+  /// Every fourth seed logs all events. The other seeds choose at random which events to log, and in which order.
   @Test("A correct implementation gets no false positives, whatever its logging style", arguments: 0..<4)
   func correct(part: UInt64) throws {
     var (committing, accused) = (0, 0)

@@ -3,9 +3,9 @@ import RaftTraces
 /// One of the many ways in which a program can print the same run.
 struct PrintStyle {
   enum Order: CaseIterable {
-    /// The receive, then the changes, then applies and sends.
+    /// Prints the received message, then the state changes, then the applied entries and sent messages.
     case natural
-    /// Any order, but applies and sends come last.
+    /// Prints events in any order, except that applied entries and sent messages come last.
     case shuffledBeforeOutput
     case shuffled
   }

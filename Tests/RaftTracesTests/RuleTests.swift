@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The rules, on short traces")
 struct RuleTests {
-  /// Lines are separated by semicolons.
+  /// Checks a trace whose lines are separated by semicolons, and returns the findings.
   private static func check(_ text: String) throws -> [String] { try findings(text.replacing("; ", with: "\n")) }
 
   private static let brokenTraces: [(String, [String])] = [
@@ -61,7 +61,7 @@ struct RuleTests {
       + "0 state term:1 vote:null; 0 log from:1 entries:[]; 0 state term:2 vote:2; 0 send id:2 to:2 term:2 granted:true",
     // The node's constructor prints its state before reading the disk.
     "0 state term:2 vote:1; 0 send id:1 to:1 term:2 granted:true; 0 restart; 0 state term:0 vote:-1; 0 state term:2; 0 state vote:1",
-    // An old incarnation keeps printing.
+    // The node's old process keeps printing after the restart.
     "0 state term:5 incarnation:1; 0 restart incarnation:2; 0 state term:6 incarnation:2; 0 state term:5 incarnation:1",
     "0 state term:1; 0 crash; 0 state term:9; 0 send id:1 to:1 term:9; 0 restart; 0 state term:1",
     // A vote of 0 means no vote, unless there is a node 0.
@@ -83,7 +83,7 @@ struct RuleTests {
     #"0 log from:1 entries:[{term:1}]; 0 state term:1 commit:1; 1 log from:1 entries:[]; 1 snapshot index:1 term:1; 1 state role:"leader" term:2"#,
     // Fast Raft gives a committed value a new term.
     "0 slot index:1 value:7; 0 log from:1 entries:[{term:1,value:7}]; 0 state commit:1; 0 apply index:1; 0 log from:1 entries:[{term:2,value:7}]",
-    // Each run is checked by itself.
+    // Each test run in the output is checked independently.
     #"0 state role:"leader" term:1; === RUN   TestB; 1 state role:"leader" term:1; 1 reset; 2 state role:"leader" term:1"#,
   ]
 

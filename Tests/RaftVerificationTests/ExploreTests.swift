@@ -76,7 +76,7 @@ struct ExploreTests {
     let bounds = ExplorationBounds(
       nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, change: .promote)
     let mutant = try #require(Mutant.named("M18"))
-    // Start from a prefix, because the full search takes hundreds of thousands of states.
+    // Start from a fixed prefix of the schedule, because a full search would visit hundreds of thousands of states.
     let prefix = [MacroStep.change(leader: 1), .propose(2, index: 3, value: 0), .replicate(term: 1, behind: 1, through: 2, to: 2)].map {
       ScheduleStep($0)
     }

@@ -149,7 +149,7 @@ struct OnwardTests {
     (bounds.termsMax, bounds.changesMax) = (0, 2)
     var search = OnwardSearch(from: run, bounds: bounds)
     while search.search(transitions: 1_000) {}
-    // The initial state, plus one state each for adding S4, removing one of the three voters, or swapping S4 for one of them.
+    // Expect the initial state, one state for adding S4, three for removing a voter, and three for replacing a voter with S4.
     #expect(search.report.states == 1 + 1 + 3 + 3 && search.report.isExhausted)
     for line in ["joint add 4 remove 2 explicit", "settle"] { _ = try run.perform(line: line) }
     search = OnwardSearch(from: run, bounds: bounds)

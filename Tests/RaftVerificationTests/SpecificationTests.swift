@@ -23,10 +23,11 @@ import Testing
     return rows.compactMap { row in row.last.map { (row[0], $0) } }
   }
 
-  /// M26 affects something that is a single atomic step in the specification. Trace validation catches it instead.
+  /// The mutants that the TLA+ specification lacks. M26 reorders actions that it models as one atomic step, so trace validation catches M26
+  /// instead.
   private static let missing: Set = ["M26"]
 
-  /// The mutants of rules E1 to E3, which have no numbers.
+  /// The mutants of rules E1 to E3, which are identified by name rather than by number.
   private static let extensions: Set = [
     "eagerLeaderCountsAnyVote", "decidesWithoutPayload", "rejectionOverstatesCommit", "compactedRejectionMovesProposal",
   ]

@@ -23,7 +23,7 @@ struct ValueExchangeTests {
     let (traded, whole) = (explore(bounds), explore(bounds, swapsValues: false))
     #expect(traded.isExhausted && whole.isExhausted)
     #expect(traded.counterexample == nil && whole.counterexample == nil)
-    // Clients propose at only one index, so the reduction merges at most two states into one.
+    // Clients propose at only one index, so the symmetry reduction merges at most two states into one.
     #expect(traded.states < whole.states && whole.states <= 2 * traded.states, "\(traded.states) of \(whole.states)")
   }
 

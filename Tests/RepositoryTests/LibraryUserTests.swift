@@ -62,7 +62,7 @@ import Testing
     try refusesMistakes(in: directory)
   }
 
-  /// Node IDs, terms and indexes are distinct types, and the leader is optional.
+  /// Checks that mixing up node IDs, terms and indexes, or assuming that there is a leader, does not compile.
   private func refusesMistakes(in directory: URL) throws {
     let mistakes = [
       "Config(id: index)", "Config(id: term)", "Entry(term: index)", "Entry(index: node)", "Peer(id: SoftState().leader)", "noNode",

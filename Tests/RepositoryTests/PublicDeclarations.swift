@@ -2,13 +2,13 @@
 /// formatter indenting members by two spaces.
 struct PublicDeclarations {
   struct Declaration: Equatable {
-    /// Starts at 1.
+    /// The line number, starting at 1.
     var line: Int
-    /// Its first line, without indentation.
+    /// The declaration's first line, without indentation.
     var text: String
   }
 
-  /// In source order.
+  /// All public declarations, in source order.
   private(set) var all: [Declaration] = []
   private(set) var undocumented: [Declaration] = []
 

@@ -46,7 +46,7 @@ enum FuzzTarget: String, CaseIterable {
     _ = TraceModule.text(of: [FullTrace(lines: lines)])
   }
 
-  /// Reads another program's trace, as one file or as two that a form feed separates, and then checks, shows and exports its runs.
+  /// Parses the bytes as another program's trace, then checks, inspects and exports its runs. A form feed splits the input into two files.
   private static func takeEvents(_ bytes: [UInt8]) {
     let files: [ArraySlice<UInt8>] = bytes.split(separator: 0x0C, maxSplits: 1, omittingEmptySubsequences: false)
     var reader: TraceReader = TraceReader(files: files.indices.map { "input\($0)" })
@@ -63,7 +63,7 @@ enum FuzzTarget: String, CaseIterable {
     }
   }
 
-  /// Runs only a few lines. That is enough to exercise each command, and long runs would just time out.
+  /// Runs only the start of the scenario. That is enough to exercise each command, and long runs would just time out.
   private static func advance(_ runner: inout ScenarioRunner) {
     for _ in 0..<40 where runner.run.eventCount < 400 {
       if runner.advance() != nil { return }

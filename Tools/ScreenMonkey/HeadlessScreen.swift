@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Drives a screen model without a terminal, answering its effects with plausible successes and failures.
+/// Drives a screen model without a terminal, simulating both success and failure for the side effects that it requests.
 struct HeadlessScreen<Model: ScreenModel> {
   var model: Model
   private var size = Size(width: 120, height: 36)

@@ -5,7 +5,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft-bench export`: how the time to write a web page grows with the run.
+/// `fastraft-bench export`: measures how the time to export a web page grows with the length of the run.
 struct ExportBenchmark: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "export", abstract: "Export runs and lessons of 1, 10 and 100 times the usual size as web pages.",

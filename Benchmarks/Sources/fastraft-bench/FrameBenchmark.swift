@@ -36,7 +36,7 @@ struct FrameBenchmark: ParsableCommand {
   /// The maximum ratio of the large cluster's frame time to the small one's. The large cluster has almost twice as many nodes to draw, but
   /// its longer log must not add to the time.
   private static let ratioMax = 3.0
-  /// The time allowed for recomputing an old state, which is the journal's own limit.
+  /// The time allowed for recomputing a past state. This matches the limit in `JournalBenchmark`.
   private static let replayMillisecondsMax = 50.0
 
   func run() throws {

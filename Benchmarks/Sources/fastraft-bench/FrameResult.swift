@@ -11,7 +11,7 @@ struct FrameResult {
   private(set) var clock = Samples()
   /// The bytes written to the terminal for each key.
   private(set) var bytes = Samples()
-  /// The bytes written for each forward step.
+  /// The bytes written for each key that steps forward by one event.
   private(set) var stepBytes = Samples()
 
   init(name: String) { self.name = name }

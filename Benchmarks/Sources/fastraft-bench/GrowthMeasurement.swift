@@ -4,7 +4,7 @@ import Foundation
 enum GrowthMeasurement {
   static let scales: [Int] = [1, 10, 100]
 
-  /// The milliseconds that one call of each job takes, where the jobs correspond to ``scales``.
+  /// Returns the CPU time of one call of each job, in milliseconds. There must be one job for each of the ``scales``.
   ///
   /// Small jobs are repeated so that every sample covers the same amount of input, and the scales are interleaved. Otherwise only the small
   /// jobs could finish without being preempted by other processes. The result is the best of two rounds.

@@ -4,7 +4,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft-bench loading`: how the time to open a file grows with its size.
+/// `fastraft-bench loading`: measures how the time to open a file grows with its size.
 struct LoadingBenchmark: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "loading",

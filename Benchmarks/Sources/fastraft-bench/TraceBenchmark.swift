@@ -3,14 +3,14 @@ import Foundation
 import Platform
 import RaftTraces
 
-/// `fastraft-bench trace`: the time and memory that it takes to read and check a trace.
+/// `fastraft-bench trace`: measures the time and memory needed to read and check a trace.
 struct TraceBenchmark: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "trace", abstract: "Check traces of 100,000 and 1,000,000 lines.",
     discussion: "Growth is the processor time per line relative to the short trace, so 1.0 is linear. Each trace gets its own process.")
 
   enum Input: String, CaseIterable, ExpressibleByArgument {
-    /// Five nodes that report everything, with a new leader every 50 entries.
+    /// Five nodes that log every kind of event, with a new leader every 50 entries.
     case everything
     case filePerNode = "file-per-node"
     /// A new leader for every entry.

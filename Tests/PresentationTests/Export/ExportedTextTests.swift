@@ -8,7 +8,8 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-/// Puts combining, prepending, control and noncharacter scalars next to every delimiter, as a value and as the title of each export.
+/// Exports values and titles in which every delimiter is surrounded by awkward Unicode scalars: combining marks, prepended characters,
+/// controls and noncharacters.
 @Suite("User-supplied text is escaped in every export") struct ExportedTextTests {
   private static let delimiters = [
     "</script>", "<b id=marker>", "<!--", "</title>", "]]>", "&amp;", "\"", "'", "\\", "{{data}}", "{{script}}", "$$x$$", ";", "#", "%%",
@@ -22,8 +23,8 @@ import Testing
   private let theme = Theme(name: "test", styles: [:])
   private let size = Size(width: 120, height: 36)
 
-  /// Returns a text with every delimiter placed between two awkward scalars. Pictures truncate long values, so each seed starts with a
-  /// different delimiter.
+  /// Returns a text with every delimiter placed between two awkward scalars. Exported images truncate long values, so each seed starts with
+  /// a different delimiter.
   private func text(seed: Int) -> String {
     let random = Randomness(seed: UInt64(seed))
     func scalar(_ ordinal: Int) -> String {

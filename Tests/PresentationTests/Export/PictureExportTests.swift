@@ -163,7 +163,7 @@ import Testing
   }
 }
 
-/// A terminal that interprets the cursor movements and text of a recording.
+/// A minimal terminal emulator that plays back the cursor movements and text of a screen recording.
 private struct PlayedTerminal {
   private var rows: [[Character]]
   private var x = 0

@@ -24,7 +24,7 @@ import Testing
     for _ in 0..<2 { try cluster[1].proposeConfChange(change) }
     try cluster[1].propose([])
     try cluster.settle()
-    // The no-op, the change, the empty entry that replaces the refused change, and an empty proposal.
+    // The sizes of the no-op, the membership change, the empty entry that replaces the refused second change, and the empty proposal.
     let sizes: [UInt64] = [4, 16, 6, 4]
     for id in NodeID(1)...2 {
       let entries = cluster[id].replica.log.allEntries
@@ -51,7 +51,7 @@ import Testing
     try cluster.settle()
     try cluster[1].campaign()
     try cluster.settle()
-    // The read index is the no-op of node 1's second leadership, so it covers every earlier commit.
+    // The read index is that of the no-op from node 1's second term as leader, so it covers every earlier commit.
     #expect(cluster.commit(1) == 5)
     #expect(cluster.readStates[0] == [ReadState(index: 5, requestContext: [1])])
     #expect(cluster.readStates[2] == [ReadState(index: 5, requestContext: [3])])

@@ -1,7 +1,8 @@
 import Raft
 import Testing
 
-/// Builds clusters without the fast track, like those in etcd/raft's unit tests. In `led`, node 1 leads term 2 and its no-op is at index 2.
+/// Builds clusters without the fast track, like those in etcd/raft's unit tests. In the cluster that `led` returns, node 1 leads term 2 and
+/// its no-op is at index 2.
 enum Classic {
   static func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try unled(count, learners: learners, configure: configure)

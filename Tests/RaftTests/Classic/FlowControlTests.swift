@@ -33,7 +33,7 @@ import Testing
     }
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = 4 }
     #expect(cluster[1].status.progress[2]?.inflights.count == 1)
-    // A duplicate acknowledgement frees nothing more.
+    // A duplicate acknowledgement does not free more of the in-flight window.
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = 4 }
     #expect(cluster[1].status.progress[2]?.inflights.count == 1)
   }

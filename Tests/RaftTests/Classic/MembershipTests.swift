@@ -9,7 +9,7 @@ import Testing
     cluster.isLost = { $0.kind == .appendResponse }
     try cluster[1].campaign()
     try cluster.settle()
-    // A new leader treats its whole log before the no-op as pending. Here that part is already applied.
+    // A new leader assumes that any entry before its no-op may be a pending membership change. Here those entries are already applied.
     #expect(cluster[1].replica.leadership?.pendingConfIndex == 1)
     try cluster[1].proposeConfChange(add(4))
     try cluster[1].proposeConfChange(add(5))

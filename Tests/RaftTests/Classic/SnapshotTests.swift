@@ -129,7 +129,7 @@ import Testing
       cluster[1].reportSnapshot(2, succeeded: succeeded)
       let progress = try #require(cluster[1].status.progress[2])
       #expect(progress.state == .probe && progress.next == (succeeded ? 7 : 3) && progress.isPaused)
-      // A report is ignored if no snapshot is in flight.
+      // A snapshot status report is ignored if no snapshot is in flight.
       cluster[1].reportSnapshot(3, succeeded: false)
       #expect(cluster[1].status.progress[3]?.state == .replicate)
       cluster.isLost = { _ in false }

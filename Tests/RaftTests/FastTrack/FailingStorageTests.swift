@@ -30,7 +30,7 @@ private struct FailingStorage: Storage {
 
 /// A node must never omit or discard entries that it cannot read. It halts or rejects the request instead.
 @Suite("Storage read failures") struct FailingStorageTests {
-  /// A follower that has entries 2x and 3x from leader 1.
+  /// Returns a follower that has received entries at indexes 2 and 3 from node 1, the leader.
   private func follower() throws -> RawNode<FailingStorage> {
     var config = Config(id: 2)
     config.enableFastPath = true

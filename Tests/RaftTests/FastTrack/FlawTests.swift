@@ -169,7 +169,8 @@ import Testing
     try cluster[1].campaign()
     try cluster.settle()
     for id in NodeID(3)...5 { try cluster[id].propose([UInt8(id.value)]) }
-    // Node 1 gets node 3's proposal first and node 2 gets node 4's first. That gives two votes each to 3 and 4, and one to 5.
+    // Node 1 receives node 3's proposal first, and node 2 receives node 4's first. The proposals of nodes 3 and 4 get two votes each, and
+    // node 5's gets one.
     try cluster.drain()
     let proposals = cluster.inFlight.filter { $0.kind == .fastProposal }
     cluster.inFlight =

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Rules R12 and R15: two frontiers, compaction, snapshots.
+/// Rules R12 and R15: the classic and fast commit indexes (frontiers), compaction and snapshots.
 @Suite("Rules R12 and R15, frontiers and snapshots") struct RuleFrontierTests {
-  /// A has fast-committed and applied 2x and 3x. B has recovered both in term 2.
+  /// Returns a cluster in which A has fast-committed and applied x at indexes 2 and 3, and B has recovered both entries in term 2.
   private func restamped() throws -> ScriptedCluster {
     var script = try ScriptedCluster(3)
     try script.propose("2x", "3x", to: .a, .b, .c)
@@ -42,7 +42,7 @@ import Testing
     let late = script.decisions(.c)[before...]
     #expect(script.commit(.c) == 4 && script.fast(.c) == 3)
     #expect(!late.contains { if case .frontiersLearned = $0 { true } else { false } }, "\(late)")
-    // Only a frontier beyond the known one is reported.
+    // A node records that it learned a commit index only if that index is higher than the one it knew.
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 2)
     #expect(script.decisions(.a).last { if case .frontiersLearned = $0 { true } else { false } } == nil)
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 4)

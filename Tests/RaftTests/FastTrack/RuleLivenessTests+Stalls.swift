@@ -5,7 +5,7 @@ import Testing
 extension RuleLivenessTests {
   @Test("R15, L3: recovered entries that were already applied don't count as uncommitted") func tailDoesNotDrift() throws {
     var script = try ScriptedCluster(3) { $0.uncommittedEntriesSizeMax = 5 }
-    // A fast-commits 2x and 3x while C's vote for B is in flight.
+    // A fast-commits x at indexes 2 and 3 while C's vote for B is in flight.
     try script.propose("2x", "3x", to: .b, .c)
     try script.campaign(.b)
     try script.ask(.c, for: .b)
@@ -48,7 +48,7 @@ extension RuleLivenessTests {
     for _ in 0..<3 { script[.b].tick() }
     try script.observe()
     #expect(script.cluster.outcomes[1] == [.reproposed(content: name, from: 2, to: 2 + window)])
-    // The proposal advances the log: once the leader has it, it decides every lower index.
+    // The retried proposal unblocks the log: once the leader receives it, the leader decides every lower index.
     try script.deliver(.fastProposal, from: .b, to: .a) { $0.entries[0].content == name && $0.entries[0].index > 2 }
     for _ in 0..<2 { script[.a].tick() }
     try script.observe()

@@ -3,7 +3,7 @@ import Testing
 
 /// Rules R16 and R17: when reads may be served, and that the fast path setting is cluster-wide.
 @Suite("Rules R16 and R17: reads and the cluster-wide setting") struct RuleReadTests {
-  /// B leads term 2 and has recovered 2x and 3x. Only 2x is classically committed.
+  /// Returns a cluster in which B leads term 2 and has recovered x at indexes 2 and 3. Only index 2 is committed on the classic track.
   private func recovering(_ option: ReadOnlyOption) throws -> ScriptedCluster {
     var script = try ScriptedCluster(3) {
       $0.readOnlyOption = option

@@ -69,7 +69,7 @@ extension ScriptedCluster {
     try observe()
   }
 
-  /// `P`: delivers the client's proposals to some nodes, which fill their slots and vote. The votes are not delivered.
+  /// Delivers the client's proposals to some nodes, which fill their slots and vote. The votes are not delivered.
   mutating func propose(_ names: String..., to nodes: NodeID...) throws {
     for node in nodes {
       for name in names { try step(Message(kind: .fastProposal, from: .client, entries: [Self.entry(name)]), at: node) }
@@ -98,19 +98,19 @@ extension ScriptedCluster {
     try observe()
   }
 
-  /// `voter→candidate`: delivers the vote request of the candidate's current term, but not the response.
+  /// Delivers the candidate's vote request for its current term to `voter`, but does not deliver the response.
   mutating func ask(_ voter: NodeID, for candidate: NodeID) throws {
     let term = cluster[candidate].basicStatus.hardState.term
     try deliver(.vote, from: candidate, to: voter) { $0.term == term }
   }
 
-  /// `win`: delivers these voters' responses and checks that the candidate wins.
+  /// Delivers these voters' responses and checks that the candidate wins.
   mutating func win(_ candidate: NodeID, with voters: NodeID...) throws {
     for voter in voters { try deliver(.voteResponse, from: voter, to: candidate) }
     #expect(cluster[candidate].basicStatus.softState.role == .leader)
   }
 
-  /// `AEterm≤last→node`: delivers the log of the term's leader up to index `last`, with the given commit indexes.
+  /// Sends `node` an append from the leader of `term`, with that leader's log up to index `last` and the given commit indexes.
   mutating func append(term: Term, through last: LogIndex, to node: NodeID, commit: LogIndex = 0, fast: LogIndex = 0) throws {
     let log = try #require(logs[term])
     let own = cluster[node].replica.log
@@ -123,7 +123,7 @@ extension ScriptedCluster {
     try step(message, at: node)
   }
 
-  /// `A+2y`: the leader appends a proposal of its own.
+  /// Makes the leader append a proposal of its own.
   mutating func lead(_ leader: NodeID, appends name: String) throws {
     try cluster[leader].propose(Array(name.utf8))
     try observe()
@@ -166,7 +166,7 @@ extension ScriptedCluster {
 
   func role(_ node: NodeID) -> Role { cluster[node].basicStatus.softState.role }
 
-  /// The hints in a voter's most recent grant to a candidate, as text.
+  /// The entries (hints) that a voter reported when it last granted its vote to a candidate, as text.
   func hints(of voter: NodeID, to candidate: NodeID) -> String {
     let grants = sent.filter { $0.kind == .voteResponse && $0.from == voter && $0.to == candidate && !$0.reject }
     return Self.text(grants.filter { $0.term == grants.last?.term }.flatMap(\.entries))

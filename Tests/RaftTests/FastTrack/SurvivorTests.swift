@@ -15,7 +15,7 @@ import Testing
     try script.ask(.c, for: .d)
     let grants = script.sent[first...].filter { $0.kind == .voteResponse && !$0.reject }
     #expect(grants.map { ScriptedCluster.text($0.entries) } == ["2x", "2x"])
-    // Deliver only the repeated grants, as if the first ones were lost.
+    // Deliver only the repeated vote responses, as if the first ones were lost.
     for grant in grants { try script.step(grant, at: .d) }
     #expect(script.log(.d) == "1:N 2x 3:N")
   }
@@ -82,7 +82,7 @@ import Testing
     try script.lead(.a, appends: "2x")
     try script.deliver(.append, from: .a, to: .b)
     #expect(script.log(.b) == "1:N 2x")
-    // A correct leader never sends this: its log would extend beyond the append, and its next entry would be from its own term.
+    // A correct leader never sends a commit index beyond the append like this, because its next entry would be from its own term.
     try script.step(Message(kind: .append, from: .c, term: 2, logTerm: 1, index: 1, commit: 2, fastCommit: 2), at: .b)
     #expect(script.commit(.b) == 1 && script.fast(.b) <= 1)
   }

@@ -1,11 +1,11 @@
 /// The fields that the state encoding omits, each with the reason.
 enum NotEncoded {
-  /// Types whose fields are only valid together, so they are replaced as a whole. The contents of a box are tested separately.
+  /// Types whose fields are only valid together, so the tests replace them as a whole. The contents of a `Boxed` are tested separately.
   static let wholes = ["Boxed", "FrontTrimmedArray", "PagedArray", "LinkTable", "Inflights", "SnapshotContent"]
 
   /// The fields omitted from every encoding.
   static let always = [
-    // The core.
+    // Fields of the Raft core.
     "Replica.config": setting, "Replica.broken": setting,
     "Replica.logger": listener, "Replica.traceLogger": listener, "Replica.recorder": listener,
     "Replica.isRecorded": listener,
@@ -24,7 +24,7 @@ enum NotEncoded {
     "FastProposer.node": "the node's own name",
     "FastProposer.firstIndex": "follows from what is in flight", "FastProposer.lastIndex": "follows from what is in flight",
     "FastProposer.Pending.isSettled": "settled proposals are taken out within the same step",
-    // The simulation.
+    // Fields of the simulation.
     "Application.pairs": "follows from the history", "Application.sessions": "follows from the history",
     "SimulatedNode.observed": record,
     "SimulatedNode.recorded": "only clusters that come from recordings have it", "SimulatedNode.firstLieEvent": record,

@@ -90,7 +90,7 @@ import Testing
     }
     let events = try TracedEvent.read(try StateTrace.text(of: run))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)
-    // Removing one of these events must be detected. The others are implied by neighboring events.
+    // The checker must detect the removal of any of these events. The other kinds of event can be inferred from their neighbours.
     let said = [
       "BecomeCandidate", "BecomeFollower", "BecomeLeader", "InitState", "Replicate", "SendAppendEntriesRequest",
       "SendAppendEntriesResponse", "SendRequestVoteRequest",

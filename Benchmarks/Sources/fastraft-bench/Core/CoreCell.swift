@@ -14,17 +14,17 @@ struct CoreCell {
       + "track=\(isFast ? "fast" : "classic")"
   }
 
-  /// The same cell with or without the optional settings.
+  /// Returns the same benchmark case with or without the optional settings.
   func tuned(_ isTuned: Bool) -> CoreCell {
     var cell: CoreCell = self
     cell.isTuned = isTuned
     return cell
   }
 
-  /// Returns the number of entries to commit, chosen so that all cells take about the same time.
+  /// Returns the number of entries to commit, chosen so that all benchmark cases take about the same time.
   func entries(scale: Int) -> Int { max(window * 4, (batch > 1 ? 60_000 : 20_000) * scale / 100 / nodes * 3) / batch * batch }
 
-  /// Every cell in the matrix. A batch is never larger than the window.
+  /// Every parameter combination. A batch is never larger than the window of outstanding proposals.
   static let all: [CoreCell] = {
     var cells: [CoreCell] = []
     for isFast in [false, true] {

@@ -1,6 +1,6 @@
 import Raft
 
-/// The measurements for one cell of the core benchmark.
+/// The measurements for one parameter combination of the core benchmark.
 struct CoreResult {
   var cell: CoreCell
   /// The number of entries that every node committed and applied.
@@ -12,7 +12,7 @@ struct CoreResult {
   var messages: Int
   /// The CPU time when the storage is defined outside the library's module.
   var ownStorageNanoseconds: UInt64
-  /// The CPU time that `MessageFloor` needs for the same messages.
+  /// The baseline: the CPU time needed to pass the same messages with no protocol logic. See `MessageFloor`.
   var floorNanoseconds: UInt64
 
   /// The column headings for ``line``.

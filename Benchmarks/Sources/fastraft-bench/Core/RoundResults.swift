@@ -14,7 +14,7 @@ struct RoundResults {
     applied = Array(repeating: 0, count: count)
   }
 
-  /// Runs one turn of a node, handling each `Ready` until there are none left.
+  /// Handles a node's `Ready`s until there are none left. `Traffic` records each call as one turn.
   mutating func processReady<Store: MeasuredStorage>(_ node: inout RawNode<Store>, _ position: Int) throws {
     traffic?.beginTurn()
     while node.hasReady() {
