@@ -52,7 +52,7 @@ static void chain(const struct sigaction *previous, int signal_number, siginfo_t
   raise(signal_number);
 }
 
-// Double-buffered, so that a crash during an update still finds a complete message.
+// The message to print on a crash. It is double-buffered, so that a crash during an update still finds a complete message.
 static char farewells[2][1024];
 static volatile sig_atomic_t farewell;
 

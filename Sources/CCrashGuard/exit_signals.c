@@ -52,7 +52,7 @@ static void on_resize(int signal_number, siginfo_t *info, void *context) {
   wake();
 }
 
-// The previous handler suspends the process and returns when it resumes.
+// Handles SIGTSTP by calling the previous handler, which suspends the process and returns when it resumes.
 static void on_stop(int signal_number, siginfo_t *info, void *context) {
   write_all(STDOUT_FILENO, before_stop.bytes, before_stop.length);
   call(&stop_action, signal_number, info, context);

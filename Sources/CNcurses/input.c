@@ -6,8 +6,8 @@
 #include <term.h>
 #include <unistd.h>
 
-// ncurses enables click reporting only. Motion reporting is enabled just while a button is held, so that at other times a suspend finds
-// the terminal in the state that ncurses expects. Terminals that don't support the request ignore it.
+// ncurses enables only click reporting. Motion reporting is enabled just while a button is held, so that the terminal is otherwise in the
+// state that ncurses expects when the process is suspended. Terminals that don't support motion reporting ignore the request.
 static bool is_dragging;
 
 void terminal_report_movements(bool is_on) {

@@ -13,7 +13,7 @@ bool terminal_locale_is_multibyte(void) {
   return MB_CUR_MAX > 1;
 }
 
-// Stale LINES and COLUMNS values, as inherited through `docker exec` or `xargs`, would override the size reported by the kernel.
+// Unset LINES and COLUMNS. Stale values, such as those inherited through `docker exec`, would override the size reported by the kernel.
 static void unset_size_variables(void) {
   struct winsize size;
   if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0) return;

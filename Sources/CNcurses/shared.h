@@ -23,7 +23,7 @@ bool fill_cell(cchar_t *cell, const wchar_t *text, attr_t attributes, int pair);
 /// Resets the colour pair table for a new screen.
 void reset_pairs(void);
 
-/// Blocks SIGTSTP and SIGWINCH, whose ncurses handlers draw, so that they can't interrupt drawing. ``terminal_wait`` unblocks them.
+/// Blocks SIGTSTP and SIGWINCH, because their ncurses handlers draw and must not interrupt our drawing. ``terminal_wait`` unblocks them.
 void block_drawing_signals(void);
 
 /// Restores the previous signal mask.

@@ -2,12 +2,12 @@
 public struct ClientHistoryView: Hashable, Sendable {
   public struct Operation: Hashable, Sendable {
     public var client: String
-    /// `put x=1` or `get x→1`
+    /// A description of the operation, such as `put x=1` or `get x→1`.
     public var text: String
     public var start: Int
-    /// Nil if the client got no answer.
+    /// The time of the response, or nil if the client never got one.
     public var end: Int?
-    /// Whether it belongs to the smallest set of operations that cannot be linearized.
+    /// Whether this operation belongs to the smallest set of operations that cannot be linearized.
     public var isCulprit: Bool = false
 
     public init(client: String, text: String, start: Int, end: Int?) {
@@ -19,7 +19,7 @@ public struct ClientHistoryView: Hashable, Sendable {
   public var operations: [Operation] = []
   /// Crashes, restarts and elections, in order.
   public var marks: [SequenceNote] = []
-  /// One sentence on whether the history is linearizable.
+  /// A sentence that says whether the history is linearizable.
   public var verdict: String = ""
 
   public init() {}

@@ -1,12 +1,12 @@
 import Raft
 
-/// Everything that the panes show about a cluster at one moment, as plain values.
+/// Everything that the panes show about a cluster at one point in time, as plain values.
 ///
 /// Renderers only lay these values out. They never compute a quorum or compare entries themselves.
 public struct ClusterView: Hashable, Sendable {
   /// The nodes in ascending order of ID.
   public var nodes: [NodeView] = []
-  /// The log indexes of the nodes' cells, in ascending order.
+  /// The log indexes to show, in ascending order. Each node has one log cell per column.
   public var columns: [LogColumn] = []
   /// The highest index at which any node has an entry.
   public var lastIndex: LogIndex = 0
@@ -18,13 +18,13 @@ public struct ClusterView: Hashable, Sendable {
   public var messages: [MessageView] = []
   /// Recent messages and events, grouped into rows.
   public var sequence: [SequenceRow] = []
-  /// Open votes first, then recent decisions, newest first.
+  /// The vote tallies: undecided ones first, then recently decided ones, newest first.
   public var tallies: [VoteTally] = []
-  /// Describes the configuration while it has learners or a change is under way.
+  /// A description of the cluster's configuration. Nil unless it has learners or a membership change is under way.
   public var membership: String?
   /// The first safety property that the run has violated.
   public var violatedProperty: String?
-  /// False for another program's trace, which shows only what that program reports.
+  /// Whether the full state of the cluster is known. False for an imported trace, which has only what the traced program reported.
   public var isComplete: Bool = true
 
   public init() {}
@@ -32,14 +32,14 @@ public struct ClusterView: Hashable, Sendable {
   /// The running leader, or nil if there is none or it has been superseded in a later term.
   public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
 
-  /// The nodes with the sides of a partition kept together.
+  /// The nodes, ordered so that those on the same side of a partition are adjacent.
   public var nodesBySide: [NodeView] {
     network.sides.isEmpty ? nodes : network.sides.flatMap { side in nodes.filter { side.nodes.contains($0.id) } }
   }
 
   public func name(of node: NodeID) -> String { nodes.first { $0.id == node }?.name ?? "S\(node)" }
 
-  /// `S1 S2 | S3 S4 S5`, or nil if the network is not partitioned.
+  /// The sides of the partition, formatted like `S1 S2 | S3 S4 S5`, or nil if the network is not partitioned.
   public var partitionText: String? {
     network.sides.isEmpty ? nil : network.sides.map { $0.nodes.map(name).joined(separator: " ") }.joined(separator: " | ")
   }
@@ -55,12 +55,12 @@ public enum FastTrackState: Hashable, Sendable {
   case closed(reason: String?)
 }
 
-/// The faults of the network.
+/// The network's current faults: partitions, cut links and impaired links.
 public struct NetworkView: Hashable, Sendable {
-  /// A group of nodes that exchanges no messages with the others.
+  /// One side of a partition: a group of nodes that can't exchange messages with any node outside it.
   public struct Side: Hashable, Sendable {
     public var nodes: [NodeID]
-    /// Whether its running voters form a quorum.
+    /// Whether the running voters on this side form a quorum.
     public var hasQuorum: Bool
 
     public init(nodes: [NodeID], hasQuorum: Bool) {
@@ -69,7 +69,7 @@ public struct NetworkView: Hashable, Sendable {
     }
   }
 
-  /// A link that is cut although its ends are on the same side.
+  /// A cut link between two nodes that are on the same side of any partition.
   public struct Cut: Hashable, Sendable {
     public var from: NodeID
     public var to: NodeID
@@ -90,7 +90,8 @@ public struct NetworkView: Hashable, Sendable {
 
   public init() {}
 
-  /// Splits the nodes into sides. Two nodes are on the same side if a chain of links, each open in at least one direction, joins them.
+  /// Computes the sides of the partition. Two nodes are on the same side if they are connected by links that work in at least one
+  /// direction.
   public init(nodes: [NodeID], isCut: (NodeID, NodeID) -> Bool, hasQuorum: ([NodeID]) -> Bool) {
     var groups: [[NodeID]] = []
     for node in nodes {

@@ -1,6 +1,6 @@
 import Raft
 
-/// An element on the screen that a text refers to.
+/// A node, log cell or message to highlight because a lesson or a trace refers to it.
 public enum Highlight: Hashable, Sendable {
   case node(NodeID)
   case cell(NodeID, LogIndex)

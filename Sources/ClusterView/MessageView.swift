@@ -5,11 +5,11 @@ public struct MessageView: Hashable, Sendable {
   public enum Status: Hashable, Sendable {
     case inFlight
     case held
-    /// Still in the network, but it cannot arrive: its link is cut or lossy, or its receiver is down.
+    /// The message is still in the network but cannot arrive, because its link is cut or lossy, or its receiver is down.
     case blocked
     case received
     case lost
-    /// A trace does not say whether it arrived.
+    /// The message comes from an imported trace that doesn't say whether it arrived.
     case unknown
 
     public var isPending: Bool { self != .received && self != .lost && self != .unknown }
@@ -23,14 +23,14 @@ public struct MessageView: Hashable, Sendable {
   /// The summary of a message. Messages with equal summaries can share a row.
   public struct Content: Hashable, Sendable {
     public var kind: MessageKind
-    /// The kind in ordinary words, such as `append` or `vote yes`.
+    /// The message type in plain words, such as `append` or `vote yes`.
     public var verb: String
-    /// The values that it carries, shortened.
+    /// The values that the message carries, abbreviated.
     public var value: String = ""
-    /// The index or term, such as `index 2`.
+    /// The log index or term that the message refers to, such as `index 2`.
     public var detail: String = ""
     public var purpose: Purpose
-    /// Whether `verb` is the traced program's own name for the message. If so, the kind is only an approximation and is not shown.
+    /// Whether `verb` is the message name from an imported trace. If so, `kind` is only an approximation and is not shown.
     public var isForeign: Bool = false
     /// Whether a different value was proposed for the same index first.
     public var isRival: Bool = false
@@ -41,7 +41,7 @@ public struct MessageView: Hashable, Sendable {
       self.purpose = purpose
     }
 
-    /// `append x`
+    /// The verb followed by the value, such as `append x`.
     public var summary: String { value.isEmpty ? verb : "\(verb) \(value)" }
   }
 
@@ -49,14 +49,14 @@ public struct MessageView: Hashable, Sendable {
   public var from: NodeID
   public var to: NodeID
   public var content: Content
-  /// Its depth in the causal chain: 1 if a client or a timer triggered it, otherwise the triggering message's depth plus 1.
+  /// The message's depth in its causal chain: 1 if a client or a timer triggered it, otherwise the triggering message's depth plus 1.
   public var delay: Int = 1
   public var status: Status = .inFlight
-  /// The event that sent it.
+  /// The number of the event in which the message was sent.
   public var sentIn: Int = 0
-  /// The event in which it was received or lost.
+  /// The number of the event in which the message was received or lost, if any.
   public var endedIn: Int?
-  /// Whether it is a heartbeat or a reply that changed nothing. Such messages are shown only while they are pending.
+  /// Whether this is a heartbeat or a reply that changed nothing. Such messages are shown only while they are in flight.
   public var isRoutine: Bool = false
 
   public init(number: Int, from: NodeID, to: NodeID, content: Content) {

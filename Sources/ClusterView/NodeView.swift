@@ -4,16 +4,16 @@ import Raft
 public struct NodeView: Hashable, Sendable {
   public enum Role: String, Hashable, Sendable {
     case leader
-    /// Still acts as a leader, although a leader has been elected in a later term.
+    /// A node that still acts as leader, although another has been elected in a later term.
     case staleLeader = "stale leader"
     case candidate
     case preCandidate = "pre-candidate"
     case follower
     case learner
-    /// Running, but not in the leader's configuration.
+    /// A node that is running but is not in the leader's configuration.
     case nonMember = "not a member"
     case crashed
-    /// A recording has no data for the node at this time.
+    /// The recording has no data for this node at this point.
     case unknown
     /// The node is running, but its trace does not report its role.
     case unreported = "role unknown"
@@ -23,11 +23,11 @@ public struct NodeView: Hashable, Sendable {
   public var name: String
   public var role: Role
   public var term: Term
-  /// False if a trace does not report the term.
+  /// Whether the node's term is known. An imported trace may not report it.
   public var isTermKnown: Bool = true
   /// The fraction of the election timeout that is left. Nil if the node will not start an election.
   public var timer: Double?
-  /// One cell per column of the view. For a crashed node, the contents of its disk.
+  /// The node's log, with one cell per element of `ClusterView.columns`. For a crashed node, this is the log on its disk.
   public var cells: [LogCell] = []
   /// The writes that are waiting for a slow disk, oldest first.
   public var pendingWrites: [String] = []
@@ -41,49 +41,49 @@ public struct NodeView: Hashable, Sendable {
 
   public var isRunning: Bool { role != .crashed && role != .unknown }
 
-  /// The term in digits, or `?`.
+  /// The term as a string, or `?` if it is unknown.
   public var termText: String { isTermKnown ? "\(term)" : "?" }
 }
 
-/// The header of a log index.
+/// The column header for one log index in the logs pane.
 public struct LogColumn: Hashable, Sendable {
   public enum Track: Hashable, Sendable {
     case fast, classic
   }
 
   public var index: LogIndex
-  /// The track that first committed the index. Nil while it is uncommitted.
+  /// The track on which this index was first committed, or nil if it is uncommitted.
   public var track: Track?
-  /// The message delays from the proposal to the commit, if one causal chain connects them.
+  /// The number of message delays from the proposal to the commit, or nil if no single causal chain connects them.
   public var delays: Int?
 
   public init(index: LogIndex) { self.index = index }
 }
 
-/// What one node has at one index.
+/// The state of one node's log at one index.
 public struct LogCell: Hashable, Sendable {
   public enum State: Hashable, Sendable {
     case empty
-    /// Replaced by a snapshot.
+    /// The entry has been compacted into a snapshot.
     case compacted
     case selfApproved
     case leaderApproved
-    /// Committed, and this node knows it.
+    /// The entry is committed, and this node knows that it is.
     case committed
-    /// Differs from the committed entry, or from the log of the leader of the highest term.
+    /// The entry differs from the committed entry, or from the entry in the log of the leader with the highest term.
     case conflict
   }
 
   public var state: State
-  /// The whole value, or `no-op`. Empty if there is no entry.
+  /// The entry's full value, or `no-op`. Empty if there is no entry.
   public var value: String = ""
   /// The term of a leader-approved entry. Nil for a self-approved one.
   public var term: Term?
-  /// False if a trace doesn't report this entry's term or, for an empty cell, whether the node has an entry here.
+  /// False if an imported trace doesn't report this entry's term or, for an empty cell, whether the node has an entry at this index.
   public var isKnown: Bool = true
   /// Whether a different value was proposed for this index first.
   public var isRival: Bool = false
-  /// False while the write is waiting for a slow disk.
+  /// Whether the entry is on disk. False while its write is waiting for a slow disk.
   public var isDurable: Bool = true
   /// Whether the current event wrote the entry.
   public var isNew: Bool = false

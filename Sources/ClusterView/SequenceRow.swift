@@ -10,20 +10,20 @@ public enum SequenceRow: Hashable, Sendable {
   public var isPending: Bool { group?.messages.contains(where: \.status.isPending) ?? false }
 }
 
-/// Something that happened at a node or to the network, between the messages.
+/// A row of the sequence diagram that isn't a message, such as a client request, a commit, a crash or a partition.
 public struct SequenceNote: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     case request, timeout, elected, decision, commit, crash, restart, cut, heal, violation, other
 
-    /// Whether it starts a new chain of messages.
+    /// Whether this kind of event starts a new causal chain of messages.
     public var isOpening: Bool { self == .request || self == .timeout }
-    /// Whether a message caused it, as opposed to a client, a timer or a fault.
+    /// Whether this kind of event is caused by a message, rather than by a client, a timer or a fault.
     var isConsequence: Bool { self == .elected || self == .decision || self == .commit }
   }
 
   public var kind: Kind
   public var event: Int
-  /// Nil for a change of the network.
+  /// The node at which the event happened, or nil for a network event such as a partition.
   public var node: NodeID?
   public var text: String
 
@@ -35,31 +35,31 @@ public struct SequenceNote: Hashable, Sendable {
   }
 }
 
-/// A broadcast, or the replies to one: messages with the same content that share one end.
+/// A broadcast, or the replies to one: messages with the same content and either the same sender or the same receiver.
 public struct MessageGroup: Hashable, Sendable {
-  /// At least one, and at most one per peer, in the order of sending.
+  /// The messages in the order in which they were sent. Never empty, and has at most one message per peer.
   public private(set) var messages: [MessageView]
 
   public init(_ message: MessageView) { messages = [message] }
 
   public var content: MessageView.Content { messages[0].content }
   public var delay: Int { messages[0].delay }
-  /// Whether the shared end is the receiver.
+  /// Whether the messages are replies, and so share a receiver rather than a sender.
   public var isReply: Bool { messages[0].content.kind.isResponse }
-  /// The shared end.
+  /// The node that all the messages have in common: the sender of a broadcast, or the receiver of replies.
   public var hub: NodeID { isReply ? messages[0].to : messages[0].from }
 
-  /// The end of a message that is not shared.
+  /// Returns the receiver of a broadcast message, or the sender of a reply.
   public func peer(of message: MessageView) -> NodeID { isReply ? message.from : message.to }
 
-  /// The group reduced to some of its messages. Nil if none is left.
+  /// Returns a group with only the messages that satisfy the predicate, or nil if none does.
   public func filter(_ isIncluded: (MessageView) -> Bool) -> MessageGroup? {
     var group: MessageGroup = self
     group.messages = messages.filter(isIncluded)
     return group.messages.isEmpty ? nil : group
   }
 
-  /// Both ends, such as `S2→all` or `S4,S5→S3`.
+  /// Formats the senders and receivers, such as `S2→all` or `S4,S5→S3`.
   public func route(in view: ClusterView) -> String {
     let peers: [NodeID] = messages.map(peer).sorted()
     let text: String = peers.count > 1 && peers.count == view.nodes.count - 1 ? "all" : view.list(peers)
@@ -69,7 +69,7 @@ public struct MessageGroup: Hashable, Sendable {
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
     let isReply: Bool = isReply
-    // A later message with delay 1 is a retry, not a part of the first broadcast.
+    // A message that a client or timer triggered in a later event is a retry, so it doesn't belong to the original broadcast.
     guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
     else { return false }
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
@@ -79,7 +79,7 @@ public struct MessageGroup: Hashable, Sendable {
 }
 
 extension ClusterView {
-  /// `S2,S3`, with runs of four or more as a range: `S2-S5`.
+  /// Formats node IDs as `S2,S3`. Four or more consecutive IDs become a range, such as `S2-S5`.
   public func list(_ ids: [NodeID]) -> String {
     var runs: [ClosedRange<NodeID>] = []
     for id in ids {
@@ -95,17 +95,18 @@ extension ClusterView {
 }
 
 extension SequenceRow {
-  /// How many rows back a message looks for its group.
+  /// The number of recent rows to search for a group that a message can join.
   private static let lookBack: Int = 24
 
-  /// Lets a message skip most rows without comparing their text.
+  /// A cheap summary of a row, so that the search for a message's group can skip most rows without comparing strings.
   private enum Outline {
     case messages(contentHash: Int)
     case note
     case fault
   }
 
-  /// Groups messages into rows in the order of sending, places the notes between them, and folds routine messages away.
+  /// Builds the rows of the sequence diagram. Groups the messages in the order in which they were sent, and interleaves the notes. Omits
+  /// groups of routine messages, such as heartbeats, once they are no longer pending.
   public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
     var outlines: [Outline] = []
@@ -124,10 +125,10 @@ extension SequenceRow {
   private static func add(_ message: MessageView, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {
     let hash: Int = message.content.hashValue
     for position in rows.indices.suffix(lookBack).reversed() {
-      // A message sent after a fault must not appear above it.
+      // Stop at a fault, because a message that was sent after it must not be drawn above it.
       if case .fault = outlines[position] { break }
       guard case .messages(hash) = outlines[position], case .messages(var group) = rows[position], group.accepts(message) else { continue }
-      // Removed first, so that appending does not copy the group.
+      // Remove the group from the array first, so that appending to it doesn't trigger a copy.
       rows.remove(at: position)
       group.append(message)
       return rows.insert(.messages(group), at: position)
@@ -136,10 +137,11 @@ extension SequenceRow {
     outlines.append(.messages(contentHash: hash))
   }
 
-  /// A commit goes directly below the replies that caused it, so that its delays can be counted, unless that would move it above a fault.
+  /// Inserts a note's row. A commit, decision or election goes directly below the replies that caused it, so that the user can count its
+  /// message delays. It is never moved above a fault.
   private static func insert(_ note: SequenceNote, into rows: inout [SequenceRow], _ outlines: inout [Outline]) {
     var position: Int = rows.count
-    // Limiting the search keeps the rows of a long run linear in time.
+    // Search only recent rows, so that building the diagram takes linear time even for a long run.
     let recent: Range<Int> = rows.indices.suffix(10 * lookBack)
     if note.kind.isConsequence,
       let cause = rows[recent].lastIndex(where: { $0.group?.messages.contains { $0.endedIn == note.event } == true })

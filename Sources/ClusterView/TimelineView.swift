@@ -19,7 +19,7 @@ public struct TimelineView: Hashable, Sendable {
   public struct Marker: Hashable, Sendable {
     public var event: Int
     public var kind: Kind
-    /// A word or two, such as `S1 elected`. Only the most important markers have a label.
+    /// A short label, such as `S1 elected`. Only the most important markers have one.
     public var label: String?
 
     public init(event: Int, kind: Kind) {
@@ -32,11 +32,13 @@ public struct TimelineView: Hashable, Sendable {
   public var cursor: Int
   /// The name of the current branch, if there is more than one.
   public var branch: String?
-  /// The most important marks first, and among equals the one nearest to the cursor.
+  /// The milestone markers, sorted by decreasing importance and then by distance from the cursor.
   public private(set) var marks: [Marker]
 
   private static let labelCount: Int = 24
 
+  /// Creates a timeline from a run's milestones.
+  ///
   /// - Parameter resolution: The number of positions on the timeline. Each position keeps only its most important milestone.
   @inlinable
   public init(eventCount: Int, cursor: Int, milestones: some Sequence<Marker>, resolution: Int, label: (Marker) -> String) {

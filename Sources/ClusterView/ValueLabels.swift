@@ -2,9 +2,11 @@
 public struct ValueLabels: Sendable {
   private var labels: [String: String] = [:]
 
-  /// Only this many characters of a value are compared. Values that differ later get a numbered label.
+  /// The number of leading characters that are compared. Values that differ only beyond this get numbered labels.
   private static let comparedCount: Int = 512
 
+  /// Computes a label for each value.
+  ///
   /// - Parameter length: The preferred label length in characters. Labels grow beyond it when needed to tell values apart.
   public init(_ values: [String], length: Int) {
     guard values.contains(where: { $0.utf8.count > length }) else { return }

@@ -1,7 +1,7 @@
 import Raft
 
-/// Progress towards a quorum. It counts fast votes for an index, replicas of an entry, votes or voters' reports in an election, or
-/// acknowledgements of a read.
+/// Progress towards a quorum. A tally counts fast-track votes for an index, replicas of an entry, votes or recovery reports in an election,
+/// or acknowledgements of a read.
 public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {
@@ -12,18 +12,18 @@ public struct VoteTally: Hashable, Sendable {
     case refused
     /// The voter is down or cut off.
     case unreachable
-    /// No answer yet, or the answer was not needed.
+    /// The voter hasn't answered yet, or its answer was not needed.
     case missing
   }
 
   /// One value or candidate with its votes.
   public struct Option: Hashable, Sendable {
     public var label: String
-    /// Nodes that are not voters have no mark.
+    /// The state of each voter's vote. Non-voters have no entry.
     public var marks: [NodeID: Mark]
     /// Whether a different value was proposed for the same index first.
     public var isRival: Bool = false
-    /// Whether the tally's outcome went to another option.
+    /// Whether another value or candidate won.
     public var hasLost: Bool = false
 
     public init(label: String, marks: [NodeID: Mark]) {
@@ -35,7 +35,7 @@ public struct VoteTally: Hashable, Sendable {
   }
 
   public struct Threshold: Hashable, Sendable {
-    /// The rule in words, such as `4 equal votes to commit fast`.
+    /// A description of the threshold, such as `4 equal votes to commit fast`.
     public var text: String
     public var isReached: Bool
 
@@ -47,12 +47,12 @@ public struct VoteTally: Hashable, Sendable {
 
   public enum Outcome: Hashable, Sendable {
     case open
-    /// The count succeeded: `FAST`, `classic`, `elected`, `kept` or `confirmed`.
+    /// A quorum was reached. The string names the result: `FAST`, `classic`, `elected`, `kept` or `confirmed`.
     case reached(String)
     case failed(String)
   }
 
-  /// `index 2`, `term 3` or `read`.
+  /// The subject of the tally, such as `index 2`, `term 3` or `read`.
   public var title: String
   public var purpose: MessageView.Purpose
   public var options: [Option] = []

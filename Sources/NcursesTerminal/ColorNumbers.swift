@@ -5,7 +5,7 @@ package struct ColorNumbers: Hashable, Sendable {
   /// A colour number (-1 for the terminal's default), plus any attributes needed to approximate an unavailable colour.
   package struct Answer: Hashable, Sendable {
     package var number: Int32
-    /// Attributes that substitute for a difference in brightness.
+    /// Attributes, such as dim, that approximate a colour that the terminal lacks.
     package var attributes: Attributes = []
 
     package init(number: Int32, attributes: Attributes = []) {
@@ -24,8 +24,8 @@ package struct ColorNumbers: Hashable, Sendable {
     self.isDirect = isDirect
   }
 
-  /// Returns the closest supported depth. 24-bit colour is used only if terminfo advertises it. The palette is never redefined, because
-  /// resetting it would discard the user's own colours.
+  /// Returns the closest supported colour depth. 24-bit colour is used only if terminfo advertises it. It is never emulated by redefining
+  /// the palette, because resetting the palette afterwards would discard the user's own colours.
   package func depth(wanted: ColorDepth) -> ColorDepth {
     if wanted == .trueColor && !isDirect { return count >= 256 ? .indexed256 : .ansi16 }
     return wanted

@@ -6,7 +6,7 @@ public enum ExitSignal: Int32, Hashable, Sendable {
   case interrupt = 2
   /// SIGQUIT. Treated as a normal exit request, without a core dump.
   case quit = 3
-  /// SIGTERM.
+  /// SIGTERM: another process asked the program to exit.
   case terminate = 15
 
   /// The conventional shell exit status for the signal: 129, 130, 131 or 143.

@@ -8,11 +8,12 @@ struct Painter {
   private struct Rendition {
     var attributes: Int32
     var pair: Int32
-    /// Whether a space with this rendition is indistinguishable from a plain one.
+    /// Whether these attributes affect only the glyph and not the background, so that a space looks the same as an unstyled one.
     var isInkOnly: Bool
   }
 
-  /// A gap of up to this many spaces is painted with the rendition of the text before it. Resetting the colour would take more bytes.
+  /// The longest run of spaces that is painted in the colour of the preceding text. That looks the same, and takes fewer bytes than
+  /// resetting the colour.
   private static let gapLength: Int = 9
 
   /// A new theme takes effect with the next frame.
@@ -51,7 +52,7 @@ struct Painter {
     let cells: ArraySlice<Cell> = row.prefix(width)
     func isChanged(_ index: Int) -> Bool { before?[index] != cells[index] }
     guard let first = cells.indices.first(where: isChanged), let last = cells.indices.last(where: isChanged) else { return }
-    // A change can alter the rendition of the gaps on both sides of it.
+    // Widen the range, because a changed cell can alter the colour in which the spaces on either side of it are painted.
     let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
     // Adjacent cells usually share a style, so cache the last lookup.
     var cached: (style: Style, rendition: Rendition)?
@@ -71,7 +72,8 @@ struct Painter {
     }
   }
 
-  /// A quick test for an unchanged row. Padding bytes may differ, which only means that the cells are compared one by one.
+  /// Compares two rows bytewise, as a fast path. Differing struct padding can cause a false negative, which only costs a cell-by-cell
+  /// comparison.
   private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>) -> Bool {
     one.withUnsafeBytes { one in
       other.withUnsafeBytes { other in

@@ -11,7 +11,7 @@ struct TerminalInput {
   /// The most recently reported screen size.
   private var size: Size
 
-  /// The screen must already be open.
+  /// Creates the reader. The ncurses screen must already be open.
   init() {
     decoder = InputDecoder(ownSequences: Self.ownSequences())
     size = TerminalSession.screenSize()

@@ -37,7 +37,8 @@ struct TerminalKind {
     names(for: type, ending: "-256color").lazy.compactMap(entry).first { !$0.colors.isDirect && $0.colors.count >= 256 }
   }
 
-  /// Returns candidate entry names. For example, `xterm-256color` gives `xterm-direct`, and `xterm-kitty` also gives `kitty-direct`.
+  /// Returns terminfo entry names to try. With the ending `-direct`, `xterm-256color` gives `xterm-direct`, and `xterm-kitty` also gives
+  /// `kitty-direct`.
   static func names(for type: String, ending: String) -> [String] {
     let parts = type.split(separator: "-").filter { !["256color", "direct", "color", "16color", "88color"].contains($0) }
     guard let first = parts.first, let last = parts.last else { return [] }

@@ -44,7 +44,8 @@ public final class TerminalSession {
 
   deinit { close() }
 
-  /// Arms the crash guard first, so that the terminal is restored even if opening the screen crashes.
+  /// Opens the ncurses screen and returns the signal pipe. Arms the crash guard first, so that the terminal is restored even if opening
+  /// crashes.
   private static func open(_ kind: TerminalKind) throws(TerminalError) -> Int32 {
     guard crash_guard_save_modes(1) else { throw .outputIsNotATerminal }
     var bytes = [CChar](repeating: 0, count: 1024)
@@ -108,7 +109,9 @@ public final class TerminalSession {
     terminal_query("\u{1B}]11;?\u{1B}\\\u{1B}[c")
   }
 
-  /// Waits up to `milliseconds` for the response, and may return early. Keys typed in the meantime are preserved.
+  /// Waits up to `milliseconds` for the terminal to report its background colour, and may return early. Keys typed in the meantime are
+  /// preserved.
+  ///
   /// - Returns: Whether the query has been answered or is known to be unsupported.
   public func waitForBackground(milliseconds: Int) -> Bool {
     if input.reports.isComplete { return true }

@@ -1,7 +1,7 @@
 import Platform
 import TextFormats
 
-/// The user's defaults and keys, from `$XDG_CONFIG_HOME/fastraft/config.toml`. A nil property means that the file does not set it.
+/// The user's settings and key bindings, from `$XDG_CONFIG_HOME/fastraft/config.toml`. A property is nil if the file does not set it.
 public struct Configuration: Hashable, Sendable {
   public struct Binding: Hashable, Sendable {
     public var action: String
@@ -15,7 +15,7 @@ public struct Configuration: Hashable, Sendable {
 
   public var file: String = ""
   public var theme: String?
-  /// When to use colour.
+  /// The default for the `--color` option.
   public var color: String?
   public var ascii: Bool?
   public var mouse: Bool?
@@ -23,25 +23,27 @@ public struct Configuration: Hashable, Sendable {
   public var names: String?
   public var nodes: Int?
   public var seed: Int?
-  /// The rebound actions, in file order.
+  /// The user's key bindings, in file order.
   public var bindings: [Binding] = []
-  /// The line of each dotted key.
+  /// The line number of each setting, keyed by its dotted TOML key, for error messages.
   private var lines: [String: Int] = [:]
 
   public init() {}
 
-  /// Nil if the environment names no home directory.
+  /// Returns the path of the configuration file, or nil if neither `XDG_CONFIG_HOME` nor `HOME` is set.
   public static func path(environment: (String) -> String?) -> String? {
     UserPath.configurationDirectory(environment: environment).map { $0 + "/config.toml" }
   }
 
-  /// Returns an empty configuration if there is no file.
+  /// Loads the user's configuration file. Returns an empty configuration if the file doesn't exist.
   public static func load(environment: (String) -> String?) throws(UserFileError) -> Configuration {
     guard let path: String = path(environment: environment), FileManager.default.fileExists(atPath: path) else { return Configuration() }
     return try read(UserFile.text(of: path, expected: "a configuration in TOML"), file: path)
   }
 
-  /// - Parameter file: The name to use in errors.
+  /// Parses the text of a configuration file.
+  ///
+  /// - Parameter file: The file name to use in errors.
   package static func read(_ text: String, file: String) throws(UserFileError) -> Configuration {
     let fields: [String: TOMLField] = try TOMLField.root(of: text, file: file).members(among: [
       "theme", "color", "ascii", "mouse", "names", "nodes", "seed", "keys",
@@ -65,6 +67,6 @@ public struct Configuration: Hashable, Sendable {
     return configuration
   }
 
-  /// An error about the value of a dotted key, for checks that only the caller can make.
+  /// Creates an error that points to the line of a setting. Callers use it to report values that this module can't validate.
   public func error(of key: String, _ problem: String) -> UserFileError { UserFileError(file: file, line: lines[key], problem: problem) }
 }

@@ -1,6 +1,6 @@
 import TextFormats
 
-/// A TOML value with its place in a file. Its accessors throw errors that name the file, the line and the key.
+/// A TOML value with its location in a file. Its accessors throw errors that name the file, the line and the key.
 struct TOMLField: Hashable, Sendable {
   let file: String
   let path: [String]
@@ -13,7 +13,7 @@ struct TOMLField: Hashable, Sendable {
     }
   }
 
-  /// The dotted key.
+  /// The value's full dotted key, such as `keys.quit`.
   var name: String { path.joined(separator: ".") }
 
   func error(_ problem: String) -> UserFileError { UserFileError(file: file, line: value.line, problem: problem) }
@@ -28,9 +28,9 @@ struct TOMLField: Hashable, Sendable {
     }
   }
 
-  /// The members of a table, keyed by their canonical spelling in `keys`.
+  /// Returns the members of a table, keyed by their canonical spelling in `keys`. Throws for any other key.
   ///
-  /// - Parameter noun: What an error message calls an unknown key.
+  /// - Parameter noun: The word for a key in error messages, such as `role`.
   func members(among keys: [String], noun: String = "key") throws(UserFileError) -> [String: TOMLField] {
     var fields: [String: TOMLField] = [:]
     for (typed, field) in try members() {
@@ -48,7 +48,7 @@ struct TOMLField: Hashable, Sendable {
     return text
   }
 
-  /// A string that must be one of `words`, in any letter case.
+  /// Returns the element of `words` that this string matches, ignoring case. Throws if there is none.
   func word(among words: [String]) throws(UserFileError) -> String {
     guard case .string(let text) = value.content else { throw wrongType(expected: "one of \(words.joined(separator: ", "))") }
     guard let word: String = Keyword.match(text, in: words) else {

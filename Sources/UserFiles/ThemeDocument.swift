@@ -17,7 +17,7 @@ struct ThemeDocument {
   var colors: [String: (color: ThemeColor, line: Int)] = [:]
   var roles: [StyleRole: Entry] = [:]
 
-  /// The finished theme. This document's colours and roles override those of `base` one by one.
+  /// Builds the final theme. Each colour and role in this document overrides the one with the same name in `base`.
   func resolved(over base: ThemeDocument) throws(UserFileError) -> LoadedTheme {
     let palette: [String: ThemeColor] = base.colors.merging(colors) { $1 }.mapValues(\.color)
     var used: Set<String> = []
@@ -59,7 +59,7 @@ struct ThemeDocument {
   }
 }
 
-/// A theme, and the likely mistakes in its file.
+/// A theme, together with warnings about likely mistakes in its file.
 public struct LoadedTheme: Sendable {
   public let theme: Theme
   public let warnings: [UserFileError]

@@ -2,19 +2,19 @@ import Platform
 import TerminalUI
 import TextFormats
 
-/// Finds themes: built in, in the user's directory, or at a path.
+/// Loads themes, which can be built in, stored in the user's theme directory, or given by path.
 public struct ThemeLibrary: Sendable {
-  /// Selects the dark or the light theme by the terminal's background.
+  /// The theme name that selects the dark or the light theme to match the terminal's background.
   public static let automaticName = "auto"
   /// The theme to use when the terminal's background is dark or unknown.
   public static let defaultName = "dark"
   public static let lightName = "light"
-  /// In alphabetical order.
+  /// The names of the built-in themes, in alphabetical order.
   public static let builtInNames = ["colorblind", "dark", "high-contrast", "light", "mono"]
-  /// The directory of the user's `NAME.toml` files. Nil without a home directory.
+  /// The directory that holds the user's `NAME.toml` themes, or nil if there is no home directory.
   public let userDirectory: String?
 
-  /// For expanding `~` in paths.
+  /// The home directory, used to expand `~` in paths.
   private let home: String?
 
   public init(environment: (String) -> String?) {
@@ -22,7 +22,7 @@ public struct ThemeLibrary: Sendable {
     userDirectory = UserPath.configurationDirectory(environment: environment).map { $0 + "/themes" }
   }
 
-  /// The built-in and the user's themes, sorted.
+  /// The names of all built-in and user themes, sorted.
   public var names: [String] { Set(Self.builtInNames + userNames).sorted() }
 
   public var userNames: [String] {
@@ -45,7 +45,9 @@ public struct ThemeLibrary: Sendable {
 
   package static func read(_ text: String, file: String) throws(UserFileError) -> Theme { try load(text, file: file).theme }
 
-  /// - Parameter file: The name to use in errors, and for a theme without a name.
+  /// Parses a theme and merges it with the theme that it inherits from.
+  ///
+  /// - Parameter file: The file name to use in errors. It also names the theme if the file doesn't.
   package static func load(_ text: String, file: String) throws(UserFileError) -> LoadedTheme {
     let own: ThemeDocument = try ThemeDocument(parsing: text, file: file, name: baseName(of: file))
     let base: String = own.inherits ?? "mono"

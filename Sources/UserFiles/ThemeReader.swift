@@ -36,7 +36,7 @@ extension TOMLField {
     return result
   }
 
-  /// `"#RRGGBB"`, `"default"`, or a table with `true`, `indexed` and `ansi`.
+  /// Parses a colour, which is `"#RRGGBB"`, `"default"`, or a table with the keys `true`, `indexed` and `ansi`.
   fileprivate func color() throws(UserFileError) -> ThemeColor {
     if case .string = value.content { return try trueColor() }
     guard case .table = value.content else { throw wrongType(expected: "\"#RRGGBB\", \"default\" or a table with true, indexed and ansi") }

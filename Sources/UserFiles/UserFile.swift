@@ -3,9 +3,9 @@ import TextFormats
 
 /// An error or a warning about a theme or the configuration.
 public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// Nil if no file was read.
+  /// The file that has the problem, or nil if no file was read.
   public var file: String?
-  /// Starts at 1. Nil if the problem is not on a particular line.
+  /// The one-based line number, or nil if the problem is not on a particular line.
   public var line: Int?
   public var problem: String
 
@@ -15,11 +15,11 @@ public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible 
 }
 
 enum UserFile {
-  /// Reads and decodes a file.
+  /// Reads and decodes a text file.
   ///
   /// - Parameters:
-  ///   - expected: What the file should be, for errors.
-  ///   - alternative: What else would have been accepted if the file is missing.
+  ///   - expected: A description of the expected contents, for error messages.
+  ///   - alternative: Text appended to `expected` in the error for a missing file.
   static func text(of path: String, expected: String, orIfMissing alternative: String = "") throws(UserFileError) -> String {
     guard let isDirectory: Bool = SystemFile.isDirectory(path) else {
       throw UserFileError(file: path, problem: "no such file; expected \(expected + alternative)")

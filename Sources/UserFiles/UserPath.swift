@@ -12,7 +12,7 @@ public enum UserPath {
     return (home.hasSuffix("/") ? String(home.dropLast()) : home) + (rest.isEmpty && home == "/" ? "/" : rest)
   }
 
-  /// `$XDG_CONFIG_HOME/fastraft`, or `~/.config/fastraft`. Nil if the environment names neither.
+  /// Returns `$XDG_CONFIG_HOME/fastraft` or else `~/.config/fastraft`, or nil if neither `XDG_CONFIG_HOME` nor `HOME` is set.
   static func configurationDirectory(environment: (String) -> String?) -> String? {
     let configured: String? = environment("XDG_CONFIG_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
     return (configured ?? environment("HOME").flatMap { $0.isEmpty ? nil : $0 + "/.config" }).map { $0 + "/fastraft" }

@@ -35,8 +35,8 @@ int exit_signal_received(void);
 /// Drains the signal pipe.
 void exit_signals_drain(void);
 
-/// Makes SIGWINCH and SIGCONT also wake the pipe, chaining to the current resize handler. The two strings, which must be short, are
-/// written to the terminal before Ctrl-Z suspends the process and after it resumes.
+/// Makes SIGWINCH and SIGCONT also write to the signal pipe, and chains to the existing SIGWINCH handler. The two strings, which must be
+/// short, are written to the terminal before Ctrl-Z suspends the process and after it resumes.
 void exit_signals_watch_terminal(const char *told_before_stop, const char *told_after_stop);
 
 /// Returns whether the process has resumed from a stop since the last call.

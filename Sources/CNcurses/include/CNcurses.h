@@ -12,7 +12,7 @@
 struct terminal_description {
   /// Whether there is a terminfo entry.
   bool is_known;
-  /// Whether it supports cursor addressing and clearing the screen.
+  /// Whether the terminal supports cursor addressing and clearing the screen.
   bool can_be_drawn_on;
   /// Whether colour numbers are 24-bit RGB values.
   bool is_direct_color;
@@ -95,7 +95,7 @@ size_t terminal_key_sequence(const char *capability, uint8_t *bytes, size_t capa
 enum terminal_wait_result { terminal_wait_timeout, terminal_wait_input, terminal_wait_signal, terminal_wait_closed };
 
 /// Blocks until input arrives, the pipe becomes readable, a signal is handled or the timeout expires. A negative timeout waits
-/// indefinitely. This is the only place where the signals whose ncurses handlers draw (SIGTSTP, SIGWINCH) are unblocked.
+/// indefinitely. SIGTSTP and SIGWINCH are unblocked only during this call, because their ncurses handlers draw to the screen.
 enum terminal_wait_result terminal_wait(int signal_pipe, int milliseconds);
 
 #endif

@@ -2,7 +2,7 @@ import TerminalUI
 
 // Decoding of the body of an escape sequence.
 extension InputDecoder {
-  /// Longer than any key sequence. Bytes beyond this limit are consumed but not stored.
+  /// The maximum stored length of an escape sequence, which exceeds that of any key. Further bytes are consumed but not stored.
   private static let bytesKept = 64
 
   mutating func takeControlSequence(_ byte: UInt8) {
@@ -27,8 +27,8 @@ extension InputDecoder {
     finish(ownSequences[bytes] ?? ControlSequence(bytes.dropFirst(2))?.key)
   }
 
-  /// rxvt terminates shifted keys with `$`, as in `ESC [ 3 $`. Reports that use `$` as an intermediate byte also have a `?` or a second
-  /// parameter.
+  /// Whether the sequence so far is a shifted key from rxvt, such as `ESC [ 3 $`. Terminal reports can also contain `$`, but those have a
+  /// `?` or a second parameter.
   private var endsWithDollar: Bool {
     bytes.last == 0x24 && bytes.count > 3 && bytes[2..<bytes.count - 1].allSatisfy { (0x30...0x39).contains($0) }
   }
@@ -53,7 +53,8 @@ extension InputDecoder {
     return false
   }
 
-  /// A control string ends with BEL or `ESC \`. Ctrl-C, Enter, CAN and SUB abort it, so that the user can escape an unterminated string.
+  /// Handles a byte of a control string, which ends with BEL or `ESC \`. Ctrl-C, Enter, CAN and SUB abort the string, so that an
+  /// unterminated one can't lock up the keyboard.
   mutating func takeString(_ byte: UInt8) {
     if isStringEnding {
       if byte == 0x5C { return endString() }

@@ -7,9 +7,11 @@ import TerminalUI
 /// The sentence that says what just happened, followed by what to press next if there is room.
 struct HeadlineText {
   let headline: Headline
-  /// What to press next.
+  /// A hint that suggests which key to press next.
   let advice: String
 
+  /// Draws the headline, wrapped to fit `rect`.
+  ///
   /// - Parameter includesLead: False if the banner already shows the first sentence.
   func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
     let room: Rect = rect.columns(1, count: rect.width - 2)
@@ -19,7 +21,7 @@ struct HeadlineText {
     sentences.append(StyledText(advice, .dim))
     func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()
-    // Drop whole sentences from the end rather than cut one short. A violation's explanation is worth showing even in part.
+    // Drop whole sentences from the end rather than truncate one. Always keep the first sentence that explains a safety violation.
     while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
       sentences.removeLast()
       lines = wrapped()
@@ -33,7 +35,7 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat.
+    // In a live cluster the last event is nearly always a tick or a heartbeat, so prefer the latest line of its event list.
     headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
     advice = context.run.isLive ? "" : Self.advice(context)
   }

@@ -7,15 +7,16 @@ struct StatusLine {
   let view: ClusterView
   let event: Int
   let eventCount: Int
-  /// `paused`, `playing 5/s` or the state of a live cluster.
+  /// The playback state, such as `paused` or `playing 5/s`, or the state of a live cluster.
   let mode: String
-  /// Whether the mode describes real nodes. If so it is never truncated, because it warns that keys act on them.
+  /// Whether the screen shows a live cluster. If so, `mode` is among the last items to be dropped, because it warns that keys act on real
+  /// nodes.
   let isLive: Bool
   /// The repeat count that is being typed.
   let count: Int?
-  /// Nil if the run is not simulated.
+  /// The simulation's random seed, or nil if the run is not simulated.
   let seed: UInt64?
-  /// Where a trace comes from. It replaces the state of the fast track, which a trace does not report.
+  /// The origin of an imported trace. It is shown in place of the fast track's state, which traces don't report.
   var source: String?
 
   private struct Item {

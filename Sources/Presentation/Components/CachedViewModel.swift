@@ -7,7 +7,7 @@ import RaftSession
 ///
 /// It must not hold the run itself: a second reference would make the next step copy the run.
 struct CachedViewModel: Sendable {
-  /// The cache key.
+  /// The inputs that the view model was computed from, which serve as the cache key.
   struct Source: Hashable, Sendable {
     var position: RunPosition
     /// The log indexes that may be shown.
@@ -18,7 +18,9 @@ struct CachedViewModel: Sendable {
   @Boxed private(set) var cluster: ClusterView
   let headline: Headline?
 
-  /// - Parameter history: The messages of a live cluster, which would otherwise be buried under heartbeats.
+  /// Computes the view model at the run's cursor.
+  ///
+  /// - Parameter history: The messages to show for a live cluster, where the interesting ones would otherwise be buried under heartbeats.
   init(_ run: Run, _ source: Source, history: MessageHistory? = nil) {
     let view: ClusterView = run.clusterView(indexes: source.indexes, history: history)
     self.source = source

@@ -1,15 +1,15 @@
 import TerminalUI
 
 extension Canvas {
-  /// The most keys that the footer shows, including the key for help.
+  /// The maximum number of key hints in the footer, including the hint for help.
   private static let keyBarLimit: Int = 10
 
-  /// The hints that are shown on the component's own frame.
+  /// Returns the key hints that belong on the component's frame, omitting those meant only for the footer or the help.
   func hints(_ keyHints: [KeyHintSpec]) -> [KeyActionHint] {
     keyHints.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: keyHints) }
   }
 
-  /// The hints as one line: `j k scroll, Esc close`.
+  /// Formats the key hints as one line, such as `j k scroll, Esc close`.
   func hintText(_ keyHints: [KeyHintSpec]) -> String { hints(keyHints).map(\.text).joined(separator: ", ") }
 
   /// Makes a line of hints that starts at `origin` clickable.

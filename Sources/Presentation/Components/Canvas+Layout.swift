@@ -1,8 +1,8 @@
 import TerminalUI
 
-// The indicator for panes that do not fit in a small terminal.
+// Notices for a terminal that is too small to show every pane.
 extension Canvas {
-  /// Lists the hidden panes on the border of the visible one.
+  /// Draws the names of the hidden panes as tabs on the visible pane's border.
   mutating func drawTabs(_ panes: [Pane] = [.messages, .votes, .events], besides visible: Pane, on frame: Rect) {
     let hidden: [Pane] = panes.filter { $0 != visible }
     let key: String = " \(keys.name(of: .nextPane)):"

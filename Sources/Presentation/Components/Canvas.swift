@@ -7,7 +7,7 @@ struct Canvas: Sendable {
   var hits: [HitArea] = []
   /// The component that is currently drawing.
   var owner = HitArea.Owner.main
-  /// The area that a dialog fills instead of being centred.
+  /// If set, dialogs fill this area instead of being centred on the screen.
   var dock: Rect?
   let glyphs: GlyphSet
   let keys: KeyMap
@@ -94,7 +94,7 @@ struct Canvas: Sendable {
     }
   }
 
-  /// Draws a list in a dialog.
+  /// Draws a dialog that contains a selectable list.
   mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ keyHints: [KeyHintSpec]) {
     let width = max(rows.map(\.columns).max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
     list(rows, cursor, in: box(title, keyHints, width: width, height: rows.count + 2))

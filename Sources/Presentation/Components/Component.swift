@@ -5,7 +5,7 @@ import TerminalUI
 /// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only itself, and
 /// requests other changes by returning ``ScreenAction``s.
 protocol Component: Sendable {
-  /// The component's name in messages, such as `the link matrix`.
+  /// The component's name as shown to the user, such as `the link matrix`.
   static var place: String { get }
   /// The key bindings that only this component uses.
   static var bindings: [KeyBinding] { get }
@@ -22,7 +22,7 @@ protocol Component: Sendable {
   var isWhole: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The frequently changing parts of the context that the component depends on. Changes to the others don't redraw it.
+  /// The frequently changing parts of the render context that this component reads. It isn't redrawn when only the remaining parts change.
   static var sees: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -33,7 +33,7 @@ protocol Component: Sendable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
   /// Handles a click on one of the component's targets.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction]
-  /// Advances time. See ``ScreenModel/elapse(milliseconds:)``.
+  /// Advances the component's timers, and returns whether it needs to be redrawn. See ``ScreenModel/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext)
   /// Whether `other` is in the same state, and so would draw the same output for the same context.
@@ -61,9 +61,9 @@ extension Component where Self: Equatable {
 /// The part of the main screen that stays readable under an overlay.
 enum Backdrop: Hashable, Sendable {
   case dimmed
-  /// The overlay is docked below the logs, because it refers to them.
+  /// The logs stay visible, because the overlay refers to them. The overlay is drawn below them.
   case logs
-  /// The overlay covers only the bottom lines.
+  /// The whole screen stays visible, because the overlay covers only the bottom lines.
   case visible
 }
 
@@ -75,7 +75,7 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// The default handling in read-only dialogs: any bound key closes the dialog, except for help, which the screen handles.
+  /// The default response of a read-only dialog to this key: any bound key closes it, except the help key, which the screen handles.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
   /// The repeat count with this key appended, if the key is a digit that can extend it.

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A clickable area of the last frame.
+/// A clickable area in the most recently drawn frame.
 struct HitArea: Hashable, Sendable {
   /// The component that drew the area.
   enum Owner: Hashable, Sendable {
@@ -18,11 +18,11 @@ struct HitArea: Hashable, Sendable {
     /// A cell in a node's log.
     case cell(NodeID, LogIndex)
     case event(Int)
-    /// The timeline, with the event at each column. It supports dragging.
+    /// The timeline, which can also be dragged. The array holds the event number for each terminal column.
     case timeline([Int])
     case pane(Pane)
     case action(Action)
-    /// The same as pressing a key.
+    /// Clicking has the same effect as pressing this key.
     case key(KeyEvent)
     /// The area outside the open overlay.
     case beside

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// The key on the main screen that opens a component.
+/// A key binding on the main screen that opens an overlay or a mode.
 struct Opener: Sendable {
   let binding: KeyBinding
   /// Returns the actions that open the component, or a notice that explains why it can't be opened.

@@ -11,10 +11,10 @@ struct PaneCache: Sendable {
     var component: any Component
     var rect: Rect
     var viewModel: CachedViewModel.Source
-    /// The rest of the render context.
+    /// The parts of the render context that don't come from the run, such as the selection.
     var uiState: RenderContext.UIState
 
-    /// Whether both keys produce the same output.
+    /// Whether the two cache keys would produce the same drawing.
     func isSame(as other: Source) -> Bool {
       rect == other.rect && viewModel == other.viewModel && uiState == other.uiState && component.isSame(as: other.component)
     }
@@ -27,7 +27,7 @@ struct PaneCache: Sendable {
   }
 
   private var pictures: [Pane: Picture] = [:]
-  /// The message names that the panes were drawn with.
+  /// The naming scheme for message types that the cached panes were drawn with.
   var names: MessageNames?
   /// The number of cache misses.
   var drawingCount = 0

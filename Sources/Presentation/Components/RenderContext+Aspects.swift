@@ -16,7 +16,7 @@ extension RenderContext {
 }
 
 extension RenderContext.UIState {
-  /// Clears the aspects that a pane doesn't use, so that changes to them can't invalidate its cached output.
+  /// Resets the fields that a pane doesn't read, so that changes to them can't invalidate the pane's cached drawing.
   mutating func hideAll(but aspects: RenderContext.Aspects) {
     if !aspects.contains(.node) { selectedNode = noNode }
     if !aspects.contains(.message) { selectedMessage = nil }

@@ -15,7 +15,7 @@ struct RenderContext: Sendable {
     var selectedMessage: MessageNumber?
     var glyphs = GlyphSet.unicode
     var names: MessageNames = .etcd
-    /// Whether the user chose the message names.
+    /// Whether the user explicitly chose a naming scheme for message types.
     var prefersNames: Bool = false
     var layout: ScreenLayout?
     /// Whether the component being drawn has the focus.
@@ -26,7 +26,7 @@ struct RenderContext: Sendable {
     var travel: MessagePosition?
     /// The latest events of a live cluster, while the view is following it.
     var liveLines: [EventLine]?
-    /// The track that the live cluster's followers have chosen, and their reasons.
+    /// One line per follower of a live cluster, saying whether it proposes on the fast or the classic track, and why.
     var trackChoices: [String] = []
     /// The run's title, if it was opened by name.
     var title: String?
@@ -44,7 +44,7 @@ struct RenderContext: Sendable {
     var highlights: Set<Highlight> = []
   }
 
-  /// Another program's run at one step.
+  /// A trace imported from another Raft implementation, and the position in it that is being shown.
   struct Trace: Sendable {
     let run: TraceRun
     let step: Int
@@ -52,13 +52,15 @@ struct RenderContext: Sendable {
   }
 
   let run: Run
-  /// If set, it is shown instead of the simulation, which is then empty.
+  /// An imported trace to show instead of the simulation. If it is set, `run` is empty.
   @Boxed var trace: Trace? = nil
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
   @Boxed var uiState: UIState
   private let viewModel: CachedViewModel?
 
+  /// Creates a context with the default UI state.
+  ///
   /// - Parameter viewModel: The run's view model, if it has already been computed.
   init(run: Run, viewModel: CachedViewModel? = nil, selectedNode: NodeID, keys: KeyMap) {
     self.run = run
@@ -80,13 +82,13 @@ struct RenderContext: Sendable {
 
   var headline: Headline? { viewModel?.headline }
 
-  /// The details of the selection. Computed on every call.
+  /// Builds the inspector's contents for the selected node and message. The result is not cached.
   func inspector(isBrief: Bool) -> InspectorView {
     if let trace { return trace.run.inspector(at: trace.step, node: self.selectedNode, message: self.selectedMessage) }
     return run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
   }
 
-  /// The simulation's details, for commands. Computed on every call.
+  /// The detailed state of the simulated cluster, used to build commands. The result is not cached.
   var view: ClusterDetails { run.view(indexes: viewModel?.source.indexes ?? 1...1) }
 
   /// The notice to show instead of an action that would reveal the answer to a lesson question. Nil if no question is open.

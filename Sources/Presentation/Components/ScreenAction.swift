@@ -9,7 +9,7 @@ import RaftVerification
 enum ScreenAction: Sendable {
   /// Apply an input to the simulation, possibly several times.
   case apply(Input, times: Int = 1)
-  /// Run a command. If a live cluster doesn't support it, `atRealNodes` is the closest equivalent.
+  /// Run a command. On a live cluster, `atRealNodes` is sent instead if it is set.
   case perform(Command, atRealNodes: FaultCommand? = nil)
   /// Run a line from the command palette.
   case line(String)
@@ -25,7 +25,7 @@ enum ScreenAction: Sendable {
   case checkout(Branch.ID)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Apply the `opening` inputs, then deliver a set of messages.
+  /// Apply a solution from the "why not" dialog: first the `opening` inputs, then its message deliveries.
   case applySolution(WhyNot.Way, opening: [Input])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
@@ -36,7 +36,7 @@ enum ScreenAction: Sendable {
   case focus(Pane)
   /// Show a page of the lesson.
   case turn(toStop: Int)
-  /// Move through the lesson.
+  /// Move forward or back in the lesson.
   case read(LessonNavigation)
   /// Pause playback.
   case pause
@@ -50,7 +50,7 @@ enum ScreenAction: Sendable {
   case close
   /// Show a notice.
   case showNotice(Notice)
-  /// Ask the executable to perform an effect.
+  /// Ask the executable to perform a side effect, such as saving a file or quitting.
   case ask(ScreenEffect)
 
   /// Shows an error notice.

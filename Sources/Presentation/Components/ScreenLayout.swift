@@ -3,13 +3,13 @@ import TerminalUI
 /// Where each part of the screen goes. A part that is not shown has an empty rectangle.
 struct ScreenLayout: Hashable, Sendable {
   enum Kind: Hashable, Sendable {
-    /// Smaller than 80×24: only the logs.
+    /// Shows only the logs, for terminals smaller than 80×24.
     case tiny
-    /// The logs above one other pane.
+    /// Shows the logs above one other pane.
     case compact
-    /// The cluster and the logs above the messages and the votes.
+    /// Shows the cluster and logs panes above the messages and votes panes.
     case medium
-    /// The event list too.
+    /// Shows the event list in addition to the panes of the medium layout.
     case wide
 
     init(_ size: Size) {
@@ -30,7 +30,7 @@ struct ScreenLayout: Hashable, Sendable {
   var timeline: Rect = .empty
   var notice: Rect = .empty
   var hints: Rect = .empty
-  /// Everything between the logs and the notice line. The welcome panel and explanations go here.
+  /// The area between the logs pane and the notice line, which the welcome panel and explanation dialogs cover.
   var lower: Rect = .empty
 
   subscript(pane: Pane) -> Rect {

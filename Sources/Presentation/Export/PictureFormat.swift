@@ -4,7 +4,7 @@ public enum PictureFormat: String, Hashable, Sendable, CaseIterable {
   case svg
   case text
 
-  /// Whether it can show a single part of the screen.
+  /// Whether the format can export a single part of the screen, such as the logs.
   public var hasParts: Bool { self != .asciicast }
 
   public var help: String {

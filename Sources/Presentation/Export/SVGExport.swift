@@ -1,9 +1,9 @@
 import TerminalUI
 import TextFormats
 
-/// Writes screens as SVG 1.1.
+/// Exports screen contents as SVG 1.1.
 public enum SVGExport {
-  /// The default colours, which themes leave to the terminal.
+  /// The text and background colours to use where a theme relies on the terminal's defaults.
   public struct DefaultColors: Hashable, Sendable {
     public var foreground: RGB
     public var background: RGB
@@ -24,9 +24,9 @@ public enum SVGExport {
     return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
   }
 
-  /// Shows frames of equal size in a loop. It uses SMIL and no script, so it also plays as an image in a README.
+  /// Returns an SVG that plays equally sized frames in a loop. It uses SMIL instead of a script, so it also plays as an image in a README.
   ///
-  /// An element that several frames share is written once. A viewer without animation shows the last frame.
+  /// An element that several frames share is written once. Viewers that don't support animation show the last frame.
   public static func animation(of frames: [(buffer: CellBuffer, milliseconds: Int)], theme: Theme, ground: DefaultColors, title: String)
     -> String
   {

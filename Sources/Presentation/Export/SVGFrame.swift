@@ -6,7 +6,7 @@ struct SVGFrame {
   private(set) var backgrounds: [String] = []
   private(set) var foregrounds: [String] = []
 
-  /// Adjacent cells that become one element: words separated by single spaces, or a repeated shape.
+  /// Adjacent terminal cells that become one SVG element: either words separated by single spaces, or a repeated shape.
   private struct Span {
     var column: Int
     var width: Int

@@ -1,6 +1,6 @@
-/// A character that is drawn as a path, because fonts leave gaps between it and its neighbours.
+/// A box-drawing or shape character that is drawn as an SVG path, because fonts leave gaps between adjacent ones.
 enum SVGGlyph: Hashable {
-  /// The edges that a line reaches from the centre of the cell.
+  /// The edges of a terminal cell that a box-drawing line connects to the cell's centre.
   struct Edges: OptionSet, Hashable {
     let rawValue: Int
     static let left: Edges = Edges(rawValue: 1)
@@ -14,9 +14,10 @@ enum SVGGlyph: Hashable {
   case line(Edges, width: Int = 1, dashes: String? = nil)
   case double(Edges)
   case roundCorner(Edges)
-  /// The top, the height and the width are in eighths of the cell.
+  /// A filled block. `top`, `height` and `width` are in eighths of a terminal cell.
   case block(top: Int = 0, height: Int = 8, width: Int = 8, opacity: Double = 1)
-  /// An outline that starts in the middle of the cell's left edge and spans the cell, so that lines meet it on both sides.
+  /// A shape such as an arrowhead or a dot. Its path starts in the middle of the terminal cell's left edge and spans the full width, so
+  /// that horizontal lines touch it on both sides.
   case mark(String, isFilled: Bool)
 
   static let cellWidth: Int = 8
@@ -49,7 +50,7 @@ enum SVGGlyph: Hashable {
     self = glyph
   }
 
-  /// The attributes of one path that draws the glyph in `count` adjacent cells.
+  /// Returns the attributes of a single SVG path that repeats the glyph across `count` terminal cells.
   func attributes(count: Int, x: Int, y: Int, color: String) -> String {
     let path: String
     switch self {
@@ -80,7 +81,8 @@ enum SVGGlyph: Hashable {
       return parts.filter { edges.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
     case .double(.across): return "M\(x) \(centerY - 2)H\(right)M\(x) \(centerY + 2)H\(right)"
     case .double(let edges):
-      // Each quadrant holds one corner. Its legs run outward to a connected edge, or inward to close a side that is not connected.
+      // Draw a double line as four corners, one per quadrant. Each leg of a corner runs outward if that edge is connected, and otherwise
+      // inward to close the gap.
       var path: String = ""
       for (side, edgeX, cornerX) in [(Edges.left, x, centerX - 2), (Edges.right, right, centerX + 2)] {
         for (end, edgeY, cornerY) in [(Edges.up, y, centerY - 2), (Edges.down, bottom, centerY + 2)] {

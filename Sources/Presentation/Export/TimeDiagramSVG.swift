@@ -95,7 +95,7 @@ struct TimeDiagramSVG {
     "<path d=\"\(path)\" stroke=\"\(color(ink))\"\(attributes)/>"
   }
 
-  /// - Parameter y: The vertical centre of the text.
+  /// Returns an SVG text element that is vertically centred on `y`.
   private func text(_ text: String, _ ink: Ink, x: Int, y: Int, _ attributes: String = "") -> String {
     "<text x=\"\(x)\" y=\"\(y + 4)\" fill=\"\(color(ink))\"\(attributes)>\(MarkupText.escaped(text))</text>"
   }

@@ -18,7 +18,7 @@ enum Action: String, Hashable, Sendable {
 }
 
 extension Action {
-  /// The name in a configuration file, such as `next-milestone`.
+  /// The action's name in the configuration file, such as `next-milestone`.
   var name: String {
     rawValue.reduce(into: "") { text, character in
       if character.isUppercase { text.append("-") }

@@ -1,5 +1,5 @@
 extension KeyHintSpec {
-  /// The keys that close an overlay, including the one that opened it.
+  /// Returns the hints for the keys that close an overlay, including the key that opened it.
   static func close(_ label: String = "close", opener: Action? = nil) -> [KeyHintSpec] {
     [KeyHintSpec(.close, label: label)] + (opener.map { [KeyHintSpec($0, label: "close", place: .help)] } ?? [])
       + [KeyHintSpec(.help, label: "help", place: .bar)]

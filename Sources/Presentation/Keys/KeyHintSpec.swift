@@ -1,14 +1,14 @@
-/// Actions that a component handles, with their description. Hints, help entries and click targets are generated from it.
+/// A group of related actions and their description, from which key hints, help entries and click targets are generated.
 struct KeyHintSpec: Sendable {
   /// Where the hint is shown.
   enum Place: Hashable, Sendable {
     /// On the component's frame and in the footer.
     case everywhere
-    /// On the component only.
+    /// Only on the component's frame.
     case frame
-    /// In the footer only.
+    /// Only in the footer.
     case bar
-    /// In the help only.
+    /// Only in the help dialog.
     case help
   }
 
@@ -43,7 +43,7 @@ struct KeyHintSpec: Sendable {
     self.place = place
   }
 
-  /// A copy marked as already described by the key table, for a pane in which the keys have their standard meaning.
+  /// A copy that the help doesn't list separately, for keys that have their standard meaning in a pane.
   var asInTable: KeyHintSpec {
     var spec = self
     spec.isAsInTable = true

@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension KeyMap {
-  /// The name of an action's first key for messages, or a placeholder if it has none.
+  /// Returns the name of the first key bound to an action, for use in notices, or a placeholder if the action is unbound.
   func name(of action: Action) -> String {
     guard let key = keys(of: action).first else { return "[\(action.name): no key]" }
     return KeyName.text(key)
@@ -15,7 +15,7 @@ extension KeyMap {
     return nil
   }
 
-  /// The first key of an action that no earlier hint shadows.
+  /// Returns the action's first key that isn't already taken by an action earlier in `keyHints`.
   private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }
@@ -33,7 +33,7 @@ extension KeyMap {
 struct KeyActionHint: Sendable {
   var keyText: String
   var label: String
-  /// The key that a click on each word of `keyText` presses.
+  /// For each space-separated name in `keyText`, the key press that clicking it simulates.
   var keys: [KeyEvent?]
 
   var text: String { "\(keyText) \(label)" }

@@ -1,14 +1,14 @@
 import TerminalUI
 import TextFormats
 
-/// The default key bindings with the user's changes.
+/// The default key bindings, with the user's overrides applied.
 public struct KeyMap: Sendable {
   /// The bindings, in the order in which the help lists them.
   package private(set) var bindings: [KeyBinding]
   /// An index of `bindings`, because each frame looks keys up hundreds of times.
   private var keysByAction: [Action: [KeyEvent]]
 
-  /// The actions whose keys the user chose.
+  /// The actions that the user has rebound.
   private var rebound: Set<Action> = []
 
   init(_ bindings: [KeyBinding]) {
@@ -21,7 +21,7 @@ public struct KeyMap: Sendable {
 
   /// Replaces the keys of an action. ``checked()`` resolves conflicts afterwards.
   ///
-  /// - Throws: For an unknown action, an unusable key, or no key for `quit`.
+  /// - Throws: If the action is unknown, a key can't be bound, or `quit` would be left without a key.
   public mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
     let actions: [String] = bindings.map(\.action.name)
     guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {

@@ -8,7 +8,7 @@ enum KeyName {
     ("Del", .delete), ("Ins", .insert),
   ]
 
-  /// Other spellings that are easier to type.
+  /// Alternative names for the arrow keys that are easier to type in a configuration file.
   private static let spelled: [(name: String, key: KeyEvent)] = [("Left", .left), ("Right", .right), ("Up", .up), ("Down", .down)]
 
   /// The accepted key names, for error messages.

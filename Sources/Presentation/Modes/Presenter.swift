@@ -37,7 +37,7 @@ struct Presenter: Hashable, Sendable {
     show(ShownKey(name: name, label: pane.map { Self.label(of: press.key, in: $0, keyMap) } ?? ""))
   }
 
-  /// The label of a key on the main screen.
+  /// Returns a short description of what a key does on the main screen.
   private static func label(of key: KeyEvent, in pane: Pane, _ keyMap: KeyMap) -> String {
     let keyHints = LessonPane.allKeyHints
     if pane == .lesson, let action = keyMap.action(for: key, among: keyHints),

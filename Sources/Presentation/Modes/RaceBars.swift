@@ -6,7 +6,7 @@ import TerminalUI
 
 /// Draws each proposal of a race as a pair of bars on a shared axis, with the winner and the margin.
 struct RaceBars {
-  /// The unit of the axis.
+  /// The unit in which the bars' lengths are measured.
   enum Unit: Hashable, Sendable {
     /// Simulated time.
     case time
@@ -20,12 +20,12 @@ struct RaceBars {
   let hasEqualDelays: Bool
   let glyphs: GlyphSet
 
-  /// The widths of the columns around the bars.
+  /// The widths of the text columns to the left and right of the bars.
   private static let nameColumns: Int = 17
   private static let valueColumns: Int = 19
   private static let badgeColumns: ClosedRange<Int> = 18...32
 
-  /// Returns the lines of as many recent proposals as fit, and always the latest one.
+  /// Returns the lines for each of the most recent proposals that fit in `height`. The latest proposal is always included.
   func pairs(width: Int, height: Int) -> [[StyledText]] {
     let badge: Int = width >= 96 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
     let room: Int = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
@@ -57,7 +57,8 @@ struct RaceBars {
       + StyledText(value.padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim)
   }
 
-  /// One numbered block per message delay. A bar is hatched while its proposal is pending, and if it waited for a timer.
+  /// Formats a bar as one numbered block per message delay. The bar is hatched instead if its proposal is pending or had to wait for a
+  /// timer.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
     let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(length(progress) * columns / longest, 1), columns)
     guard progress.isCommitted && progress.wait == nil else {
@@ -78,7 +79,7 @@ struct RaceBars {
     return text
   }
 
-  /// The winner and the margin, for example `FAST by 12 ms`.
+  /// Formats which track won and by how much, such as `FAST by 12 ms`.
   private func badge(for row: RaceRow, columns: Int) -> StyledText {
     guard let lead = RaceLead([row], unit: unit) else {
       if row.fast.isCommitted && row.classic.isCommitted { return StyledText("no winner", .dim) }
@@ -89,7 +90,7 @@ struct RaceBars {
     return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
   }
 
-  /// A short reason why the fast track lost. The line below has the details.
+  /// Returns a short reason why the fast track lost. The full reason is shown on the line below the bars.
   private static func word(for kind: FallBack.Kind) -> String {
     switch kind {
     case .lostIndex, .splitVote: "contention"

@@ -6,7 +6,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Draws one frame of race mode: the result of each proposal and a pane for each lane.
+/// Draws one frame of race mode: a pane each for the fast-track and classic clusters, and the result of each proposal.
 struct RaceDrawing {
   var canvas: Canvas
   let mode: RaceMode
@@ -33,13 +33,13 @@ struct RaceDrawing {
     canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole)
   }
 
-  /// Draws both lanes' messages, their logs or both, above the bars.
+  /// Draws the result bars, and above them the two clusters' message diagrams, their logs, or both if there is room.
   mutating func drawRace(in area: Rect) {
     var free: Rect = area
     let nodeCount: Int = mode.race.fast.settings.nodeCount
     let (logRows, diagramRows): (Int, Int) = (nodeCount + 3, 9)
     let hasBoth: Bool = free.height >= logRows + diagramRows + 9 + 4 * min(max(mode.race.rows.count, 1), 3)
-    // A lane needs three columns per node, and room for a label.
+    // Each cluster's message diagram needs three terminal columns per node, plus room for a label.
     let hasDiagrams: Bool = hasBoth || (free.width / 2 >= 3 * nodeCount + 24) != mode.isSwapped
     let reserved: Int = hasBoth ? logRows + diagramRows + 6 : hasDiagrams ? diagramRows : logRows
     drawBars(below: &free, heightLimit: max(free.height - reserved, 5))
@@ -47,7 +47,7 @@ struct RaceDrawing {
     if hasDiagrams { drawDiagrams(in: free) }
   }
 
-  /// The conditions of the race, each with the key that changes it.
+  /// Draws the race's settings, such as the loss rate, each with the key that changes it.
   private mutating func drawOptions(in rect: Rect) {
     let options: RaceOptions = mode.script.options
     let items: [(action: Action, name: String, value: String)] = [
@@ -107,7 +107,7 @@ struct RaceDrawing {
     drawLane("Classic Raft", mode.race.classic, in: halves[1])
   }
 
-  /// Draws both lanes' messages since the last proposal, side by side.
+  /// Draws the two clusters' messages since the last proposal, side by side.
   private mutating func drawDiagrams(in rect: Rect) {
     guard !rect.isEmpty else { return }
     let last: RaceRow? = mode.race.rows.last
@@ -119,7 +119,7 @@ struct RaceDrawing {
       let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
       var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
-      // The race ends at the commit. Drop the completed rows after it, which would push the proposal out of view.
+      // The race ends at the commit. Drop the rows of messages delivered after the commit, which would push the proposal out of view.
       if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
         !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
       {
@@ -139,7 +139,7 @@ struct RaceDrawing {
     Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }
 
-  /// The overall result, in the unit of the bars.
+  /// The overall result of the race, in milliseconds or message delays to match the bars.
   private var standingText: String {
     let standing = mode.race.standing
     guard standing.proposalCount > 0 else { return standing.text }

@@ -2,13 +2,15 @@ import RaftLessons
 import RaftSimulation
 import TerminalUI
 
-/// Which track leads over some proposals, and by how much. The badges, the status line and the banner all use it, so they agree.
+/// Which track is ahead over a set of proposals, and by how much. Every part of the race screen uses this type, so they always agree.
 struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit
 
-  /// Totals the proposals that both lanes committed without waiting for an election or a retry, or returns nil if there are none. If any of
-  /// them has no delay count, compares times instead, because omitting that proposal would hide the worst losses.
+  /// Sums the margins of the proposals that both clusters committed without waiting for an election or a retry. Returns nil if there are
+  /// none.
+  ///
+  /// If any of those proposals has no message delay count, the lead is measured in time, because omitting it would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
     let margins: [Int] = rows.compactMap(\.marginMilliseconds)
     let delays: [Int] = rows.compactMap(\.delaysAhead)
@@ -34,10 +36,10 @@ struct RaceLead {
   /// The leading track, or nil for a tie.
   var track: CommitTrack? { ahead == 0 ? nil : ahead > 0 ? .fast : .classic }
 
-  /// For example `12 ms` or `1 delay`.
+  /// The size of the lead, such as `12 ms` or `1 delay`.
   var amount: String { unit == .time ? "\(abs(ahead)) ms" : counted(abs(ahead), "delay") }
 
-  /// For example `FAST by 12 ms`.
+  /// The leading track and the size of its lead, such as `FAST by 12 ms`.
   var text: String { ahead == 0 ? "tie" : "\(ahead > 0 ? "FAST" : "CLASSIC") by \(amount)" }
 
   var role: StyleRole { ahead == 0 ? .text : ahead > 0 ? .selfApproved : .leaderApproved }

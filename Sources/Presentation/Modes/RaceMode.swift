@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Race mode: the same seed, network and proposals on both tracks, side by side.
+/// Race mode: runs a fast-track cluster and a classic cluster side by side, with the same seed, network and proposals.
 struct RaceMode: Component {
   static let place = "a race"
   static let allKeyHints = [
@@ -48,7 +48,7 @@ struct RaceMode: Component {
   private(set) var selectedNode: NodeID
   /// The last command, or the reason it failed.
   private(set) var notice: String
-  /// The unit of the bars.
+  /// Whether the result bars measure time or message delays.
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
@@ -61,7 +61,7 @@ struct RaceMode: Component {
 
   var race: Race { script.race }
 
-  /// The available loss rates, per thousand messages.
+  /// The message loss rates that the user can cycle through, in messages per thousand.
   private static let losses = [0, 50, 100, 200, 300]
   private static let networks: [NetworkPlan?] = [nil, .regions, .farProposer]
 
@@ -99,7 +99,7 @@ struct RaceMode: Component {
     return due > 0
   }
 
-  /// Stops playback once both lanes are idle.
+  /// Stops playback. Called once both clusters are idle.
   private mutating func stop() {
     play.isPlaying = false
     notice = "both lanes are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race"
@@ -198,6 +198,6 @@ struct RaceMode: Component {
 }
 
 extension Run {
-  /// Whether nodes were crashed or links cut up to the cursor.
+  /// Whether a node was crashed or a link was cut at or before the cursor.
   fileprivate var hasFaults: Bool { milestones.contains { $0.kind == .fault && $0.event <= cursor } }
 }

@@ -19,7 +19,7 @@ struct ClientHistoryOverlay: Component {
   private let view: ClientHistoryView
   private var drawing: ClientHistoryDrawing
   private var onlyCulprits: Bool = false
-  /// The last column that is shown.
+  /// The rightmost visible column of the chart, which determines the horizontal scroll position.
   private var end: Int
   private var firstRow: Int = 0
 

@@ -3,7 +3,7 @@ import RaftSimulation
 import RaftVerification
 import TerminalUI
 
-/// Searches for a violation from the state at the cursor, and shows the progress and the result.
+/// Searches for a safety violation that is reachable from the current state, and shows the progress and the result.
 struct ExploreOverlay: Component {
   static let place = "a search"
   static let allKeyHints = [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go there")] + KeyHintSpec.close()

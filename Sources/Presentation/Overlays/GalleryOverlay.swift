@@ -34,7 +34,7 @@ struct GalleryOverlay: ListComponent {
     "Browse the built-in scenarios and lessons."
   ) { _ in [.open(GalleryOverlay())] }
 
-  /// The height of the description.
+  /// The number of rows reserved for the selected item's description.
   private static let detailRows = 3
 
   var cursor = ListCursor()

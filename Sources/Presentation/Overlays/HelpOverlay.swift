@@ -7,9 +7,9 @@ struct HelpOverlay: ReadingComponent {
   static let width = 76
 
   enum Subject: Sendable {
-    /// The main screen, with the focused pane and its actions.
+    /// Help for the main screen, including the focused pane's keys.
     case main(Pane, [KeyHintSpec])
-    /// The overlay from which the help was opened.
+    /// Help for the overlay that was open when the user asked for help.
     case component(place: String, [KeyHintSpec])
   }
 

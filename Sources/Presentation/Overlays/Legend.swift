@@ -4,7 +4,7 @@ import TerminalUI
 package struct LegendEntry: Sendable {
   package var mark: String
   package var meaning: String
-  /// The text whose presence on the screen makes the entry relevant.
+  /// The legend lists this entry only while this text is on the screen.
   var sign: String
   var style: Style
 

@@ -116,7 +116,8 @@ struct LinksOverlay: Component {
     canvas.write(StyledText(" \(Link(from: from, to: to)): \(text)", .warning), row: row, in: room)
   }
 
-  /// Formats a cell as `→` and the number of messages in flight, or `~→` if the link drops, delays or blocks some messages.
+  /// Formats one link of the matrix as `→` and the number of messages in flight. The arrow is `~→` if the link drops, delays or blocks
+  /// messages.
   private static func text(_ from: NodeID, _ to: NodeID, _ view: ClusterDetails, _ glyphs: GlyphSet) -> StyledText {
     if from == to { return StyledText(glyphs.middleDot, .dim) }
     if view.links.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }

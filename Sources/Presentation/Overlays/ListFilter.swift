@@ -2,7 +2,7 @@ import TerminalUI
 
 /// A search string that filters the rows of a list.
 struct ListFilter: Hashable, Sendable {
-  /// Nil if no filter is active.
+  /// The search string, or nil if no filter is active.
   private(set) var text: String?
   /// Whether key presses currently edit the filter.
   private(set) var isTyping = false

@@ -18,7 +18,7 @@ struct MembersOverlay: ListComponent {
 
   init(_ context: RenderContext) {
     let (node, ids) = (context.selectedNode, context.run.nodeIDs)
-    // Nil if the cluster already has the maximum number of nodes.
+    // The lowest unused node ID, or nil if the cluster already has the maximum number of nodes.
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
     choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]
     if let next { choices += [(.add(next, nil), "add S\(next) as a voter"), (.learner(next, nil), "add S\(next) as a learner")] }

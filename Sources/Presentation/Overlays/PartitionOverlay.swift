@@ -22,7 +22,7 @@ struct PartitionOverlay: Component {
 
   private let nodes: [NodeID]
   private let proposal: [NodeID]
-  /// The sides that were typed. The nodes that are in none of them form the last side.
+  /// The sides of the partition that the user has typed so far. All remaining nodes form one more side.
   private var typed: [[NodeID]] = [[]]
 
   private init(_ context: RenderContext) {

@@ -56,7 +56,7 @@ struct PromptOverlay: Component {
     }
   }
 
-  /// The text before the input.
+  /// The prompt that is shown before the user's input.
   private var label: String {
     switch kind {
     case .propose(let node): "propose at S\(node): "

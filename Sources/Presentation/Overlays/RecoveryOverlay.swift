@@ -27,7 +27,7 @@ struct RecoveryOverlay: Component {
   private var election: Int
   private var scrolling = Scrolling()
 
-  /// - Parameter election: The election's zero-based position in the run.
+  /// Creates the overlay for an election, given its zero-based position among the run's elections.
   private init(election: Int) { self.election = election }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {

@@ -58,12 +58,12 @@ struct WhyNotOverlay: Component {
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     canvas.text(subject.hasHappened ? "It has happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
-    // The tabs are clickable only while they are visible.
+    // The tabs are the first line of the text, so they can't be clicked once it has scrolled.
     if scrolling.line > 0 { return }
     hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
   }
 
-  /// Makes the subjects in the first line clickable.
+  /// Makes the tabs in the dialog's first line clickable.
   private func hitTabs(in rect: Rect, on canvas: inout Canvas) {
     var column = rect.x + 2
     for (position, subject) in subjects.enumerated() {

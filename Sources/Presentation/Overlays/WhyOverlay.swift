@@ -3,7 +3,8 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Explains each line of an event, and shows the arithmetic, causes and rule for the selected line.
+/// Explains an event. Lists the event's lines from the event log, and shows the calculation, causes and protocol rule for the selected
+/// line.
 struct WhyOverlay: Component {
   static let place = "the explanation"
   let backdrop: Backdrop = .logs
@@ -19,7 +20,7 @@ struct WhyOverlay: Component {
   private var selected: Int
   private var scrolling = Scrolling()
 
-  /// Explains an event, with its most important line selected.
+  /// Creates the explanation of an event, with its most important line selected.
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
@@ -63,7 +64,7 @@ struct WhyOverlay: Component {
     let width = min(92, rect.width)
     let why = whys[selected]
     var lines = whys.indices.map { heading($0, canvas.glyphs) } + [StyledText()] + Self.lines(why)
-    // The causes come last, followed only by the citation.
+    // Find the line of the first cause. The causes are at the end of the text, followed only by the rule citation.
     let firstCause = lines.count - why.causes.count - (why.citation == nil ? 0 : 2)
     var targets: [HitArea.Target?] = whys.indices.map { .choice($0) }
     targets += [HitArea.Target?](repeating: nil, count: max(firstCause - targets.count, 0))

@@ -14,11 +14,13 @@ struct ClientHistoryDrawing: Sendable {
 
   private var bars: [Bar]
   private var marks: [(column: Int, note: SequenceNote)] = []
-  /// The client of each row. A client whose operations overlap has several.
+  /// The name of the client on each row. A client with overlapping operations gets several rows.
   private var rows: [String] = []
   private(set) var width: Int = 0
 
-  /// - Parameter onlyCulprits: Whether to leave out the operations that are not highlighted.
+  /// Lays out the history's operations as bars.
+  ///
+  /// - Parameter onlyCulprits: Whether to show only the operations that can't be linearized.
   init(_ view: ClientHistoryView, onlyCulprits: Bool = false) {
     bars = view.operations.filter { $0.isCulprit || !onlyCulprits }.map { operation in
       Bar(operation: operation, label: (operation.isCulprit ? "!! " : "") + operation.text.cut(toColumns: Self.labelLength, ellipsis: "…"))
@@ -30,7 +32,7 @@ struct ClientHistoryDrawing: Sendable {
     placeInRows()
   }
 
-  /// Assigns a column to each logical time, leaving enough room for the label of each bar and mark.
+  /// Assigns a column to each logical time, leaving room for the label of each operation and of each cluster event, such as a crash.
   private mutating func placeInTime(_ notes: [SequenceNote]) {
     var moments: [(time: Int, kind: Int, number: Int)] = notes.indices.map { (notes[$0].event, 1, $0) }
     for (number, bar) in bars.enumerated() {
@@ -71,19 +73,19 @@ struct ClientHistoryDrawing: Sendable {
     for number in bars.indices { bars[number].row += firstRows[bars[number].operation.client] ?? 0 }
   }
 
-  /// The width of the clients' names.
+  /// The width of the column of client names.
   var gutter: Int { min(rows.map(\.columns).max() ?? 0, 12) + 2 }
 
-  /// The columns from the first highlighted bar to the last.
+  /// The range of columns that spans all operations that can't be linearized, or nil if there are none.
   var culpritColumns: Range<Int>? {
     let columns: [Range<Int>] = bars.filter(\.operation.isCulprit).map(\.columns)
     return columns.first.map { $0.lowerBound..<(columns.map(\.upperBound).max() ?? 0) }
   }
 
-  /// The column at which a time begins.
+  /// Returns the column at which the last operation that started by `time` ends.
   func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
-  /// Renders `width` columns starting at `first`: a header with the marks, then each row that has a bar in that range.
+  /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.
   func lines(from first: Int, width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let window: Range<Int> = first..<first + max(width - gutter, 1)
     let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: \.row)
@@ -128,7 +130,8 @@ struct ClientHistoryDrawing: Sendable {
 }
 
 extension ClientHistoryView {
-  /// The verdict, then the bars of the highlighted operations, or of all operations if none is highlighted. Long histories wrap.
+  /// Renders the linearizability verdict, then the operations that can't be linearized, or all operations if there are none. Long histories
+  /// wrap.
   func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains(where: \.isCulprit))
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))
@@ -137,7 +140,7 @@ extension ClientHistoryView {
       + starts.suffix(8).flatMap { drawing.lines(from: $0, width: width, glyphs) }
   }
 
-  /// The picture as plain text.
+  /// Renders the client history as lines of plain text.
   public func text(width: Int, glyphs: GlyphSet) -> [String] {
     lines(width: width, glyphs).map { String($0.plain.reversed().drop { $0 == " " }.reversed()) }
   }

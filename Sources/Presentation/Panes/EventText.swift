@@ -22,7 +22,7 @@ struct EventText {
     return title + [StyledText("Start of the run. Press \(keys.name(of: .forward)) to step forward.", .dim)]
   }
 
-  /// Formats a line with its event number and node.
+  /// Formats a line of the event log, prefixed with its event number and node.
   func text(of line: EventLine) -> StyledText {
     var text = StyledText((line.label + " ").padded(toColumns: max(7, line.label.count + 1)), .dim)
     text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])

@@ -5,7 +5,7 @@ import TerminalUI
 struct InspectorDrawing {
   let view: InspectorView
 
-  /// - Parameter limit: Stop after this many lines.
+  /// Returns the inspector's text, wrapped to `width` and limited to `limit` lines.
   func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
     var lines: [StyledText] = []
     for section in view.sections {

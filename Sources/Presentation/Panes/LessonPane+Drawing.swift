@@ -17,7 +17,7 @@ extension LessonPane {
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
-    // The user has moved away from the state that the text describes.
+    // Dim the text while events play toward the next page, because it describes an earlier state.
     if context.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
@@ -26,7 +26,7 @@ extension LessonPane {
     hitOptions(stop, lineCount: lines.count, first: first, in: textRoom, on: &canvas)
   }
 
-  /// The rows that the whole page needs in a frame of this width.
+  /// Returns the height needed to show the whole lesson page in a pane of the given width.
   func height(width: Int, _ context: RenderContext) -> Int {
     stop.map { lines($0, width: max(width - 4, 1), context, context.glyphs).count + 2 } ?? 0
   }
@@ -47,7 +47,7 @@ extension LessonPane {
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
   }
 
-  /// Makes the options clickable. They are the last lines of the text.
+  /// Makes the answer options of a question clickable. They are the last lines of the page.
   private func hitOptions(_ stop: LessonStop, lineCount: Int, first: Int, in room: Rect, on canvas: inout Canvas) {
     guard let question = stop.question, !question.isPointedAt else { return }
     for number in question.options.indices {
@@ -85,7 +85,7 @@ extension LessonPane {
     return text
   }
 
-  /// One line per group of nodes, with their overlap highlighted.
+  /// Formats a diagram of node sets, such as two quorums, with one line per set and their overlap highlighted.
   private static func picture(of sets: LessonSets) -> [StyledText] {
     let lines = sets.lines
     return lines.enumerated().map { row, line in
@@ -93,7 +93,7 @@ extension LessonPane {
     }
   }
 
-  /// The question and all its answers, with the right one and the chosen one marked.
+  /// Formats a question and its options, marking the correct answer and the user's choice.
   private static func verdict(_ question: LessonQuestion, _ chosen: Int?, _ glyphs: GlyphSet) -> [StyledText] {
     // Repeat only the question's last sentence.
     let start = question.text.ranges(of: ". ").last?.upperBound ?? question.text.startIndex

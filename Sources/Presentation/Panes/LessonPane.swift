@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A lesson's text, shown beside its cluster. Checked claims are highlighted.
+/// Shows a lesson's text beside the cluster. Statements that are verified against the simulation are highlighted.
 struct LessonPane: Component, Hashable {
   static let place = "a lesson"
   static let allKeyHints = [
@@ -18,14 +18,14 @@ struct LessonPane: Component, Hashable {
 
   let title: String
   let stops: [LessonStop]
-  /// The index of the current stop.
+  /// The index of the current lesson page in `stops`.
   private(set) var position = 0
-  /// The answers that were chosen, by stop.
+  /// The option that the user chose for each question, keyed by page index.
   private(set) var answers: [Int: Int] = [:]
   var scrolling = Scrolling()
   /// The first line that did not fit in the last frame, or nil if the end of the text was visible.
   var nextPage: Int?
-  /// Whether the run had been moved away from the lesson when the last frame was drawn.
+  /// Whether the cursor was outside the current page's range of events when the last frame was drawn.
   var isAway = false
 
   init(_ playback: LessonPlayback) {
@@ -45,26 +45,26 @@ struct LessonPane: Component, Hashable {
     BuiltInLesson.number(ofTitle: title).flatMap { BuiltInLesson.all.indices.contains($0) ? BuiltInLesson.all[$0] : nil }
   }
 
-  /// The question whose answer this stop reveals, with the answer that was chosen.
+  /// The previous page's question and the user's answer, if the current page reveals the solution.
   var revealed: (question: LessonQuestion, chosen: Int?)? {
     guard let stop, stop.isReveal, position > 0, let question = stops[position - 1].question else { return nil }
     return (question, answers[position - 1])
   }
 
-  /// Shows a stop, clamped to those that exist.
+  /// Turns to a lesson page, clamping the index to the valid range.
   mutating func turn(to stop: Int) {
     position = min(max(stop, 0), stops.count - 1)
     scrolling = Scrolling()
     nextPage = nil
   }
 
-  /// Whether the cursor is outside the events between this stop and the next.
+  /// Whether the user has left the lesson, by switching branches or by moving the cursor outside the current page's range of events.
   func isAway(_ run: Run) -> Bool {
     guard let stop else { return false }
     return run.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(run.cursor)
   }
 
-  /// Whether the run is at an unanswered question.
+  /// Whether the current page has an unanswered question and the cursor is at that page's event.
   func isAsking(_ run: Run) -> Bool {
     stop?.question != nil && answers[position] == nil && run.branch == 0 && run.cursor == stop?.event
   }
@@ -137,7 +137,8 @@ struct LessonPane: Component, Hashable {
     }
   }
 
-  /// The option that a key selects: by its letter, by its number, or, for Enter, the selected node.
+  /// Returns the answer that a key selects. Options are chosen by letter or number. If the answer is a node, Enter chooses the selected
+  /// node.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
     if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
     var option = press.digit.map { $0 - 1 }

@@ -81,7 +81,7 @@ extension NodeView {
 }
 
 extension StyledText {
-  /// The text cut to a width, with an ellipsis if anything was removed.
+  /// Truncates the text to `width`, adding an ellipsis if anything was removed.
   func cut(toColumns width: Int, _ glyphs: GlyphSet) -> StyledText {
     if columns <= width { return self }
     var result: StyledText = StyledText()
@@ -96,7 +96,7 @@ extension StyledText {
     return result
   }
 
-  /// As many of the parts as fit in a width, in order.
+  /// Joins the parts in order, skipping any that would make the result wider than `width`.
   static func joining(_ parts: [StyledText], separator: String = "  ", within width: Int, _ glyphs: GlyphSet) -> StyledText {
     var result: StyledText = StyledText()
     for part in parts.map(glyphs.show) {

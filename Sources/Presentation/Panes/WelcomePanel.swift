@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// The first screen's introduction. It takes the place of the lower panes until any key is pressed.
+/// The introduction shown at startup. It replaces the lower panes until a key is pressed.
 enum WelcomePanel {
   private static let introduction: String =
     "fastraft shows how a Raft cluster elects a leader, commits values and recovers from failures, one message at a time."
@@ -8,7 +8,7 @@ enum WelcomePanel {
     ("a", "tour", "Watch a 60-second tour"), ("b", "lesson what-is-a-log", "Start the lessons"),
   ]
 
-  /// The command for one of the panel's keys. A key that the user has bound to something else keeps that meaning.
+  /// Returns the command that a key runs in the welcome panel. Returns nil if the user has bound the key to another action.
   static func command(for key: KeyEvent, keys: KeyMap) -> String? {
     guard keys.action(for: key, in: .logs) == nil else { return nil }
     return choices.first { key == .character($0.key) }?.command

@@ -2,9 +2,9 @@ import TerminalUI
 
 // Drawing code shared by the simulation and trace screens.
 extension Canvas {
-  /// Draws an overlay over what is already there.
+  /// Draws an overlay on top of the canvas's current contents.
   ///
-  /// - Parameter position: Its place in the stack of overlays.
+  /// - Parameter position: The overlay's index in the stack of open overlays.
   mutating func draw(overlay: inout any Component, at position: Int, _ context: RenderContext) {
     owner = .top(position)
     if !overlay.isWhole {
@@ -19,7 +19,7 @@ extension Canvas {
     (owner, dock) = (.main, nil)
   }
 
-  /// Draws the keys of an overlay on the last line.
+  /// Draws an overlay's key hints on the last line of the screen.
   mutating func drawKeyBar(of overlay: any Component) {
     guard bounds.width >= 40, bounds.height >= 12 else { return }
     let help: KeyHintSpec? = overlay.keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil

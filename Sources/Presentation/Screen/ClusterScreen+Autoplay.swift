@@ -34,7 +34,7 @@ extension ClusterScreen {
     if !playback.autoplay.isPaused { waitForAutoplay() }
   }
 
-  /// Pauses autoplay because the user has acted.
+  /// Pauses autoplay if the user's action changes the run or moves the cursor.
   mutating func pauseAutoplay(for action: Action) {
     guard playback.autoplay.isRunning else { return }
     switch action {
@@ -45,10 +45,10 @@ extension ClusterScreen {
     }
   }
 
-  /// Whether the user has moved the run away from the lesson.
+  /// Whether the user has left the current lesson page by switching branches or moving the cursor.
   var isAwayFromLesson: Bool { lesson.pane?.isAway(run) ?? false }
 
-  /// Takes the next step that is due.
+  /// Advances autoplay by one step and schedules the next step.
   mutating func stepAutoplay() {
     if lesson.pane != nil { stepLesson() } else { stepRun() }
     showNewest()
@@ -68,7 +68,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Plays one event between two stops, or shows the text at a stop.
+  /// Plays the lesson's next event, and turns the page when the cursor reaches the next page's event.
   private mutating func stepLesson() {
     guard let page = lesson.pane, let stop = page.stop else { return }
     if isAwayFromLesson {
@@ -92,7 +92,7 @@ extension ClusterScreen {
     notice = Notice(text: text, kind: .information)
   }
 
-  /// Pauses long enough to read what is on the screen.
+  /// Schedules the next autoplay step, leaving enough time to read what is on the screen.
   private mutating func waitForAutoplay() { playback.autoplay.wait(stay, eventsPerSecond: playback.play.eventsPerSecond) }
 
   private var stay: Autoplay.StepKind {

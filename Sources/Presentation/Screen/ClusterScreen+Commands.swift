@@ -25,9 +25,9 @@ extension ClusterScreen {
     }
   }
 
-  /// Sends a command that only real nodes support.
+  /// Sends a command that only the nodes of a live cluster support.
   ///
-  /// - Returns: Whether `node` names a node.
+  /// - Returns: False if `node` is not a valid node name.
   mutating func sendToRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
     if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }

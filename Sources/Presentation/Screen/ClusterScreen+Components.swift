@@ -8,7 +8,7 @@ struct Panes: Sendable {
   var messages: MessagesPane = MessagesPane()
   var events: EventsPane = EventsPane()
 
-  /// Without an open lesson, `.lesson` returns the logs pane.
+  /// Accesses a pane's component. The lesson pane isn't stored here, so `.lesson` returns the logs pane.
   subscript(pane: Pane) -> any Component {
     get {
       switch pane {
@@ -36,7 +36,7 @@ extension ClusterScreen {
     set { if let page = newValue as? LessonPane { lesson.pane = page } else { panes[pane] = newValue } }
   }
 
-  /// The read-only state that components get.
+  /// Builds the read-only render context that is passed to components.
   func context(_ viewModel: CachedViewModel? = nil, repeats: Int? = nil) -> RenderContext {
     let cached: CachedViewModel? = cache.viewModel.flatMap { $0.source.position == run.position ? $0 : nil }
     var context: RenderContext = RenderContext(run: run, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
@@ -71,13 +71,12 @@ extension ClusterScreen {
     if !nodes.contains(focus.node) { focus.node = nodes.first ?? 1 }
   }
 
-  /// Scrolls the panes back to the present after an action or a jump in time.
+  /// Scrolls the event list to its newest line and revalidates the selections. Called after an action or after the cursor moves.
   mutating func showNewest() {
     panes.events.showNewest()
     settle()
   }
 
-  /// Opens an overlay.
   mutating func open(_ component: any Component) {
     var component = component
     if var prompt = component as? PromptOverlay {

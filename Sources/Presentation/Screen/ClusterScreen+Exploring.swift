@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 
 extension ClusterScreen {
-  /// Starts a search from the state at the cursor.
+  /// Handles `:explore`, which searches for a safety violation starting from the current state.
   mutating func explore(_ words: String) {
     let options: ExploreOptions
     do { options = try ExploreOptions(words: words) } catch {
@@ -70,7 +70,7 @@ extension ClusterScreen {
     notice = nil
   }
 
-  /// Applies the `opening` inputs, then delivers the minimal set of messages that "why not" found.
+  /// Applies a solution from the "why not" dialog: first the `opening` inputs, then a minimal set of message deliveries.
   mutating func applySolution(_ way: WhyNot.Way, opening: [Input]) {
     for input in opening { apply(input) }
     run.carryOut(way)

@@ -17,7 +17,7 @@ extension ClusterScreen {
     }
   }
 
-  /// The focused pane's keys, then the keys that apply to the cluster as it is now.
+  /// Returns the footer's key hints: the focused pane's keys, then the keys that are useful in the cluster's current state.
   private func mainKeyHints(_ context: RenderContext) -> [KeyHintSpec] {
     let view: ClusterView = context.cluster
     let hasFaultyLinks: Bool = view.network != NetworkView()
@@ -29,7 +29,7 @@ extension ClusterScreen {
     var keyHints: [KeyHintSpec] = self[focus.pane].keyHints
     for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
       guard let binding = keyMap.bindings.first(where: { $0.action == action }) else { continue }
-      // Prefer the arrow key, which is self-explanatory. Not in ASCII mode, where its fallback symbol reads as a different key.
+      // Prefer to show the arrow key, which is self-explanatory. In ASCII mode the arrow's substitute would look like a different key.
       let arrow: KeyEvent? = context.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
       keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
     }

@@ -36,7 +36,7 @@ extension ClusterScreen {
     return canvas.buffer
   }
 
-  /// - Returns: The context that was drawn.
+  /// Draws everything except the overlays and the footer, and returns the render context that it used.
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
     let viewModel: CachedViewModel = viewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
     cache.viewModel = viewModel
@@ -114,7 +114,7 @@ extension ClusterScreen {
   /// Empties the caches, so that the next frame is drawn from scratch.
   package mutating func forgetPictures() { cache = FrameCache() }
 
-  /// Draws the lines between and below the panes.
+  /// Draws everything outside the panes: the vote summary, the banner, the headline and the timeline.
   private func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
     canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
     let text: HeadlineText = HeadlineText(context)

@@ -77,7 +77,7 @@ extension ClusterScreen {
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     let press = KeyPress(key: key, action: action, count: input.count)
     input.count = nil
-    // Release the context before the run changes, or the second reference would force a copy of the run.
+    // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
     if let screenActions = stack[top].handle(press, context()) {
       perform(screenActions)
     } else if action == .help {
@@ -162,8 +162,8 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Offers mouse actions, such as scrolling, to the focused pane, which has already seen key presses. The lesson pane gets only scrolling,
-  /// so that a click elsewhere doesn't advance the lesson.
+  /// Offers an action that came from the mouse, such as scrolling, to the focused pane. Key presses were already offered to it earlier. The
+  /// lesson pane gets only scrolling, so that a click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil

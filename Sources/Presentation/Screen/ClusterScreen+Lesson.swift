@@ -6,7 +6,7 @@ import TerminalUI
 import TextFormats
 
 extension ClusterScreen {
-  /// Opens a lesson at its first stop.
+  /// Creates a screen that shows the first page of a lesson.
   public init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
     self.init(
       run: playback.run, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap,
@@ -16,7 +16,7 @@ extension ClusterScreen {
     showStop()
   }
 
-  /// Goes to a lesson stop. If the user has moved the run away from the lesson, returns to the current stop instead.
+  /// Turns to a lesson page. If the user has left the lesson to experiment, returns to the current page instead.
   mutating func turn(toStop position: Int) {
     guard let page = lesson.pane else { return }
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }
@@ -54,7 +54,7 @@ extension ClusterScreen {
     showNextEvent(milliseconds: playhead.interval * 7 / 10)
   }
 
-  /// Plays the next event on the way to the next stop.
+  /// Plays the lesson's next event, or turns the page once the next page's event has been reached.
   mutating func advancePlayhead() {
     guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
       lesson.playhead = nil

@@ -12,7 +12,7 @@ extension ClusterScreen {
     let missing: UInt64 = state.missingInputCount - (live?.missingInputCount ?? 0)
     var state: LiveState = state
     state.keep(live, isAtHead: run.isAtLiveHead)
-    // Release the old state first. A second reference to its history would force a copy on each step.
+    // Release the old state first, because a second reference to its message history would force a copy on every step.
     live = nil
     let hasReturned: Bool = discardOldEventsIfFull(&state, wasAway: true)
     for step in steps {
@@ -65,7 +65,7 @@ extension ClusterScreen {
     settle()
   }
 
-  /// The notice suffix for an action that forked a simulated branch from a live cluster.
+  /// The text appended to a notice when the user's action forks a simulated branch from a live cluster.
   var liveBranching: String { "   simulated only; press \(keyName(of: .end)) to return to the live cluster" }
 
   /// Sends commands to the real nodes, if they accept commands and the view is following them.
@@ -88,8 +88,8 @@ extension ClusterScreen {
     notice = Notice(text: ":\(fault)   applied to the live cluster", kind: .command)
   }
 
-  /// Refuses to replace a live run, because the cluster's events would go to the new run and keys meant for the new run would reach real
-  /// nodes.
+  /// Shows an error if the current run is live. A live run can't be replaced: the cluster's events would go to the new run, and keys meant
+  /// for the new run would act on real nodes.
   ///
   /// - Returns: Whether the run is live.
   mutating func refuseIfLive() -> Bool {
@@ -100,7 +100,7 @@ extension ClusterScreen {
 
   /// Shows a notice if the user tries to step past the latest event of a live cluster.
   ///
-  /// - Returns: Whether the cursor is at that event.
+  /// - Returns: Whether the cursor is at the live cluster's latest event.
   mutating func stopAtLiveHead() -> Bool {
     guard run.isAtLiveHead else { return false }
     playback.play.isPlaying = false

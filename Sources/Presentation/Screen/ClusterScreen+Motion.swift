@@ -2,9 +2,9 @@ import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
-  /// Performs one step, and animates it if a diagram is visible.
+  /// Runs `step`, and animates the resulting message delivery if the cluster pane or the messages pane is visible.
   mutating func showing(milliseconds: Int = Motion.usualMilliseconds, _ step: (inout Run) -> EventRecord) -> EventRecord {
-    // This copy of the run lives only until the animation ends.
+    // Keep a copy of the run from before the step, which is drawn until the animation ends.
     let before = hasMotion && playback.hasAnimatedPane && stack.isEmpty ? run : nil
     let record = step(&run)
     playback.motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }

@@ -46,7 +46,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Clicking outside an overlay closes it. In a confirmation, that answers no.
+  /// Closes the topmost overlay after a click outside it. In a confirmation dialog, this counts as answering no.
   private mutating func closeByClick() {
     guard let top = stack.last else { return }
     handleInOverlay(.escape, as: top.keyHints.flatMap(\.actions).first { $0 == .close || $0 == .stay })

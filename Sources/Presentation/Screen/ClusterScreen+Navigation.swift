@@ -13,7 +13,8 @@ extension ClusterScreen {
     for _ in 0..<min(count, 10_000) { goToPreviousMilestone() }
   }
 
-  /// Goes to `event`, or else to the end of the run. From the end of a simulated branch, returns to the live cluster.
+  /// Goes to `event`, or to the end of the run if `event` is nil. If the cursor is already at the end of a branch that was forked from a
+  /// live cluster, returns to the live cluster.
   mutating func goToEnd(or event: Int?) {
     if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
@@ -36,7 +37,8 @@ extension ClusterScreen {
     }
   }
 
-  /// How many events `L` simulates at the end of the run before giving up. This covers many election timeouts and still feels instant.
+  /// The maximum number of events to simulate while looking for the next milestone. This covers many election timeouts and still feels
+  /// instant.
   private static let eventCountToMilestoneMax = 500
 
   /// Goes to the branch's next milestone. If there is none, steps the simulation until one occurs.
@@ -135,8 +137,8 @@ extension ClusterScreen {
     settle()
   }
 
-  /// The first or last matching event. `counts` holds event numbers minus one. Events are read in batches, because old ones have to be
-  /// recomputed from an earlier state.
+  /// Returns the first event that matches the search text, or the last if searching backwards. `counts` holds event numbers minus one.
+  /// Events are read in batches, because old ones have to be recomputed from a checkpoint.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

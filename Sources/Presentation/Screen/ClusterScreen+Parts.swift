@@ -9,12 +9,12 @@ extension ClusterScreen {
   /// How many events before the cursor the SVG message diagram covers by default.
   private static let diagramEventCount: Int = 100
 
-  /// One part of the screen, cropped to its contents.
+  /// Exports one part of the screen, cropped to its contents.
   ///
   /// - Parameters:
-  ///   - first: The first event whose messages are drawn. The picture becomes as tall as they need. Nil draws the most recent ones.
+  ///   - first: The first event whose messages are drawn. The image grows to fit them. If nil, the most recent messages are drawn.
   ///   - size: The available space.
-  /// - Returns: Nil for a recording, which has no parts.
+  /// - Returns: Nil if the format can't export a single part.
   public func picture(
     _ format: PictureFormat, of part: ScreenPart, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
   ) -> String? {
@@ -40,9 +40,9 @@ extension ClusterScreen {
 }
 
 extension ScreenPart {
-  /// Draws this part from the render context alone, cropped to its contents. It can't draw the race, which needs more state.
+  /// Draws this part of the screen, cropped to its contents. Draws nothing for the race, whose state isn't in the render context.
   ///
-  /// - Parameter growsToFit: Whether the messages may be taller than `size`.
+  /// - Parameter growsToFit: Whether the message diagram may be taller than `size`.
   func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {
     let view: ClusterView = context.cluster
     let height: Int =
@@ -66,7 +66,7 @@ extension ScreenPart {
 }
 
 extension PictureFormat {
-  /// A still picture in this format.
+  /// Renders a single frame as SVG or as plain text.
   func text(of buffer: CellBuffer, theme: Theme, title: String) -> String {
     self == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .matching(theme), title: title) : buffer.picture() + "\n"
   }

@@ -6,10 +6,10 @@ import TerminalUI
 extension ClusterScreen {
   private static let millisecondsPerEvent: Int = 300
   private static let millisecondsPerMilestone: Int = 1200
-  /// Enough for at least 15 minutes of playback.
+  /// The maximum number of events in an exported recording, which is enough for at least 15 minutes of playback.
   private static let recordedEventCountMax: Int = 3000
 
-  /// The screen or one of its parts. A recording covers the whole run.
+  /// Exports the screen or one of its parts. The asciicast format records the whole run instead of a single frame.
   public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? {
     if let part { return picture(format, of: part, from: nil, size: size, glyphs: glyphs, theme: theme) }
     let title: String = scenarioTitle ?? "fastraft"
@@ -20,13 +20,13 @@ extension ClusterScreen {
     }
   }
 
-  /// Where a recording of these events would be cut off, or nil if they all fit.
+  /// Returns where an exported recording of these events would be truncated, or nil if they all fit.
   package static func truncation(ofRecording events: ClosedRange<Int>) -> ExportedText.Truncation? {
     let last: Int = events.lowerBound + recordedEventCountMax
     return last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "3,000 events") : nil
   }
 
-  /// An asciicast that steps through the events, with a marker at each milestone.
+  /// Returns an asciicast recording that steps through the events, with a marker at each milestone.
   public func recording(of events: ClosedRange<Int>, size: Size, theme: Theme, glyphs: GlyphSet) -> ExportedText {
     let title: String = scenarioTitle ?? "fastraft"
     let milestones: [Int: [Milestone]] = Dictionary(grouping: run.milestones, by: \.event)

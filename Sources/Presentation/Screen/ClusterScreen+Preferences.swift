@@ -18,7 +18,7 @@ extension ClusterScreen {
   /// Sets the naming scheme for messages.
   public mutating func use(_ names: MessageNames) { preferences.messageNames = names }
 
-  /// Toggles the naming scheme and shows a notice.
+  /// Switches message names between the Raft paper's and etcd/raft's, and shows a notice.
   mutating func changeNames() {
     use(names == .paper ? .etcd : .paper)
     notice = Notice(
@@ -29,7 +29,7 @@ extension ClusterScreen {
   /// Merges in lesson progress from this session or an earlier one.
   public mutating func remember(_ progress: LessonProgress) { lesson.progress.add(progress) }
 
-  /// Records the progress in a lesson, if it is built in.
+  /// Records the user's progress in a lesson. Progress is tracked only for built-in lessons.
   mutating func saveProgress(in lesson: LessonPane) {
     guard let number = BuiltInLesson.number(ofTitle: lesson.title) else { return }
     let name = BuiltInLesson.all[number - 1].name

@@ -34,12 +34,12 @@ extension ClusterScreen {
     return true
   }
 
-  /// A finished race of the run's proposals, as a web page.
+  /// Races the run's proposals on the fast and classic tracks, and returns the result as a web page.
   public func racePage() -> String { page(of: RaceMode(settled: context()).race) }
 
   private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
 
-  /// The open race, or else a finished race of the run's proposals.
+  /// The race that is open on the screen. If there is none, a new race of the run's proposals is run to the end.
   var race: RaceMode { openRace ?? RaceMode(settled: context()) }
 
   private func page(of race: Race) -> String {
@@ -51,7 +51,8 @@ extension ClusterScreen {
     text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// In `logs FILE` the first word is a part of the screen, but `logs` alone is a file name.
+  /// Splits the arguments of `:export` into an optional screen part and a path. In `logs FILE` the first word is a part, but `logs` alone
+  /// is a path.
   static func partAndPath(_ text: String) -> (part: ScreenPart?, path: String) {
     let words: [String] = firstWordAndRest(text)
     guard words.count == 2, let part = ScreenPart(rawValue: words[0].lowercased()) else { return (nil, path(text)) }

@@ -6,15 +6,15 @@ import TerminalUI
 /// The state of the main screen. Keys change it and ``frame(size:glyphs:)`` draws it. It performs no I/O: it emits ``ScreenEffect``s.
 public struct ClusterScreen: Sendable {
   public internal(set) var run: Run
-  /// The requests that the executable has not taken yet, in order.
+  /// The side effects that the executable has not yet collected, oldest first.
   public internal(set) var effects: [ScreenEffect] = []
   var scenarioTitle: String?
-  /// The state of a live cluster, if the run is one.
+  /// The state of the live cluster, or nil if the run isn't following one.
   var live: LiveState?
   var panes: Panes = Panes()
-  /// The overlays, topmost last. The topmost gets the keys.
+  /// The open overlays. The last one is on top and receives key presses.
   var stack: [any Component] = []
-  /// The reply to the last key.
+  /// The feedback line shown for the last key press.
   var notice: Notice?
   var preferences: Preferences
   var focus: Focus = Focus()
@@ -25,7 +25,7 @@ public struct ClusterScreen: Sendable {
   var input: InputState = InputState()
   var bookmarks: Bookmarks = Bookmarks()
   var cache: FrameCache = FrameCache()
-  /// Shown once the pending export has been written, if it is incomplete.
+  /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
 
   public init(
@@ -40,7 +40,7 @@ public struct ClusterScreen: Sendable {
     self.run = run
     self.preferences = preferences
     scenarioTitle = title
-    // Select a follower, because only a follower's proposal gains from the fast track.
+    // Select a follower initially, because the fast track only speeds up proposals that are made at a follower.
     focus.node = run.nodeIDs.first { $0 != run.leaderID } ?? 1
     if run.isLive {
       let text: String = "Press \(keyName(of: .back)) to go back in time while the cluster runs, and \(keyName(of: .end)) to return."
@@ -51,7 +51,7 @@ public struct ClusterScreen: Sendable {
 
   var keyMap: KeyMap { preferences.keyMap }
 
-  /// Whether deliveries are animated.
+  /// Whether message deliveries are animated.
   public var hasMotion: Bool {
     get { playback.isAnimated }
     set { playback.isAnimated = newValue }
@@ -78,7 +78,7 @@ public struct ClusterScreen: Sendable {
     return playback.motion == nil ? next : min(next ?? .max, Motion.frameMilliseconds)
   }
 
-  /// The position of the topmost overlay that either updates on a timer or covers the whole screen.
+  /// The stack index of the topmost overlay that either updates on a timer or covers the whole screen.
   private var moving: Int? { stack.lastIndex { $0.isWhole || $0.wakeAfterMilliseconds != nil } }
 
   /// Advances playback and animations.
@@ -90,7 +90,7 @@ public struct ClusterScreen: Sendable {
     return advancePlayback(milliseconds: milliseconds) || hasMoved
   }
 
-  /// Presenter mode shows a countdown, so it has to wake every second.
+  /// The time until autoplay needs to update, in milliseconds. Presenter mode shows a countdown, so it updates every second.
   private var autoplayPause: Int { presenter.isOn ? playback.autoplay.countdownMilliseconds : playback.autoplay.wakeAfterMilliseconds }
 
   private mutating func advancePlayback(milliseconds: Int) -> Bool {
@@ -123,7 +123,7 @@ public struct ClusterScreen: Sendable {
     settle()
   }
 
-  /// Stops playback at a violation, so that it doesn't scroll out of view.
+  /// Stops playback at a safety violation, so that the violation doesn't scroll out of view.
   mutating func stopForViolation(_ record: EventRecord) {
     playback.play.isPlaying = false
     guard let violation = record.violations.first else { return }

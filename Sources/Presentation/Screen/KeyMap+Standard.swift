@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension KeyMap {
-  /// The built-in table.
+  /// The default key bindings.
   public static let standard = KeyMap(KeyBinding.table)
 
   /// The name of each action in a configuration file, with its keys and help text.
@@ -9,9 +9,9 @@ extension KeyMap {
     KeyBinding.table.map { ($0.action.name, $0.keys.map(KeyName.text), $0.help) }
   }
 
-  /// The map without conflicts: a key that the user bound is taken away from the action that has it by default.
+  /// Returns the key map with conflicts resolved: if the user bound a key, any other action that has it by default loses it.
   ///
-  /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same place.
+  /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same pane or dialog.
   public func checked() throws(KeyMapError) -> KeyMap {
     for pane in Pane.allCases {
       var owners: [(key: KeyEvent, action: Action)] = []
@@ -48,7 +48,8 @@ extension KeyMap {
     return try map.checked()
   }
 
-  /// In the built-in table, a pane's own binding takes precedence over a general one with the same key.
+  /// Whether the default bindings already give this key to both actions. That isn't a conflict, because a pane's own binding takes
+  /// precedence.
   private func isBuiltIn(_ key: KeyEvent, _ first: Action, _ second: Action) -> Bool {
     let owners = KeyBinding.table.filter { $0.keys.contains(key) }.map(\.action)
     return owners.contains(first) && owners.contains(second)

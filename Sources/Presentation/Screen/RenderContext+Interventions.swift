@@ -13,7 +13,7 @@ extension RenderContext {
   /// The repeat count for small steps such as ticks, capped at 1000.
   var repeatsAtOnce: Int { min(repeats ?? 1, 1000) }
 
-  /// Prompts for a value to propose at the selected node.
+  /// The actions that open a prompt for a value to propose at the selected node.
   var valuePrompt: [ScreenAction] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
 
   /// Prompts for a key to read at the selected node.

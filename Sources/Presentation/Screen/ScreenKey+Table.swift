@@ -199,6 +199,6 @@ extension ClusterScreen {
   /// The type name of the topmost overlay.
   package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
 
-  /// The pane that a small screen shows.
+  /// The pane that is shown below the logs in a small terminal.
   package var visiblePane: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }
 }

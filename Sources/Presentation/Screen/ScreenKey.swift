@@ -18,7 +18,7 @@ extension KeyBinding {
   /// Attaches a handler that reads the render context and returns actions, as a component does.
   func requesting(_ screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]) -> ScreenKey {
     performing { screen, press in
-      // Release the context before the run changes, or the second reference would force a copy of the run.
+      // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
       let asked = screenActions(screen.context(repeats: press.count))
       screen.perform(asked)
     }
@@ -33,6 +33,6 @@ extension KeyBinding {
     }
   }
 
-  /// Marks a binding that a pane handles before it reaches the screen.
+  /// The binding with an empty handler, for keys that a pane handles before they reach the screen.
   var handledByPane: ScreenKey { performing { _, _ in } }
 }

@@ -1,14 +1,14 @@
 import TerminalUI
 
 extension ScreenLayout {
-  /// What the layout depends on besides the size of the terminal.
+  /// The inputs to the layout, other than the size of the terminal.
   struct Requirements {
     var nodeCount: Int
-    /// The fewest rows that the logs need.
+    /// The minimum height of the logs pane.
     var logRows: Int
-    /// The pane that gets the main place below the logs.
+    /// The pane to show in the largest area below the logs.
     var lowerPane: Pane = .messages
-    /// The rows that the lesson's page needs at full width. Nil without a lesson.
+    /// The height of the lesson's page at full terminal width, or nil if no lesson is open.
     var lessonRows: Int?
     var isPresenting: Bool = false
     var enlargesMessages: Bool = false
@@ -16,7 +16,7 @@ extension ScreenLayout {
     var hasLesson: Bool { lessonRows != nil }
   }
 
-  /// A frame, a header and six rows of messages.
+  /// The preferred minimum height of the pane below the logs: its frame, a header and six rows of messages.
   private static let lowerPaneRows: Int = 9
 
   init(size: Size, _ needs: Requirements) {
@@ -38,7 +38,7 @@ extension ScreenLayout {
       (self[.messages], lower) = (free, free)
       return
     }
-    // In a very large cluster the logs scroll, so that the messages keep some rows.
+    // Cap the height of the logs, so that a very large cluster still leaves room for the messages. The logs then scroll.
     var needs: Requirements = needs
     needs.logRows = min(needs.logRows, free.height - (kind == .compact ? 7 : 13))
     if kind == .compact { arrangeCompact(free, needs) } else { arrangeWide(free, needs) }
@@ -65,7 +65,7 @@ extension ScreenLayout {
     if spare >= 4 { timeline = free.takeBottom(1) }
     if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
     if let rows = needs.lessonRows {
-      // Two rows of messages stay visible. A longer page scrolls.
+      // Leave room for two rows of messages. A lesson page that needs more space scrolls.
       self[.lesson] = free.takeBottom(min(max(rows, 4), max(free.height - 5, 5)))
     } else {
       headline = free.takeBottom(spare >= 2 ? 2 : 1)

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// The state behind a terminal screen. It takes keys and elapsed time, produces cells and effects, and performs no I/O.
+/// The model of a terminal screen. It takes key presses and elapsed time, produces frames and side effects, and performs no I/O itself.
 public protocol ScreenModel {
   mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer
   /// Handles a key press, mouse event or paste.

@@ -1,6 +1,6 @@
 import RaftSession
 
-/// A palette command that the screen handles instead of the simulation, with its syntax, completions and handler.
+/// A palette command that is handled by the screen rather than the simulation. Holds the command's syntax, completions and handler.
 package struct ScreenVerb: Sendable {
   /// The context for completing a command's arguments.
   struct CompletionContext {
@@ -58,7 +58,7 @@ extension ScreenVerb {
     }.completing { $0.one(of: [("on", ""), ("off", "")]) }
   }
 
-  /// Creates a command that only real nodes support.
+  /// Creates a fault injection command that works only on a live cluster.
   static func faultVerb(_ name: String, help: String) -> ScreenVerb {
     ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }
   }

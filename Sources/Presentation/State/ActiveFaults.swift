@@ -2,8 +2,8 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// The faults injected from this screen that are still active. They are tracked here because no event shows them: a paused node just goes
-/// silent.
+/// The faults that the user has injected into a live cluster and that are still active. They are tracked here because no event reveals
+/// them: a paused node just goes silent.
 struct ActiveFaults: Hashable, Sendable {
   private var paused: Set<NodeID> = []
   private var stalled: Set<NodeID> = []

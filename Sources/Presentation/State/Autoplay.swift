@@ -13,7 +13,7 @@ struct Autoplay: Hashable, Sendable {
   private static let millisecondsAMilestone = 2400.0
   /// The base pause for a page of text, before adding time for each word.
   private static let millisecondsAText = 1500.0
-  /// Slow readers manage about 200 words per minute.
+  /// The reading time per word. It corresponds to 200 words per minute, which suits slow readers.
   private static let millisecondsAWord = 300.0
   /// The extra pause for a question.
   private static let millisecondsAQuestion = 5000.0

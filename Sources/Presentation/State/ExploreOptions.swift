@@ -10,7 +10,7 @@ struct ExploreOptions: Hashable, Sendable {
   static let settings: [(name: String, help: String)] =
     OnwardBounds.Setting.allCases.map { ($0.rawValue, $0.help) } + [("states", "the maximum number of states to visit")]
 
-  /// More states than this would not fit in memory on most machines.
+  /// The allowed range for the state limit. More states would not fit in memory on most machines.
   static let statesRange = 1...2_000_000
 
   init() {}

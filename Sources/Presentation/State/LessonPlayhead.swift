@@ -6,7 +6,7 @@ struct LessonPlayhead: Hashable, Sendable {
   let interval: Int
   private var remaining: Int
 
-  /// The target duration of the whole sequence.
+  /// The target time, in milliseconds, for playing all the events between two pages.
   private static let wayMilliseconds = 7000
   /// The allowed range of ``interval``.
   private static let stay = 100...1100
@@ -37,8 +37,8 @@ enum LessonNavigation: Hashable, Sendable {
   case playOn
   /// Play the events up to the next page. If they are already playing, pause.
   case playOrPause
-  /// Advance by one event, or to the next page.
+  /// Advance by one event, or turn to the next page if no events remain before it.
   case oneEvent
-  /// Go back one event, or to the previous page if a page is showing.
+  /// Go back one event, or turn to the previous page if the cursor is at the current page's first event.
   case back
 }

@@ -12,7 +12,7 @@ public struct LiveState: Sendable {
   public var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
   public var acceptsFaults: Bool
-  /// The latest report from each connected server on which track it uses.
+  /// Each connected server's latest report on whether it proposes on the fast or the classic track.
   package var trackReports: [NodeID: TrackReport] = [:]
   /// The faults injected from this screen that are still active.
   var faults = ActiveFaults()
@@ -24,7 +24,7 @@ public struct LiveState: Sendable {
   private(set) var history: MessageHistory = MessageHistory()
   /// The last event that was scanned for ``lines``.
   private var lastEvent = 0
-  /// Limits the size of the run.
+  /// Discards old events to limit the size of the run.
   package var retention: LiveHistory = LiveHistory()
   /// Whether the user has been notified that old events are discarded.
   var hasAnnouncedDiscarding: Bool = false
@@ -36,14 +36,14 @@ public struct LiveState: Sendable {
   /// The maximum number of events to scan per update, and of lines to keep.
   private static let (eventCountMax, lineCountMax) = (1000, 100)
 
-  /// Carries the screen's own state over from the previous value.
+  /// Copies the fields that the screen maintains, such as the event lines and the active faults, from the previous state.
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
     (isHeld, lines, lastEvent, faults) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.faults)
     (history, retention, hasAnnouncedDiscarding) = (before.history, before.retention, before.hasAnnouncedDiscarding)
   }
 
-  /// Forgets everything that refers to an event by its number.
+  /// Clears everything that refers to events by number. Called after old events have been discarded.
   mutating func forgetEvents() { (lines, history, lastEvent) = ([], MessageHistory(), 0) }
 
   /// Scans the events that were appended since the last call.
@@ -56,7 +56,7 @@ public struct LiveState: Sendable {
     lastEvent = run.eventCount
   }
 
-  /// One sentence for each group of followers that report the same choice.
+  /// Returns sentences that say which track the followers propose on and why. Followers with identical reports share a sentence.
   func trackChoices(in run: Run, startingWith selected: NodeID) -> [String] {
     let followers: [NodeID] = trackReports.keys.filter { run.cluster.running($0)?.replica.role != .leader }.sorted()
     var seen: Set<TrackReport> = []

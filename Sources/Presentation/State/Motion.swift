@@ -1,10 +1,10 @@
 import RaftSession
 import RaftSimulation
 
-/// The animation of a delivery: the message moves to its receiver, and then its effects appear.
+/// The animation of a message delivery: the message moves to its receiver, and then its effects appear.
 ///
-/// The run has already taken the step, and only the display is delayed. The animation is shorter than the gap between key presses, and any
-/// key cancels it.
+/// The run has already taken the step, and only the display is delayed. The animation is shorter than the typical gap between key presses,
+/// and any key cancels it.
 struct Motion: Sendable {
   /// The run before the step.
   let before: Run
@@ -15,9 +15,9 @@ struct Motion: Sendable {
 
   /// The time between frames, in milliseconds.
   static let frameMilliseconds = 40
-  /// The default and maximum duration.
+  /// The default duration of an animation, which is also the maximum.
   static let usualMilliseconds = 240
-  /// A shorter animation would not be visible.
+  /// The minimum duration of an animation. A shorter one would not be visible.
   private static let leastMilliseconds = 80
 
   /// Returns nil if the event delivered no message or only a heartbeat, or if there is too little time to animate it.
@@ -28,7 +28,7 @@ struct Motion: Sendable {
     duration = min(milliseconds, Self.usualMilliseconds)
   }
 
-  /// The progress, from 0 to 1.
+  /// The animation's progress, from 0 to 1.
   var part: Double { Double(elapsed) / Double(duration) }
 
   /// Advances the animation.
@@ -43,6 +43,6 @@ struct Motion: Sendable {
 /// The position of an animated message.
 struct MessagePosition: Hashable, Sendable {
   var message: MessageNumber
-  /// The progress, from 0 to 1.
+  /// The fraction of the way from the sender to the receiver, from 0 to 1.
   var part: Double
 }

@@ -1,9 +1,9 @@
 /// A part of the main screen. Tab visits the panes in this order.
 public enum Pane: Int, CaseIterable, Hashable, Sendable {
   case logs, messages, votes, events
-  /// Present only while a lesson is open.
+  /// The lesson text, which is shown only while a lesson is open.
   case lesson
-  /// Never has the focus.
+  /// The diagram of the nodes. It can't be focused, so Tab skips it.
   case cluster
 
   public var title: String {

@@ -1,7 +1,7 @@
 import RaftTraces
 import TerminalUI
 
-/// Lists the runs of a trace, such as one per test, with the verdict on each.
+/// Lists the runs in a trace file, such as one per test, and shows whether each has a violation.
 struct TraceRunsOverlay: ListComponent {
   static let place: String = "the list of runs"
   static let allKeyHints: [KeyHintSpec] =

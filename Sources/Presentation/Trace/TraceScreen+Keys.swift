@@ -6,7 +6,7 @@ import TerminalUI
 extension TraceScreen {
   private static let paneActions: [Action] = [.rowDown, .rowUp, .changeLook, .zoomIn, .zoomOut, .olderIndexes, .newerIndexes]
 
-  /// The actions that work on a trace, with their help where it differs from the simulation's.
+  /// The actions that work on a trace, each with its help text. An empty string means that the simulation's help text applies.
   private static let actions: [Action: String] = [
     .forward: "Step forward one event.", .back: "", .nextMilestone: "Jump to the next election, commit, crash or violation.",
     .previousMilestone: "Jump to the previous election, commit, crash or violation.", .start: "",
@@ -119,7 +119,7 @@ extension TraceScreen {
     return true
   }
 
-  /// Wraps around at the ends of the run.
+  /// Goes to the next or previous event that matches the search text, wrapping around at the ends of the run.
   mutating func search(direction: Int) {
     let text: String = input.searchText
     guard !text.isEmpty else { return report(problem: "Press \(keyMap.name(of: .search)) to search first.") }

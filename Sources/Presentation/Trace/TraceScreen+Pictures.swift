@@ -15,9 +15,9 @@ extension TraceScreen {
     return format.text(of: canvas.buffer.trimmed(), theme: theme, title: "\(title): clients")
   }
 
-  /// The screen or one of its parts. A recording leads up to the current step.
+  /// Exports the screen or one of its parts. The asciicast format records the events that lead up to the current one.
   ///
-  /// - Parameter first: The first step of a recording, or the first whose messages are drawn.
+  /// - Parameter first: The first event to record, or the first event whose messages are drawn.
   public func picture(_ format: PictureFormat, of part: ScreenPart?, from first: Int?, size: Size, glyphs: GlyphSet, theme: Theme) -> String
   {
     var screen: TraceScreen = self

@@ -7,7 +7,7 @@ import TerminalUI
 
 /// The main screen for traces from other programs. It has the panes, overlays and keys of ``ClusterScreen``, but no simulation.
 public struct TraceScreen: ScreenModel {
-  /// A placeholder, because components require a `Run`. They do not read it while the context has a trace.
+  /// A placeholder for the `Run` that the render context requires. Components ignore it when the context has a trace.
   private static let emptyRun: Run = Run(settings: ClusterSettings(nodeCount: 1, seed: 1, fastPath: false))
 
   let title: String
@@ -16,7 +16,7 @@ public struct TraceScreen: ScreenModel {
   public private(set) var step: Int = 0
   /// Whether the screen moves to new events as they arrive.
   var isFollowing: Bool = true
-  /// Whether the input is still growing.
+  /// Whether the traced program is still writing output.
   private(set) var isLive: Bool = false
   public var isPresenting: Bool = false
   var preferences: Preferences
@@ -28,12 +28,12 @@ public struct TraceScreen: ScreenModel {
   var marks: [Character: (run: Int, step: Int)] = [:]
   var notice: Notice?
   var effects: [ScreenEffect] = []
-  /// Whether the picture that is being exported is the client history.
+  /// Whether the pending export is of the client history instead of the screen.
   var exportsClients: Bool = false
-  /// Shown once the pending export has been written, if it is incomplete.
+  /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
 
-  /// Opens at the first step that breaks a rule, or else at the end.
+  /// Creates a screen positioned at the first event that violates a rule, or at the end of the trace if there is none.
   ///
   /// - Precondition: There is at least one run.
   public init(
@@ -68,7 +68,7 @@ public struct TraceScreen: ScreenModel {
     showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for the rule and its lesson.")
   }
 
-  /// Goes to a step on the user's request. Going to the very end resumes following.
+  /// Moves to an event at the user's request. Moving to the end of a trace with no violations resumes following new events.
   public mutating func seek(to target: Int, run number: Int? = nil) {
     runNumber = min(max(number ?? runNumber, 0), runs.count - 1)
     notice = nil
@@ -86,7 +86,9 @@ public struct TraceScreen: ScreenModel {
 
   mutating func showNotice(_ text: String) { notice = Notice(text: text, kind: .information) }
 
-  /// - Parameter width: The width of the logs.
+  /// Builds the render context for the current event.
+  ///
+  /// - Parameter width: The width of the logs pane.
   func context(width: Int = 0) -> RenderContext {
     let indexes: ClosedRange<LogIndex> = panes.logs.window(width: width, lastIndex: run.lastIndex(at: step))
     var context: RenderContext = RenderContext(run: Self.emptyRun, selectedNode: focus.node, keys: keyMap)

@@ -44,7 +44,7 @@ extension TranscriptFrame {
     return line
   }
 
-  /// The pending messages and storage work, oldest first, as `deliver-msgs` and the storage threads would process them.
+  /// Describes the pending messages and storage work, in the order in which `deliver-msgs` and the storage threads would process them.
   func waiting(in environment: InteractionEnvironment) -> StyledText {
     let threads = environment.nodes.flatMap { node in
       [(node.appendWork.count, "append"), (node.applyWork.count, "apply")].filter { $0.0 > 0 }.map { "\(node.id) has \($0.0) to \($0.1)" }

@@ -1,7 +1,8 @@
 import RaftTranscripts
 import TerminalUI
 
-/// The state of `fastraft transcript --open`, which steps through an interaction file and shows the cluster after each directive.
+/// The screen for `fastraft transcript --open`, which steps through an etcd/raft test transcript and shows the cluster after each
+/// directive.
 public struct TranscriptScreen: ScreenModel, Sendable {
   private var viewer: TranscriptViewer
   /// The help's scroll position, or nil if the help is closed.

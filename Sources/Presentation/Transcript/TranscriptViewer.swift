@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Steps through the directives of an interaction file. It works like a ``Component``, but has no run to draw from.
+/// Steps through the directives of an etcd/raft test transcript. It works like a ``Component``, but doesn't need a `Run`.
 struct TranscriptViewer: Sendable {
   static let keyHints = [
     KeyHintSpec(.forward, label: "next"), KeyHintSpec(.back, label: "back"), KeyHintSpec(.start, .end, label: "start, end"),
@@ -46,7 +46,7 @@ struct TranscriptViewer: Sendable {
     (canvas, firstLine) = (frame.canvas, frame.firstLine)
   }
 
-  /// The next frame clamps the position to the end of the output.
+  /// Scrolls the output. The position is clamped to the end of the output when the next frame is drawn.
   mutating func scroll(by lines: Int) { firstLine = max((firstLine ?? 0) + lines, 0) }
 
   private mutating func go(to step: Int) {

@@ -4,12 +4,12 @@ extension CellBuffer {
     lines(trimming: trimsLines ? " " : nil) { cell in cell.isContinuation ? "" : String(cell.character) }
   }
 
-  /// Renders each cell's role as its ``StyleRole/letter``, with `.` for plain text. Trailing dots are removed.
+  /// Renders each cell's style role as its ``StyleRole/letter``, with `.` for plain text. Trailing dots are removed.
   public func rolePicture() -> String {
     lines(trimming: StyleRole.text.letter) { cell in String(cell.style.role.letter) }
   }
 
-  /// Renders each cell's surface role as its letter, with `.` for cells that have no surface.
+  /// Renders the style role of each cell's background as a letter, with `.` for cells that have none.
   public func surfacePicture() -> String {
     lines(trimming: StyleRole.text.letter) { cell in String(cell.style.surface?.letter ?? StyleRole.text.letter) }
   }

@@ -1,5 +1,5 @@
 extension CellBuffer {
-  /// Fills a rectangle with `character`, replacing the previous contents, including the surface.
+  /// Fills a rectangle with `character`, replacing the previous contents, including the background.
   public mutating func fill(_ rect: Rect, _ style: Style = .text, with character: Character = " ") {
     let area = rect.intersection(bounds)
     let glyph = CellGlyph.glyphs(of: character).first { $0.width == 1 } ?? .replacement
@@ -24,7 +24,7 @@ extension CellBuffer {
     draw(glyphs.bottomRight, style, over: Rect(x: rect.maxX - 1, y: rect.maxY - 1, width: 1, height: 1))
   }
 
-  /// Draws a character in every cell of a rectangle, preserving each cell's surface. Used for divider lines and gauges.
+  /// Draws a character in every cell of a rectangle, preserving each cell's background. Used for divider lines and gauges.
   public mutating func draw(_ character: Character, _ style: Style, over rect: Rect) {
     guard let glyph = CellGlyph.single(character), glyph.width == 1 else {
       for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }

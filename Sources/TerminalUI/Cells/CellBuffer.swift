@@ -63,7 +63,7 @@ public struct CellBuffer: Hashable, Sendable {
     if let selected = part.selection { selection = Point(x: origin.x + selected.x, y: origin.y + selected.y) }
   }
 
-  /// Stores a glyph at an in-bounds position, keeping the cell's surface if the style has none. Overwriting one half of a wide character
+  /// Stores a glyph at an in-bounds position, keeping the cell's background if the style has none. Overwriting one half of a wide character
   /// blanks the other half.
   mutating func place(_ glyph: CellGlyph, _ style: Style, x: Int, y: Int) {
     for column in x..<x + glyph.width { blankPartner(ofColumn: column, row: y) }
@@ -90,8 +90,8 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// Sets every cell in `area`, which must be in bounds, to a single-column `cell`. If `cell` has no surface, each position keeps its
-  /// existing one.
+  /// Sets every cell in `area`, which must be in bounds, to a single-column `cell`. If `cell` has no background, each position keeps its
+  /// own.
   mutating func overlay(_ area: Rect, with cell: Cell) {
     for y in area.y..<area.maxY {
       for x in area.x..<area.maxX {

@@ -22,11 +22,8 @@ public struct GlyphSet: Hashable, Sendable {
 
   /// `→`, between the sender and receiver of a message.
   public var arrowRight: String { show("→") }
-  /// `←`
   public var arrowLeft: String { show("←") }
-  /// `↑`
   public var arrowUp: String { show("↑") }
-  /// `↓`
   public var arrowDown: String { show("↓") }
   /// `▸`, which marks the selected row.
   public var pointer: String { show("▸") }
@@ -60,9 +57,9 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchThrough: String { show("│") }
   /// `├`, a branch that is followed by siblings.
   public var branchTee: String { show("├") }
-  /// The frame of the leader's box.
+  /// The double-line border that marks the leader's box.
   public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
-  /// A check mark that cannot be mistaken for a value. Its ASCII fallback is two columns wide.
+  /// A check mark for use next to log values. Its fallback is `ok`, because the usual `y` could be mistaken for a value.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
@@ -86,7 +83,7 @@ public struct GlyphSet: Hashable, Sendable {
     return result
   }
 
-  /// Rewrites `x₁₂` as `x:12`.
+  /// Replaces subscript digits with ASCII, so that `x₁₂` becomes `x:12`.
   private static func withoutLowDigits(_ text: String) -> String {
     var (result, wasLow) = ("", false)
     for scalar in text.unicodeScalars {
@@ -97,7 +94,7 @@ public struct GlyphSet: Hashable, Sendable {
     return result
   }
 
-  /// A `·` between digits means multiplication and becomes `*`. The usual replacement, `.`, would turn `3·5` into 3.5.
+  /// Returns the ASCII replacement for one character. A `·` between digits becomes `*`, because the usual `.` would turn `3·5` into 3.5.
   private func asciiReplacement(for characters: [Character], at index: Int) -> String {
     let character = characters[index]
     // Control characters would otherwise be drawn as U+FFFD, which isn't ASCII.

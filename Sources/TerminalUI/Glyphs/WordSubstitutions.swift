@@ -6,10 +6,10 @@ public struct WordSubstitutions: Hashable, Sendable {
   /// The common prefix of all keys. Most text doesn't contain it and can be skipped quickly.
   private let beginning: [UInt8]
 
-  /// No substitutions.
+  /// An empty table, which leaves all text unchanged.
   public static let none = WordSubstitutions([:])
 
-  /// Keys must consist of ASCII letters only.
+  /// Creates a table. Its keys must consist of ASCII letters only.
   public init(_ words: [String: String]) {
     self.words = words
     let first = words.keys.min() ?? ""

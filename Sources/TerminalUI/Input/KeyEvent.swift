@@ -29,6 +29,6 @@ public enum KeyEvent: Hashable, Sendable {
   case paste(String)
   /// The terminal was resized to the given size.
   case resize(Size)
-  /// Delivered only if mouse reporting is enabled.
+  /// A mouse event. Delivered only if mouse reporting is enabled.
   case mouse(MouseEvent)
 }

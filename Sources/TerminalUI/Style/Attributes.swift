@@ -4,11 +4,11 @@ public struct Attributes: OptionSet, Hashable, Sendable {
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// In the log matrix, marks committed entries.
+  /// Bold text. In the logs pane, it marks committed entries.
   public static let bold = Attributes(rawValue: 1)
-  /// In the log matrix, marks entries changed by the current event.
+  /// Underlined text. In the logs pane, it marks entries written by the current event.
   public static let underline = Attributes(rawValue: 2)
-  /// Swaps foreground and background. Reserved for the cursor.
+  /// Swaps the foreground and background colours.
   public static let reverse = Attributes(rawValue: 4)
   public static let dim = Attributes(rawValue: 8)
 

@@ -1,10 +1,10 @@
-/// The semantic style of a cell: its role, the role of its background surface, and any extra attributes.
+/// The semantic style of a terminal cell: the roles of its text and background, and any extra attributes.
 public struct Style: Hashable, Sendable {
-  /// Determines the foreground.
+  /// The role that determines the foreground colour.
   public var role: StyleRole
-  /// Determines the background for text on a surface such as the status bar. If nil, writing preserves the cell's existing surface.
+  /// The role that determines the background, such as the status bar. If nil, writing text preserves the cell's existing background.
   public var surface: StyleRole?
-  /// Added to the attributes that the theme assigns to the role.
+  /// Attributes to apply in addition to those that the theme assigns to the role.
   public var attributes: Attributes
 
   public init(_ role: StyleRole, _ attributes: Attributes = [], on surface: StyleRole? = nil) {
@@ -15,6 +15,6 @@ public struct Style: Hashable, Sendable {
 
   public static let text = Style(.text)
 
-  /// Returns this style with a different surface.
+  /// Returns this style with a different background role.
   public func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
 }

@@ -34,11 +34,11 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   case leaderApproved = "leader-approved"
   /// An entry that conflicts with the leader's log.
   case conflict
-  /// Committed on the fast track.
+  /// An entry that was committed on the fast track.
   case committedFast = "committed-fast"
-  /// Committed on the classic track.
+  /// An entry that was committed on the classic track.
   case committedClassic = "committed-classic"
-  /// An index with no entry.
+  /// A log index with no entry.
   case missing
   /// A node's applied index.
   case applied
@@ -68,7 +68,7 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   case tallyPending = "tally-pending"
   /// Missing votes.
   case tallyEmpty = "tally-empty"
-  /// A threshold that has been reached.
+  /// A quorum threshold that has been reached.
   case reached
   /// The number of votes still needed to reach a threshold.
   case shortfall
@@ -103,13 +103,13 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   /// An error or a safety violation.
   case error
 
-  // Optional roles. A theme that does not define one gets its fallback.
+  // The remaining roles are optional. If a theme doesn't define one, the style of its `fallback` role is used.
 
-  /// The surface behind a self-approved entry.
+  /// The background of a self-approved entry.
   case slot
   /// A second value that competes for an index on the fast track.
   case rival
-  /// The entries of a term in a classic cluster. The colours repeat after four terms.
+  /// Log entries in a classic Raft cluster are coloured by term. The colours repeat every four terms.
   case term1 = "term-1"
   case term2 = "term-2"
   case term3 = "term-3"

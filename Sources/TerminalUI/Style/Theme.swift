@@ -22,8 +22,8 @@ public struct Theme: Hashable, Sendable {
 
   /// Resolves a style to concrete colours and attributes at the given colour depth.
   ///
-  /// The surface, if any, supplies the background. Text inherits reverse and underline from its surface, but not bold. If neither the role
-  /// nor the surface sets a colour, that of the `text` role is used.
+  /// The style's `surface` role, if any, supplies the background, and the text inherits reverse and underline from it, but not bold.
+  /// Colours that neither role sets come from the `text` role.
   public func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
     let look = self[style.role]
     let ground = self[style.surface ?? style.role]

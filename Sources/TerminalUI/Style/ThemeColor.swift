@@ -1,10 +1,10 @@
 /// A theme colour, with one value per colour depth. A nil value selects the terminal's default colour.
 public struct ThemeColor: Hashable, Sendable {
-  /// For terminals with 24-bit colour.
+  /// The colour to use on terminals with 24-bit colour.
   public var trueColor: RGB?
   /// The xterm palette index, for terminals with 256 colours.
   public var indexed: UInt8?
-  /// For terminals with 16 colours.
+  /// The colour to use on terminals with 16 colours.
   public var ansi: ANSIColor?
 
   public init(trueColor: RGB?, indexed: UInt8?, ansi: ANSIColor?) {

@@ -1,7 +1,7 @@
 /// Horizontal text alignment.
 public enum Alignment: Hashable, Sendable, CaseIterable {
   case left
-  /// If the padding is odd, the extra column goes on the right.
+  /// Centres the text. If the padding is odd, the extra column goes on the right.
   case center
   case right
 }

@@ -1,14 +1,14 @@
 /// The content of one cell, or two for a wide character: a spacing scalar and its combining marks.
 struct CellGlyph: Hashable, Sendable {
-  /// Never a control character, and never wider than ``width``.
+  /// The character to draw. It is never a control character, and never wider than ``width``.
   var character: Character
-  /// One or two columns.
+  /// The width in terminal columns, either 1 or 2.
   var width: Int
 
   /// Replaces unprintable scalars: control characters, unassigned code points and private-use code points.
   static let replacement = CellGlyph(character: "\u{FFFD}", width: 1)
 
-  /// Combining marks beyond this limit are dropped. Terminals store only a few per cell, but a payload can contain any number.
+  /// The maximum number of combining marks to keep. Terminals store only a few per cell, but user data can contain any number.
   static let marksMax = 4
 
   /// Returns the glyphs that display a character. There is almost always exactly one.
@@ -56,7 +56,7 @@ struct CellGlyph: Hashable, Sendable {
   private mutating func add(mark: Unicode.Scalar) {
     var scalars = String.UnicodeScalarView(character.unicodeScalars)
     scalars.append(mark)
-    // Drop a mark that doesn't form a single grapheme cluster with its base.
+    // Drop a combining mark that doesn't form a single grapheme cluster with its base character.
     let text = String(scalars)
     if text.count == 1 { character = Character(text) }
   }

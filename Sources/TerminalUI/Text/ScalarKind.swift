@@ -1,12 +1,12 @@
 /// How a Unicode scalar is laid out in the cell grid.
 enum ScalarKind: Hashable, Sendable {
-  /// Occupies one or two columns.
+  /// A scalar that occupies one or two columns.
   case spacing(width: Int)
-  /// Combines with the preceding scalar.
+  /// A mark that combines with the preceding scalar.
   case mark
-  /// Invisible and zero-width, so it is omitted.
+  /// An invisible, zero-width scalar, which is omitted.
   case dropped
-  /// Must not be sent to the terminal unchanged.
+  /// A scalar that must not be sent to the terminal unchanged, such as a control character.
   case unshowable
 
   /// Classifies a scalar by its general category and width.

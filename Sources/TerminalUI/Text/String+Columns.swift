@@ -7,7 +7,8 @@ extension Substring {
   public var columns: Int { String(self).columns }
 }
 
-// These are not generic over `StringProtocol`, because other modules would call them unspecialized, thousands of times per frame.
+// This extends `String` rather than `StringProtocol` for speed: other modules would call generic versions unspecialized, thousands of times
+// per frame.
 extension String {
   /// The display width in terminal columns. Takes O(n) time.
   public var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }

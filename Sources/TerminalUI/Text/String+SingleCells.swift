@@ -1,5 +1,5 @@
 extension Unicode.Scalar {
-  /// Whether this scalar always occupies one column and never combines with others like it. True for printable ASCII, subscript digits, and
+  /// Whether this scalar is known to occupy one column and not to combine with its neighbours. True for printable ASCII, subscript digits,
   /// box-drawing characters, arrows and punctuation, which make up almost all of the UI.
   var isSingleCell: Bool {
     switch value {

@@ -1,11 +1,11 @@
 /// A progress bar for votes, showing how many are received, in flight and missing.
 public struct Gauge: Hashable, Sendable {
-  /// The number received.
+  /// The number of votes received.
   public var filled: Int
-  /// The number in flight.
+  /// The number of votes in flight.
   public var pending: Int
   public var total: Int
-  /// The role of the filled part.
+  /// The style role of the part of the bar that shows received votes.
   public var role: StyleRole
 
   public init(filled: Int, pending: Int = 0, total: Int, role: StyleRole = .tallyFilled) {

@@ -1,6 +1,6 @@
 /// The row of key hints at the bottom of the screen. Trailing hints that don't fit completely are omitted.
 public struct KeyHintBar: Hashable, Sendable {
-  /// Ordered from most to least useful.
+  /// The hints, ordered from most to least useful.
   public var hints: [KeyHint]
 
   public init(_ hints: [KeyHint]) { self.hints = hints }

@@ -1,8 +1,8 @@
 /// A titled border around a pane.
 public struct Panel: Hashable, Sendable {
-  /// Shown in the top border.
+  /// The title, which is shown in the top border.
   public var title: StyledText
-  /// Shown at the right of the bottom border, for example to give the position in a list.
+  /// Text shown at the right end of the bottom border, such as the position in a list.
   public var note: StyledText
   /// Whether the pane has keyboard focus.
   public var isFocused: Bool

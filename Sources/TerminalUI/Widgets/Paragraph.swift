@@ -1,6 +1,6 @@
 /// Text that is word-wrapped to the available width.
 public struct Paragraph: Hashable, Sendable {
-  /// Newlines force a line break.
+  /// The text to wrap. Newlines force a line break.
   public var text: StyledText
   /// The indentation of continuation lines, in columns.
   public var hangingIndent: Int

@@ -1,9 +1,9 @@
 import Platform
 
-/// A destination that the user named. Every write of such a file goes through here, so that nothing is overwritten by accident: creating is
-/// exclusive, and replacing is a separate call.
+/// An output file named by the user. All writes to such files use this type, so that nothing is overwritten by accident: ``create(_:)``
+/// fails if the file exists, and ``replace(with:)`` must be called explicitly.
 public struct OutputFile: Hashable, Sendable {
-  /// The expanded path.
+  /// The file's path, with any leading `~` expanded.
   public let path: String
 
   /// Validates the name without touching the file system.
@@ -13,7 +13,8 @@ public struct OutputFile: Hashable, Sendable {
     path = UserPath.expanded(name, environment: environment)
   }
 
-  /// Why the file can't be created right now, or nil. Existing pipes and devices are not obstacles.
+  /// The reason why the file can't be created right now, or nil if it can. An existing pipe or device is fine, because it is written
+  /// directly.
   public var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }
@@ -28,7 +29,7 @@ public struct OutputFile: Hashable, Sendable {
   /// Creates the file, and removes it again if writing fails. Pipes and devices are written directly.
   public func create(_ text: String) throws(OutputFileError) {
     if let obstacle { throw obstacle }
-    // O_EXCL closes the race with a process that creates the file after the check.
+    // O_EXCL prevents overwriting a file that another process creates after the check above.
     var descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
     let isNew = descriptor >= 0
     if !isNew && errno == EEXIST {
@@ -66,7 +67,7 @@ public struct OutputFile: Hashable, Sendable {
     return (descriptor, String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self))
   }
 
-  /// Writes and closes. A full disk may only be reported by `close`.
+  /// Writes the text and closes the file. Checks the result of `close` too, because a full disk may be reported only then.
   private static func write(_ text: String, to descriptor: Int32) -> Bool {
     let isWhole = SystemFile.write(text, to: descriptor)
     return close(descriptor) == 0 && isWhole
@@ -79,7 +80,7 @@ public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible 
   case nameIsHidden
   case exists
   case isDirectory
-  /// A dangling symbolic link.
+  /// The path is a dangling symbolic link.
   case leadsNowhere
   /// A system call failed.
   case refused

@@ -1,21 +1,21 @@
 import Platform
 
-/// Autosave: one scenario file per branch in `$XDG_STATE_HOME/fastraft`, so that a crash or a closed terminal loses nothing.
+/// The autosave files: one scenario file per branch in `$XDG_STATE_HOME/fastraft`, so that a crash or a closed terminal loses no work.
 ///
-/// Each file is locked while its process runs, which distinguishes it from a file that was left behind.
+/// Each file is locked while its process runs, so an unlocked file must be left over from an earlier session.
 public struct SessionFiles {
   private let directory: String?
   private let stem: String
   private var descriptors: [Int: Int32] = [:]
   private var current: Int?
 
-  /// Without a home directory, nothing is saved.
+  /// Locates the autosave directory. If there is no home directory, nothing is saved.
   public init(environment: (String) -> String?) {
     directory = Self.directory(environment: environment)
     stem = "session-\(getpid())"
   }
 
-  /// Nil without a home directory.
+  /// Returns the directory for autosave and state files, or nil if there is no home directory.
   public static func directory(environment: (String) -> String?) -> String? {
     let configured = environment("XDG_STATE_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
     let home = environment("HOME").flatMap { $0.hasPrefix("/") ? $0 + "/.local/state" : nil }
@@ -35,7 +35,7 @@ public struct SessionFiles {
     if descriptors[branch] == nil {
       try? FileManager.default.createDirectory(
         atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-      // O_NOFOLLOW: never write through a planted symbolic link.
+      // O_NOFOLLOW prevents writing through a symbolic link that someone else put at this path.
       let descriptor = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0o600)
       guard descriptor >= 0 else { return }
       flock(descriptor, LOCK_EX | LOCK_NB)
@@ -61,9 +61,10 @@ public struct SessionFiles {
     current = nil
   }
 
-  /// Renames the files of sessions that ended without saving, so that each is offered only once. They are never deleted.
+  /// Renames the autosave files of sessions that ended without saving, so that the user is asked to resume each only once. The files are
+  /// never deleted.
   ///
-  /// - Returns: The newest of them.
+  /// - Returns: The new path of the most recent file, if any.
   public static func takeLeft(environment: (String) -> String?) -> String? {
     guard let directory = directory(environment: environment) else { return nil }
     let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
@@ -87,7 +88,7 @@ public struct SessionFiles {
     #else
       let time = entry.st_mtim
     #endif
-    // Process IDs are reused, so the time keeps the name unique.
+    // Include the modification time in the name, because process IDs are reused.
     let new = "\(start)\(time.tv_sec)-\(name)"
     guard rename(path, new) == 0 else { return nil }
     return (new, Int(time.tv_sec) * 1_000_000 + Int(time.tv_nsec) / 1000)

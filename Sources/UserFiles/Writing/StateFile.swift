@@ -5,13 +5,13 @@ public struct StateFile {
   private let directory: String?
   private let name: String
 
-  /// Without a home directory, nothing is saved.
+  /// Locates the state file. If there is no home directory, nothing is saved.
   public init(named name: String, environment: (String) -> String?) {
     directory = SessionFiles.directory(environment: environment)
     self.name = name
   }
 
-  /// Empty if there is no file.
+  /// Returns the file's contents, or an empty string if it can't be read.
   public func read() -> String {
     guard let directory, let data = FileManager.default.contents(atPath: "\(directory)/\(name)") else { return "" }
     return String(decoding: data, as: UTF8.self)

@@ -24,6 +24,8 @@ struct ClusterDrawing {
     canvas.writeLegend(key + [StyledText("▸ selected", .dim)], below: rect)
   }
 
+  /// Draws the nodes and the messages in flight.
+  ///
   /// - Returns: The number of in-flight messages that did not fit.
   func draw(in room: Rect, on canvas: inout Canvas) -> Int {
     guard let geometry = ClusterGeometry(view, in: room) else {

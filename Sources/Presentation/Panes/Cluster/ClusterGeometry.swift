@@ -2,16 +2,16 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Places the nodes' boxes: in a ring, or on either side of a dividing wall while the network is partitioned.
+/// Places the nodes' boxes: in a ring, or grouped by side while the network is partitioned.
 struct ClusterGeometry {
   private(set) var boxes: [NodeID: Rect] = [:]
-  /// The area of each side of a partition. A dividing line (a "wall") separates adjacent sides.
+  /// The area of each side of a partition. A vertical line separates adjacent sides.
   private(set) var sides: [Rect] = []
 
   static let boxHeight: Int = 3
   private static let boxWidths: [Int] = [13, 11]
 
-  /// Nil if the boxes do not fit.
+  /// Lays out the boxes, or returns nil if they don't fit in `room`.
   init?(_ view: ClusterView, in room: Rect) {
     for width in Self.boxWidths {
       let fits: Bool =
@@ -21,7 +21,8 @@ struct ClusterGeometry {
     return nil
   }
 
-  /// Clockwise from the top: a top band, one box at the right, a bottom band, one box at the left.
+  /// Places the boxes clockwise: a row at the top, one box on the right, a row at the bottom and one box on the left. Returns whether they
+  /// fit.
   private mutating func placeRing(_ nodes: [NodeID], _ width: Int, in room: Rect) -> Bool {
     let bands: [Int: (top: Int, bottom: Int)] = [
       1: (1, 0), 2: (1, 1), 3: (1, 2), 4: (1, 1), 5: (1, 2), 6: (2, 2), 7: (2, 3), 8: (3, 3), 9: (3, 4), 10: (4, 4),
@@ -44,7 +45,8 @@ struct ClusterGeometry {
     return true
   }
 
-  /// Each side gets a vertical strip under its caption. Boxes alternate between the strip's edges, which leaves room for messages.
+  /// Gives each side of the partition a vertical strip, and returns whether they fit. Boxes alternate between the left and right edges of a
+  /// strip, which leaves room for message labels.
   private mutating func placeSides(_ groups: [NetworkView.Side], _ width: Int, in room: Rect) -> Bool {
     let rowLimit: Int = (room.height - 1) / Self.boxHeight
     guard rowLimit > 0 else { return false }
@@ -87,7 +89,7 @@ extension Point {
 /// Finds free places for one-line labels, so that none covers another.
 struct LabelPlacer {
   private let room: Rect
-  /// The columns that are taken, by row.
+  /// The occupied column ranges in each row.
   private var taken: [[Range<Int>]]
 
   init(room: Rect) {
@@ -101,7 +103,7 @@ struct LabelPlacer {
     for y in area.y..<area.maxY { taken[y - room.y].append(area.x..<area.maxX) }
   }
 
-  /// Reserves the free place nearest to a point. Nil if there is none.
+  /// Reserves and returns the free space nearest to `target`, or returns nil if the label doesn't fit anywhere.
   mutating func place(width: Int, near target: Point, within side: Rect?) -> Rect? {
     let area: Rect = side ?? room
     var best: (cost: Int, rect: Rect)?

@@ -5,7 +5,7 @@ import TerminalUI
 /// Formats one log cell. The brackets convey the same state as the colour, so nothing is lost in monochrome.
 struct LogBlock {
   let cell: LogCell
-  /// The value, shortened.
+  /// The entry's value, abbreviated to fit the column.
   let label: String
   let isPadded: Bool
   let showsTerm: Bool
@@ -29,7 +29,7 @@ struct LogBlock {
     return cell.isDurable ? ("[", "]") : ("{", "}")
   }
 
-  /// Wide enough for the entry once it is leader-approved and committed too, so that the columns stay put as it changes state.
+  /// Returns a width that also fits the entry once it is leader-approved and committed, so that columns don't shift as its state changes.
   func width(latestTerm: Term) -> Int {
     let term: Int = showsTerm ? " t\(cell.term ?? latestTerm)".utf8.count : 0
     let stable: Int = cell.hasEntry ? label.columns + term + 2 : 0

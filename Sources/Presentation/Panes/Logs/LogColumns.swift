@@ -6,10 +6,10 @@ import TerminalUI
 /// older entries. If that isn't enough, the oldest indexes scroll out of view.
 struct LogColumns {
   struct Column {
-    /// The position in the view's columns.
+    /// The index into `ClusterView.columns`.
     var position: Int
     var width: Int
-    /// One block per node, in the view's order of nodes.
+    /// One log cell per node, in the order of `ClusterView.nodes`.
     var blocks: [LogBlock]
   }
 
@@ -29,7 +29,7 @@ struct LogColumns {
     Density(isPadded: true, valueLength: 32), Density(isPadded: true, valueLength: 12), Density(isPadded: false, valueLength: 12),
     Density(isPadded: false, valueLength: 6), Density(isPadded: false, valueLength: 6, dropsOldTerms: true),
   ]
-  /// The newest columns always keep their terms.
+  /// The number of most recent log indexes whose terms are always shown.
   private static let recentCount: Int = 2
 
   init(_ view: ClusterView, width: Int, glyphs: GlyphSet) {
@@ -59,7 +59,7 @@ struct LogColumns {
     }
   }
 
-  /// Whether all entries of the column have the same term as those that follow, so that the reader can infer it.
+  /// Whether all entries at this log index have the same term as the entries that follow. If so, the term can be omitted.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

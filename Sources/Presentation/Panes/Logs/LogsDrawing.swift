@@ -2,12 +2,12 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws one row per node and one block per entry.
+/// Draws the logs, with one row per node and one coloured block per entry.
 struct LogsDrawing {
   let view: ClusterView
   var selectedNode: NodeID?
   var isFocused: Bool = false
-  /// Whether the rows also carry each node's term and timer, because there is no cluster pane.
+  /// Whether each row also shows the node's term and election timer. Set when the cluster pane, which normally shows them, is hidden.
   var showsTimers: Bool = false
   var highlights: Set<Highlight> = []
 
@@ -48,13 +48,13 @@ struct LogsDrawing {
     let labelWidth: Int = max(labels.map(\.columns).max() ?? 0, 10) + 1
     let columns: LogColumns = LogColumns(view, width: rect.width - labelWidth, glyphs: canvas.glyphs)
 
-    // Spare rows go to the legend first, then to the header, then between the nodes.
+    // Use spare rows for the legend first, then for a taller header, and then for spacing between the nodes.
     var spare: Int = rect.height - Self.height(for: view)
     let hasKey: Bool = spare >= 1
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
     let step: Int = spare >= gapCount + 3 ? 2 : 1
     spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount
-    // A trace reports neither delays nor tracks.
+    // Imported traces report neither message delays nor the commit track, so they need fewer header rows.
     let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : view.fastTrack == .unsupported ? 1 : 0)
     drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: rect, on: &canvas)
 
@@ -142,7 +142,7 @@ struct LogsDrawing {
     // If there is no row for message delays, show the latest delay count in the empty columns.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
-      // If the count directly follows its own column, it needs no index label.
+      // If the delay count is drawn right after the log index that it describes, it doesn't need to name the index.
       let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
       if let text = forms.first(where: { x + $0.columns < rect.width }) {
         return canvas.buffer.write(StyledText(text, .dim), row: 0, aligned: .right, in: rect)
@@ -166,7 +166,7 @@ struct LogsDrawing {
     canvas.write(StyledText(" ╍╍ partition " + wall, .linkCut), row: 0, in: row)
   }
 
-  /// Draws the legend. Rare symbols are listed only while they are on the screen.
+  /// Formats the legend. Rare symbols are listed only while they are on the screen.
   private func key(width: Int, _ glyphs: GlyphSet) -> StyledText {
     let cells: [LogCell] = view.nodes.flatMap(\.cells)
     let isClassic: Bool = view.fastTrack == .unsupported
@@ -185,6 +185,6 @@ struct LogsDrawing {
 }
 
 extension NetworkView.Cut {
-  /// `S1↔S3` or `S1→S3`
+  /// Formats the cut link as `S1↔S3`, or as `S1→S3` if only one direction is cut.
   func text(in view: ClusterView) -> String { view.name(of: from) + (isBothWays ? "↔" : "→") + view.name(of: to) }
 }

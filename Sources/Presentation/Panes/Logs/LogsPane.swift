@@ -4,7 +4,7 @@ import RaftExplanation
 import RaftSession
 import TerminalUI
 
-/// Each node's log. It is never hidden.
+/// Shows each node's log. This pane is visible in every layout.
 struct LogsPane: Component, Hashable {
   static let place: String = "the logs"
   static let sees: RenderContext.Aspects = .node
@@ -47,7 +47,7 @@ struct LogsPane: Component, Hashable {
       .drawPane(in: rect, hasFrame: context.layout?[.cluster].isEmpty == false, on: &canvas)
   }
 
-  /// One sentence about a cell.
+  /// Describes in one sentence what a node has at a log index.
   static func describe(_ id: NodeID, _ index: LogIndex, in view: ClusterView) -> String {
     guard let node = view.nodes.first(where: { $0.id == id }), let position = view.columns.firstIndex(where: { $0.index == index }) else {
       return ""

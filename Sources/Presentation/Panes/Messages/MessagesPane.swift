@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The sequence diagram. While it has the focus, the selected message's row is unfolded and keys act on that message.
+/// Shows the messages as a sequence diagram. While the pane has the focus, the selected message gets its own line and keys act on it.
 struct MessagesPane: Component, Hashable {
   static let place: String = "the messages"
   private static let messageKeyHints: [KeyHintSpec] = [
@@ -24,7 +24,7 @@ struct MessagesPane: Component, Hashable {
   private static let delayStepMicroseconds: UInt64 = 10_000
   private static let pageEventCount: Int = 20
 
-  /// The item that the user selected. If nil, the next item to arrive is selected.
+  /// The message or disk write that the user selected. If nil, the selection defaults to whichever is due next.
   private var chosen: SequenceItem?
   private var next: SequenceItem?
   private var mode: SequenceLines.Mode = .grouped

@@ -9,14 +9,14 @@ struct SequenceDrawing {
   var names: MessageNames = .etcd
   var prefersNames: Bool = false
   var mode: SequenceLines.Mode = .grouped
-  /// The selected item. Its row is unfolded.
+  /// The selected message or disk write. A broadcast that contains it is expanded to one line per message.
   var selected: SequenceItem?
   var allowsSpacers: Bool = true
   var dimsOldRows: Bool = true
   var travel: MessagePosition?
   var highlights: Set<Highlight> = []
 
-  /// The columns of the lifelines.
+  /// The horizontal positions of the nodes' lifelines.
   private struct Lanes {
     let gutter: Int
     let spacing: Int
@@ -26,7 +26,7 @@ struct SequenceDrawing {
       let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4))
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
       spacing = min(max((width - gutter - label) / count, 3), 10)
-      // In a very large cluster the last nodes have no lifeline. The labels still name them.
+      // In a very large cluster, omit the lifelines that don't fit. Message labels still name those nodes.
       nodes = view.nodes.prefix(max((width - gutter - 24) / spacing, 9)).map(\.id)
     }
 
@@ -63,7 +63,7 @@ struct SequenceDrawing {
     canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
   }
 
-  /// - Returns: The lines that were drawn.
+  /// Draws the diagram without a frame, and returns the lines that were drawn.
   @discardableResult
   func draw(in room: Rect, on canvas: inout Canvas) -> [SequenceLine] {
     guard room.height > 1 else { return [] }
@@ -118,7 +118,7 @@ struct SequenceDrawing {
     for column in walls(line, lanes) { canvas.put("┃", Style(.linkCut), column: column, in: row) }
   }
 
-  /// The columns of the partition dividers ("walls"). Empty unless each side's nodes have adjacent lifelines.
+  /// Returns the columns of the partition dividers. Empty unless the nodes on each side have adjacent lifelines.
   private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
     guard line.hasWall, view.network.sides.flatMap(\.nodes) == lanes.nodes else { return [] }
     return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
@@ -177,7 +177,7 @@ struct SequenceDrawing {
     }
   }
 
-  /// The symbol and colour of a note. The symbol needs no legend, because the note's text is on the same line.
+  /// Returns the symbol and colour for an event such as a crash or a commit. The event's text is on the same line, so no legend is needed.
   private static func look(of kind: SequenceNote.Kind, _ glyphs: GlyphSet) -> (mark: String, role: StyleRole) {
     switch kind {
     case .request: ("+", .text)
@@ -194,7 +194,7 @@ struct SequenceDrawing {
 }
 
 extension ClusterView {
-  /// How many leading characters all node names share, leaving at least one.
+  /// The length of the prefix that all node names share, limited so that each name keeps at least one character.
   fileprivate var commonNamePrefixCount: Int {
     guard let first = nodes.first?.name else { return 0 }
     return nodes.map { min(zip($0.name, first).prefix { $0 == $1 }.count, max($0.name.count - 1, 0)) }.min() ?? 0

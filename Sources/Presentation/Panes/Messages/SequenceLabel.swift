@@ -11,7 +11,7 @@ struct SequenceLabel {
   let prefersNames: Bool
   let glyphs: GlyphSet
 
-  /// The longest form that fits.
+  /// Returns the most detailed label that fits in `width`.
   func text(_ group: MessageGroup, isSingle: Bool, width: Int) -> StyledText {
     let content: MessageView.Content = group.content
     let kind: String = names.name(of: content.kind)
@@ -19,7 +19,7 @@ struct SequenceLabel {
     let number: String = isSingle ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
-    // The kind alone does not say whether a reply accepts or refuses.
+    // The name of a reply's message type doesn't say whether it accepts or rejects, so add the verb.
     head.append(
       prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
       style)
@@ -37,7 +37,7 @@ struct SequenceLabel {
     return (forms + briefs).lazy.map(glyphs.show).first { $0.columns <= width } ?? glyphs.show(head)
   }
 
-  /// ` (in flight)` or ` (S3 lost; S4,S5 in flight)`. Empty if all have arrived.
+  /// Describes the messages that haven't arrived, such as ` (in flight)` or ` (S3 lost; S4,S5 in flight)`. Empty if all have arrived.
   private func status(of group: MessageGroup, among statuses: [MessageView.Status]) -> String {
     let parts: [String] = statuses.compactMap { status in
       guard let some = group.filter({ $0.status == status }) else { return nil }

@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
 
-/// Something in the messages pane that keys can act on.
+/// A message or a pending disk write that the user can select in the messages pane.
 enum SequenceItem: Hashable, Sendable {
   case message(Int)
   /// A write that is waiting for a slow disk, by its position in the node's queue.
@@ -12,7 +12,7 @@ enum SequenceItem: Hashable, Sendable {
 struct SequenceLine {
   enum Content {
     case group(MessageGroup)
-    /// One message of an unfolded row.
+    /// A single message, shown when its broadcast or set of replies is expanded.
     case message(MessageView)
     case note(SequenceNote)
     case write(NodeID, position: Int, text: String)
@@ -22,9 +22,9 @@ struct SequenceLine {
   var content: Content
   /// Whether the line's messages are no longer pending and it precedes the latest proposal or election.
   var isOld: Bool = false
-  /// Whether lines above it are left out.
+  /// Whether lines directly above this one were omitted to save space.
   var followsGap: Bool = false
-  /// The nodes that were down at the time.
+  /// The nodes that were down at this point in the diagram.
   var downNodes: [NodeID] = []
   /// Whether the current partition already existed at the time of this line.
   var hasWall: Bool = false
@@ -52,7 +52,7 @@ struct SequenceLine {
   }
 }
 
-/// Turns a view's rows into lines, and chooses those that fit.
+/// Converts the rows of the sequence diagram to screen lines, and chooses which lines to show when they don't all fit.
 struct SequenceLines {
   enum Mode: Hashable, Sendable, CaseIterable {
     /// One line per broadcast or set of replies.
@@ -64,7 +64,9 @@ struct SequenceLines {
 
   private(set) var lines: [SequenceLine] = []
 
-  /// - Parameter unfolding: The item whose row is shown as single messages.
+  /// Builds the lines for a view.
+  ///
+  /// - Parameter unfolding: A message whose group is expanded to one line per message.
   init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil) {
     var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map(\.id)
     var hasWall: Bool = !view.network.sides.isEmpty
@@ -100,7 +102,8 @@ struct SequenceLines {
     }
   }
 
-  /// The row at which the latest proposal or election starts, or that of an earlier one whose messages overlap it.
+  /// Returns the row at which the latest proposal or election starts. If messages from an earlier one overlap it, returns the earlier
+  /// start.
   private static func firstRelevantRow(_ rows: [SequenceRow]) -> Int {
     guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
     let event: Int = rows[start].note?.event ?? 0
@@ -109,7 +112,7 @@ struct SequenceLines {
     return start
   }
 
-  /// The lines that fit in a height. The order of priority is in-flight messages, blocked ones and then finished ones, newest first.
+  /// Returns the lines that fit in `height`. In-flight messages have priority, then blocked messages, then the most recent other lines.
   func visible(height: Int, selected: SequenceItem?, highlights: Set<Highlight> = [], allowsSpacers: Bool) -> [SequenceLine] {
     guard height > 0 else { return [] }
     let lines: [SequenceLine] = allowsSpacers ? spaced(height: height) : lines
@@ -132,7 +135,7 @@ struct SequenceLines {
     }
   }
 
-  /// Inserts blank lines before the latest proposal or election and between its message delays, provided that it still fits.
+  /// Inserts a blank line before the latest proposal or election and between its rounds of messages, if the result still fits in `height`.
   private func spaced(height: Int) -> [SequenceLine] {
     var result: [SequenceLine] = []
     var delay: Int?

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws the tallies as a table with one line per index and value, and one column per node.
+/// Draws the vote tallies as a table with one line per log index and value, and one column per node.
 struct VotesDrawing {
   let view: ClusterView
   let glyphs: GlyphSet
@@ -10,7 +10,7 @@ struct VotesDrawing {
   /// The width of the count or outcome at the end of a line.
   private static let resultWidth: Int = 7
 
-  /// The header and as many tallies as fit. Open tallies come first. The thresholds are spelled out once per kind of tally.
+  /// Returns the header and as many tallies as fit, undecided ones first. Each distinct set of quorum thresholds is explained only once.
   func lines(width: Int, height: Int) -> [StyledText] {
     if view.tallies.isEmpty && !view.isComplete { return StyledText("No votes are reported here.", .dim).wrapped(toColumns: width) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
@@ -43,7 +43,7 @@ struct VotesDrawing {
     return lines
   }
 
-  /// One line, or two if the title and the value do not fit in front of the marks.
+  /// Formats the votes for one value or candidate. Uses a second line if the label doesn't fit before the per-node vote symbols.
   private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, titleWidth: Int, labelWidth: Int, step: Int)
     -> [StyledText]
   {
@@ -74,7 +74,7 @@ struct VotesDrawing {
     threshold.isReached ? StyledText("\(threshold.text) \(glyphs.tick)", .reached) : StyledText(threshold.text, .text)
   }
 
-  /// Explains the marks that are in use.
+  /// The legend entries for the vote symbols that are in use.
   var key: [StyledText] {
     let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap(\.options).flatMap(\.marks.values))
     let words: [(VoteTally.Mark, String)] = [
@@ -83,7 +83,7 @@ struct VotesDrawing {
     return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
   }
 
-  /// The first tally on one line, for terminals that have no room for the pane.
+  /// Formats the first tally as a single line, for terminals that have no room for the votes pane.
   func summary(width: Int) -> StyledText {
     guard let tally = view.tallies.first else { return StyledText() }
     var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]
@@ -93,7 +93,7 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // The last threshold determines the outcome.
+    // List the last threshold first, because it determines the outcome and later parts may not fit.
     return StyledText.joining(parts + tally.thresholds.reversed().map(text), within: width, glyphs)
   }
 }

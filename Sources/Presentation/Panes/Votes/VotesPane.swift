@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// The quorum tallies: open ones first, then the most recently decided.
+/// Shows the vote tallies: undecided ones first, then the most recently decided.
 struct VotesPane: Component, Hashable {
   static let place: String = "the votes"
   static let sees: RenderContext.Aspects = []

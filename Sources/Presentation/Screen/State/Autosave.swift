@@ -5,9 +5,9 @@ import RaftSimulation
 public enum AutosaveUpdate: Hashable, Sendable {
   /// Nothing is unsaved, so the file can be removed.
   case nothing
-  /// The whole branch as a scenario.
+  /// Rewrite the file with `text`, which is the whole branch in scenario format.
   case whole(branch: Int, text: String)
-  /// Lines to append to the branch that was written last.
+  /// Append these lines to the file that was written last.
   case more(String)
 }
 
@@ -17,7 +17,7 @@ struct Autosave: Sendable {
   var unsavedCount: Int = 0
   /// Whether a save has been requested and has not finished.
   var isSaving: Bool = false
-  /// How much of the run the file already holds.
+  /// The branch and event up to which the autosave file is current.
   private var written: Bookmark?
 
   /// The changes since the last call. A branch is written once and then only appended to.
@@ -30,7 +30,7 @@ struct Autosave: Sendable {
     guard let before, before.branch == run.branch, before.event <= run.eventCount else {
       return .whole(branch: run.branch, text: run.journalText(title: "Unsaved session"))
     }
-    // A rejected input is an event too, but it has no command.
+    // Skip inputs that the simulation rejected. They count as events, but have no equivalent command.
     let lines: [String] = run.records(ofEventsAfter: before.event).compactMap { record in
       if case .impossible? = record.facts.first { return nil }
       return run.input(of: record.number).map { "\(Command(for: $0))\n" }

@@ -14,7 +14,7 @@ struct Focus: Sendable {
   var lowerPane: Pane = .messages
   var node: NodeID = 1
   private(set) var enlargesMessages: Bool = false
-  /// Whether the first screen's introduction is still shown.
+  /// Whether the welcome panel is still shown.
   var showsWelcome: Bool = false
   /// The pane that regains the focus when the user leaves the enlarged messages pane or the event list.
   private var previous: Pane = .logs

@@ -3,7 +3,7 @@ import TerminalUI
 
 /// The state of user input: incomplete key sequences, dragging, and the input history.
 struct InputState: Sendable {
-  /// A key that is waiting for a letter.
+  /// A key command that is waiting for a bookmark letter: either setting a bookmark or jumping to one.
   enum PendingLetter: Hashable, Sendable {
     case mark
     case jump
@@ -35,7 +35,7 @@ struct InputState: Sendable {
   }
 }
 
-/// An event on a branch.
+/// A position in a run, given by a branch and an event number.
 struct Bookmark: Hashable, Sendable {
   var branch: Branch.ID
   var event: Int

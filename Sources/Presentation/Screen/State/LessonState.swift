@@ -1,9 +1,9 @@
 /// The open lesson, and the reader's progress through the built-in ones.
 struct LessonState: Sendable {
   var pane: LessonPane?
-  /// The events that are playing between two pages.
+  /// Times the playback of events between two lesson pages. Nil while a page is being shown.
   var playhead: LessonPlayhead?
   var progress: LessonProgress = LessonProgress()
-  /// Whether the executable has yet to save the progress.
+  /// Whether the lesson progress has changed since it was last saved.
   var hasNewProgress: Bool = false
 }

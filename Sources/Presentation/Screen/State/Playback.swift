@@ -2,10 +2,10 @@
 struct Playback: Sendable {
   var play: PlayState = PlayState()
   var autoplay: Autoplay = Autoplay()
-  /// Whether deliveries are animated. Only the executable knows whether the terminal allows it.
+  /// Whether message deliveries are animated. The executable sets this, because only it knows whether the terminal is suitable.
   var isAnimated: Bool = false
   /// The delivery that is being animated.
   var motion: Motion?
-  /// Whether the last frame had a pane in which a message can be seen to move.
+  /// Whether the last frame included a pane that can animate a message.
   var hasAnimatedPane: Bool = false
 }

@@ -6,6 +6,6 @@ struct Preferences: Sendable {
   let themeNames: [String]
   let keyMap: KeyMap
   var isMouseOn: Bool
-  /// Nil until the user chooses.
+  /// The naming scheme for message types, or nil if the user hasn't chosen one.
   var messageNames: MessageNames?
 }
