@@ -1,7 +1,7 @@
 import ArgumentParser
 import TextFormats
 
-/// A command-line error, on one line.
+/// A command-line parsing error, formatted as a single line.
 struct ArgumentProblem {
   let line: String
 
@@ -22,8 +22,8 @@ struct ArgumentProblem {
     line = text
   }
 
-  /// Names a misspelt option or option value. ArgumentParser makes no suggestions for values, and reports a misspelt option only after
-  /// missing ones and failed validations.
+  /// Returns an error message with a suggestion if an option or its value is misspelt. ArgumentParser suggests nothing for values, and
+  /// reports a misspelt option only if nothing else is wrong.
   private static func typo(causing message: String, in arguments: [String]) -> String? {
     guard let program: CommandDescription = try? CommandDescription.program() else { return nil }
     let command: CommandDescription? = program.subcommands?.first { $0.commandName == arguments.first.map(Keyword.folded) }

@@ -8,7 +8,7 @@ struct CommandDescription: Decodable {
       var kind: String
       var name: String
 
-      /// With its dashes.
+      /// The name as it is typed, with one or two leading dashes.
       var text: String { (kind == "long" ? "--" : "-") + name }
     }
 
@@ -22,7 +22,7 @@ struct CommandDescription: Decodable {
     var abstract: String?
     var allValues: [String]?
 
-    /// All of its names, such as `-q, --quiet`.
+    /// The argument's heading in the manual, which lists all its names, such as `-q, --quiet`.
     var title: String {
       let value = "<\(valueName ?? "value")>"
       guard kind != "positional", let names else { return value + (isRepeating ? " ..." : "") }
@@ -30,7 +30,7 @@ struct CommandDescription: Decodable {
       return kind == "option" ? "\(typed) \(value)" : typed
     }
 
-    /// Its form in a usage line.
+    /// The argument as it appears in a usage line, such as `[--seed <number>]`.
     var usage: String {
       let value = "<\(valueName ?? "value")>"
       let long = names?.first { $0.kind == "long" } ?? names?.first
@@ -51,13 +51,13 @@ struct CommandDescription: Decodable {
 
   var shownSubcommands: [CommandDescription] { (subcommands ?? []).filter { $0.shouldDisplay && $0.commandName != "help" } }
 
-  /// The usage line after the command's name.
+  /// The part of the usage line that follows the command's name.
   var usage: String {
     let own = shownArguments.filter { argument in !(argument.names ?? []).contains { ["help", "version"].contains($0.name) } }
     return own.map(\.usage).joined(separator: " ")
   }
 
-  /// The root command.
+  /// Returns the description of the `fastraft` command and all its subcommands.
   static func program() throws -> CommandDescription {
     struct Tool: Decodable { var command: CommandDescription }
     return try JSONDecoder().decode(Tool.self, from: Data(Fastraft._dumpHelp().utf8)).command

@@ -11,7 +11,7 @@ enum CompletionScript {
 
   private static func lines(for line: String) -> [String] {
     if let bash = bashLine(line) { return [bash, "        __fastraft_add_completions -f"] }
-    // bash completes file names itself; see `Completions`.
+    // Let bash complete file names itself, because `Completions` returns none for bash.
     if line.contains("__fastraft_custom_complete ---completion ") { return [line, "        __fastraft_add_completions -f"] }
     if line.hasPrefix("            'help:") {
       return [line] + BuiltInScenario.all.map { "            '\(quoted("\($0.name):\($0.title)"))'" }
@@ -23,7 +23,7 @@ enum CompletionScript {
     return [line]
   }
 
-  /// `COMPREPLY+=($(compgen -W 'run lesson …' -- "${cur}"))`
+  /// Adds the built-in scenario names to the line of the bash script that lists the subcommands. Returns nil for any other line.
   private static func bashLine(_ line: String) -> String? {
     guard line.contains("compgen -W 'run "), let end = line.firstRange(of: "' -- \"${cur}\"))") else { return nil }
     let names = BuiltInScenario.all.map(\.name).joined(separator: " ")

@@ -3,7 +3,7 @@ import Platform
 import Presentation
 import UserFiles
 
-/// `fastraft config`
+/// `fastraft config`: prints a configuration file with every setting at its default.
 struct ConfigurationTemplate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "config",

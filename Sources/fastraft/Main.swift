@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
 
-/// Turns errors into one line on standard error and an exit status.
+/// The entry point. It reports any error as one line on standard error and sets the exit status.
 @main
 enum Main {
   static func main() {

@@ -2,7 +2,7 @@
 struct RoffPage {
   private(set) var lines: [String]
 
-  /// The page has no date, which keeps it reproducible.
+  /// Starts a page. The date in its header is left empty, so that the output is reproducible.
   init(name: String, section: Int, version: String) {
     lines = [".TH \(name.uppercased()) \(section) \"\" \"\(version)\" \"User Commands\"", ".nh", ".ad l"]
   }
@@ -38,7 +38,7 @@ struct RoffPage {
     options(command.shownArguments)
   }
 
-  /// Guards a leading period or apostrophe, which roff would read as a request.
+  /// Escapes a line of text, including a leading period or apostrophe, which roff would interpret as a formatting request.
   private static func line(_ text: String) -> String {
     let escaped = escaped(text)
     return escaped.hasPrefix(".") || escaped.hasPrefix("'") || escaped.isEmpty ? "\\&" + escaped : escaped

@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft run`
+/// `fastraft run`: runs scenarios without a screen and checks their expectations.
 struct RunScenario: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
@@ -64,7 +64,7 @@ struct RunScenario: ParsableCommand {
     if hasFailed { throw ExitCode(1) }
   }
 
-  /// Prints while the scenario runs, so that memory does not grow with the output.
+  /// Runs the scenario to its end. Output is printed as it is produced, so that it does not accumulate in memory.
   private func finish(_ runner: inout ScenarioRunner, printing: Bool) throws -> ScenarioOutcome {
     while true {
       let outcome: ScenarioOutcome? = runner.advance()
@@ -88,8 +88,8 @@ struct RunScenario: ParsableCommand {
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
-  /// The run's state trace. With bootstrapped members, replaying the same inputs may diverge from the run. In that case the trace comes
-  /// from rerunning the scenario's commands.
+  /// Returns the run's trace in etcd/raft's format, which requires a bootstrapped cluster. If the run's inputs behave differently on such a
+  /// cluster, traces a new run of the scenario's commands instead.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .diverged = error else { throw error }

@@ -51,7 +51,7 @@ struct Show: ParsableCommand {
     if file == nil && !options.audience.isGiven { model.welcome() }
     try model.begin(with: options.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
-    // Don't interrupt a presentation with this question.
+    // Offer to resume an unsaved session, unless that would interrupt a presentation.
     if !options.audience.isGiven { loop.offerUnsavedSession() }
     try loop.run()
   }

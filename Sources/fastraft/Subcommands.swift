@@ -26,7 +26,7 @@ struct Subcommands: ParsableCommand {
     if let first = arguments.first, isName(first) { return try parseAsRoot(arguments) }
     let command = try Fastraft.parseAsRoot(arguments)
     guard let name = type(of: command).configuration.commandName, isName(name) else { return command }
-    // Options before the subcommand's name are passed to it.
+    // Move any options that precede the subcommand's name after it, so that the subcommand parses them.
     guard let position = position(of: name, in: arguments) else { return command }
     return try parseAsRoot([name] + arguments[..<position] + arguments[(position + 1)...])
   }
@@ -40,11 +40,12 @@ struct Subcommands: ParsableCommand {
     position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names"].contains(arguments[position - 1])
   }
 
-  /// Rewrites what the user meant into what the parser accepts: a pasted share token, a lesson without `lesson`, a capitalized subcommand.
+  /// Rewrites near misses into arguments that the parser accepts: a pasted share token, a lesson name without the `lesson` subcommand, or a
+  /// capitalized subcommand.
   ///
-  /// - Throws: ``Failure`` with a suggestion, if the first word is probably a typo.
+  /// - Throws: ``Failure`` with a suggestion, if the first argument is probably a typo.
   private static func interpreting(_ typed: [String]) throws -> [String] {
-    // Shell completion passes half-typed command lines.
+    // Leave requests from shell completion unchanged, because they contain half-typed arguments.
     if typed.first?.hasPrefix("---") == true || typed.first?.hasPrefix("--generate-completion-script") == true { return typed }
     var arguments: [String] = []
     for argument in typed {
@@ -80,7 +81,8 @@ struct Subcommands: ParsableCommand {
     return "--\(name.lowercased())\(value ?? "")"
   }
 
-  /// Notepad adds `.txt` to the name. A scenario that merely has such a name still opens as a scenario.
+  /// Whether the file is a lesson. `.lesson.txt` is accepted because Notepad appends `.txt`. A file that parses as a scenario is not a
+  /// lesson, whatever its name.
   private static func isLesson(file name: String) -> Bool {
     guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
     return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil

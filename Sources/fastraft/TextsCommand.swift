@@ -53,13 +53,13 @@ struct TextsCommand: ParsableCommand {
   }
 
   private static func own() throws -> [ShownText] {
-    // The title of a break-it scenario is a catalogue entry, not a sentence.
+    // Skip the titles of scenarios that demonstrate a disabled rule, because they are labels rather than sentences.
     let scenarios = try BuiltInScenario.all.flatMap { try texts(of: $0.name).dropFirst($0.group == .breakIt ? 1 : 0) }
     return try ScreenTexts.all + eventTexts() + options(of: CommandDescription.program()) + ShownText.glossary
       + scenarios + BuiltInLesson.all.flatMap { try texts(of: $0.name) }
   }
 
-  /// Each distinct event line of the built-in scenarios.
+  /// Returns every distinct line that the built-in scenarios produce in the event log.
   private static func eventTexts() throws -> [ShownText] {
     var known: Set<String> = []
     return try BuiltInScenario.all.flatMap { builtIn in

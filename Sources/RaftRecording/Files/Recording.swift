@@ -3,7 +3,7 @@ import RaftCoding
 
 /// A sequential reader for one node's recording.
 package struct Recording: Sendable {
-  /// The state of the end of a recording.
+  /// Whether a recording ends cleanly or with a torn write.
   package enum Ending: Hashable, Sendable {
     /// The last record is complete.
     case whole
@@ -14,7 +14,7 @@ package struct Recording: Sendable {
   /// The file name, for error messages.
   package let name: String
   package let header: RecordingHeader
-  /// Nil until the reader reaches the end.
+  /// How the recording ends, or nil until the reader reaches the end.
   package private(set) var ending: Ending?
   /// The timestamp of the last record read, in microseconds since the Unix epoch.
   package private(set) var time: UInt64
@@ -23,7 +23,7 @@ package struct Recording: Sendable {
   package private(set) var isOpen = false
   /// The reason that a live stream ended. Nil for files.
   private(set) var endOfStream: String?
-  /// The latest report that has been read from a live stream.
+  /// The node's latest report on its choice between the fast and classic tracks. Only live streams carry these.
   private(set) var trackReport: TrackReport?
 
   /// Whether this is or was a live stream. Observers don't need the application's state, so the data of large snapshots is discarded.
@@ -112,7 +112,7 @@ package struct Recording: Sendable {
   }
 }
 
-/// Live streams from a running node.
+/// Support for reading a live stream from a running node.
 extension Recording {
   /// The size limit for a header or record received from a stream.
   private static let byteCountMax = 1 << 30

@@ -40,7 +40,7 @@ struct RecordingRing {
     return "\(directory)/\(prefix)\(String(repeating: "0", count: max(0, 6 - digits.count)))\(digits)\(Self.ending)"
   }
 
-  /// Closes the current file and starts a new one with `bytes`.
+  /// Closes the current file and starts a new one that begins with `bytes`.
   mutating func begin(with bytes: [UInt8]) throws(FileCalls.Failure) {
     close()
     let number = (files.last?.number ?? 0) + 1

@@ -52,7 +52,7 @@ struct RecordReader: StateArchive {
 
   mutating func serialize(count: inout Int) {
     let number = self.number()
-    // Every element takes at least one byte.
+    // Every element takes at least one byte, so a count above the number of remaining bytes is invalid.
     if number > UInt64(bytes.endIndex - position) {
       refuse("a list of \(number) elements is truncated")
       count = 0

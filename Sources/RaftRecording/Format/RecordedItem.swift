@@ -7,6 +7,6 @@ package enum RecordedItem: Hashable, Sendable {
   /// A summary of the node's state after the preceding input.
   case mark(StateSummary)
 
-  /// The type tag of a mark. Marks and inputs share the same tag field.
+  /// The type tag of a state summary. It is written in the same field as an input's tag, so the two must not collide.
   static let markCode: UInt64 = 100
 }

@@ -6,7 +6,7 @@ public enum RecordingError: Error, Hashable, Sendable {
   case unreadable(String)
   /// The recording uses a format version that this library doesn't support.
   case otherFormat(UInt64)
-  /// The recording was made with a newer version of the protocol's behaviour.
+  /// The recording was made by a newer version of the library, whose protocol behaviour this version cannot replay.
   case otherBehaviour(UInt64)
   /// The file is corrupt. The associated value describes the problem.
   case damaged(String)

@@ -10,7 +10,7 @@
 public enum RecordingFormat {
   /// The format version that this library writes. It is also the only version that it reads.
   public static let version: UInt64 = 1
-  /// The newest protocol behaviour that this library can replay. Recordings of every earlier version open too.
+  /// The newest version of the protocol's behaviour that this library can replay. It can also replay every earlier version.
   ///
   /// Each protocol change must be gated by a setting in `Config`. The header stores the node's configuration, and a header without the
   /// setting selects the old behaviour. Increment this version only to make older builds refuse recordings that they would misread.

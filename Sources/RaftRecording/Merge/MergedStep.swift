@@ -15,9 +15,9 @@ package struct MergedStep: Sendable {
   package enum Beginning: Hashable, Sendable {
     /// This is the node's first recording.
     case first
-    /// It continues exactly where the previous recording ended.
+    /// The recording continues exactly where the previous one ended.
     case continues
-    /// The process restarted or some inputs weren't recorded. `missingInputs` is their number, if known.
+    /// The process restarted, or some inputs weren't recorded. `missingInputs` is the number of unrecorded inputs, if known.
     case afterGap(missingInputs: UInt64?)
   }
 

@@ -37,7 +37,7 @@ struct NodeTimeline: Sendable {
   /// The header of the most recently opened recording.
   private var lastHeading: RecordingHeader?
 
-  /// - Parameter files: The node's recordings, oldest first.
+  /// Creates a timeline from the node's recordings, which must be ordered oldest first.
   init(_ id: NodeID, _ files: [Recording], _ inFlight: InFlightMessages) {
     self.id = id
     self.files = files
@@ -78,7 +78,7 @@ struct NodeTimeline: Sendable {
     }
   }
 
-  /// Reads ahead to the next event, verifying the replayed state against any marks along the way.
+  /// Reads ahead to the next event, checking the replayed state against any recorded state summaries along the way.
   private mutating func fetch(_ inFlight: InFlightMessages) {
     isDrained = false
     while nextTime == nil {
@@ -164,7 +164,7 @@ struct NodeTimeline: Sendable {
   }
 }
 
-/// Live streams from a running node.
+/// Support for merging a live stream from a running node.
 extension NodeTimeline {
   /// Adds a new stream from this node.
   mutating func add(_ recording: Recording, _ inFlight: InFlightMessages) {
@@ -190,7 +190,7 @@ extension NodeTimeline {
   /// The name of the latest recording's source.
   var name: String { (files.last ?? current)?.name ?? "" }
 
-  /// The node's latest track report, or nil if there is none or its stream is not open.
+  /// The node's latest report on its choice between the fast and classic tracks, or nil if there is none or its stream is closed.
   var trackReport: TrackReport? { current?.isOpen == true ? current?.trackReport : nil }
 }
 

@@ -117,7 +117,7 @@ package struct RecordingMerge: Sendable {
   private mutating func forget(_ id: NodeID) { connectedPairs = connectedPairs.filter { $0[0] != id } }
 }
 
-/// Live streams from running nodes.
+/// Support for merging live streams from running nodes.
 extension RecordingMerge {
   /// Adds a node's live stream to the merge.
   ///
@@ -135,7 +135,7 @@ extension RecordingMerge {
     timelines[position].add(recording, inFlight)
   }
 
-  /// The latest report of each node that is connected and has sent one.
+  /// The latest ``TrackReport`` of each node that is connected and has sent one.
   package var trackReports: [NodeID: TrackReport] {
     var reports: [NodeID: TrackReport] = [:]
     for position in timelines.indices { reports[timelines[position].id] = timelines[position].trackReport }

@@ -19,11 +19,13 @@ package final class RecordingStream: Sendable {
   }
 
   private let waiting = Mutex(Waiting())
-  /// Accessed only by the sending thread.
+  /// The framing and checksum state. Only the sending thread accesses it.
   private let frames = Mutex(RecordFrames())
   private let byteCountMax: Int
   private let onData: @Sendable () -> Void
 
+  /// Creates a stream.
+  ///
   /// - Parameters:
   ///   - byteCountMax: The maximum size of the queued records, not counting the header.
   ///   - onData: Called when data is available or the stream ends. It runs on the node's thread, so it must return quickly.

@@ -1,6 +1,6 @@
-/// Reports which track a server uses for its proposals, and why. Reports are sent only to observers and are never written to a file.
+/// Reports whether a server proposes on the fast or the classic track, and why. Reports go only to observers, never to a file.
 package struct TrackReport: Hashable, Sendable {
-  /// The type tag of a report record. Reports, inputs and marks share the same tag field.
+  /// The type tag of a report record. It must differ from the tags of inputs and state summaries, which use the same field.
   static let code: UInt64 = 101
   private static let reasonByteCountMax: Int = 200
 

@@ -25,7 +25,7 @@ final class NewRecordingFile: Sendable {
     if let queue { queue.async(execute: work) } else { work() }
   }
 
-  /// Nil until the work has finished.
+  /// The result of writing the header, or nil until the write has finished.
   var outcome: Outcome? { result.withLock { $0 } }
 
   func wait() { queue?.sync {} }

@@ -11,7 +11,7 @@ struct RecordEncoder {
   private var newcomers: [RecordingStream] = []
   /// The records to send to observers at the next flush.
   private var batch = RecordBatch()
-  /// The consumers for which the node's state was requested, or nil if no request is pending.
+  /// Which consumers are waiting for a copy of the node's state: the next file, new observers, or both. Nil if none was requested.
   private var asked: (forFile: Bool, forNewcomers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false
@@ -24,7 +24,7 @@ struct RecordEncoder {
   private var firstIndex: LogIndex = 0
   private var snapshotIndex: LogIndex = 0
 
-  /// - Parameter directory: The directory for recording files, or nil to write no files.
+  /// Creates an encoder that writes files to `directory`, or no files if it is nil.
   init(directory: String?, options: RecorderOptions) {
     self.options = options
     file = directory.map { RecordingFileWriter(directory: $0, options: options) }
@@ -99,7 +99,7 @@ struct RecordEncoder {
     append(.snapshotRead(snapshot))
   }
 
-  /// Sends a report to the observers, if there are any.
+  /// Sends the node's report on its choice of track to the observers, if there are any.
   mutating func note(_ report: TrackReport) {
     if observers.isEmpty { return }
     writer.removeAll()

@@ -17,7 +17,7 @@ public struct RecorderOptions: Sendable {
   /// How to record the application payloads in proposals, entries and snapshots.
   public var payloads = Payloads.kept
   /// Returns the wall-clock time in microseconds since the Unix epoch. If nil, the system clock is used. When recordings are merged,
-  /// timestamps order the events that messages don't.
+  /// timestamps determine the order of events that are not causally related.
   public var clock: (@Sendable () -> UInt64)?
   /// Called when recording fails, for example because the disk is full, and again when it resumes. The node keeps running either way.
   public var report: (@Sendable (String) -> Void)?

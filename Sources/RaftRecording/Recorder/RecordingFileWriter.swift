@@ -4,9 +4,10 @@ import Raft
 struct RecordingFileWriter {
   /// The number of inputs between attempts to resume recording after a failure.
   private static let inputsPerTrial: UInt64 = 4096
-  /// The buffer is flushed when it exceeds this size.
+  /// The maximum size of the record buffer. A larger buffer is flushed to the file.
   private static let bytesHeldMax = 1 << 16
-  /// A larger state is written in the background, because the node's thread must keep sending heartbeats.
+  /// The largest node state that is written on the node's own thread. A larger one is written in the background, so that the node can keep
+  /// sending heartbeats.
   private static let foregroundByteCountMax: Int = 1 << 20
 
   private let directory: String

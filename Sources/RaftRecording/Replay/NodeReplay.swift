@@ -16,7 +16,7 @@ package struct NodeReplay: Sendable {
   /// Replays one input. Storage writes are applied immediately, which is safe because the node reads unacknowledged entries from memory
   /// anyway.
   ///
-  /// - Returns: The `Ready`, if the input took one from the node.
+  /// - Returns: The node's `Ready`, if the input is a call to `ready()`.
   /// - Throws: ``RecordingError/damaged(_:)`` if the input is impossible in the current state.
   package mutating func take(_ input: NodeInput) throws(RecordingError) -> Ready? {
     let ready: Ready?

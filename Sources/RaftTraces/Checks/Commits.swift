@@ -1,4 +1,4 @@
-/// The committed entries. Building this also checks that they never change, and that later leaders have them.
+/// The entries that a trace shows to be committed. The initializer also checks that a committed entry never changes.
 struct Commits: Sendable {
   struct Commit: Sendable {
     var entry: TraceEntry
@@ -9,12 +9,12 @@ struct Commits: Sendable {
   }
 
   private(set) var byIndex: [Int: Commit] = [:]
-  /// The positions of the lines that raised a commit index above every other node's. Only a leader can do that, so these lines cannot
-  /// belong to a follower's step.
+  /// The trace positions at which a node raised its commit index above that of every other node. Only a leader can do that, so the node
+  /// cannot have been acting as a follower there.
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
-    // For each node, the highest index that it has committed in its current incarnation and that has already been checked.
+    // For each node, the highest committed index that has been checked since the node last restarted.
     var checked: [Int] = replay.nodes.map { _ in 0 }
     var highest: Int = 0
     let seesEveryCommit: Bool =
@@ -36,7 +36,8 @@ struct Commits: Sendable {
     }
   }
 
-  /// Records the entries that a line commits, and returns the last index. Returns nil if the rest of the step may still replace them.
+  /// Records the entries that a trace line commits, and returns the last index. Returns nil, recording nothing, if the node may still
+  /// replace those entries before it finishes handling its current input.
   private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
     -> Int?
   {
@@ -48,7 +49,7 @@ struct Commits: Sendable {
     let isKnown: Bool = logs.entry(of: cell).term != nil && byIndex[top]?.entry == logs.entry(of: cell)
     let isSettled: Bool = !window.isCutShort && window.lines.allSatisfy { logs.cell(at: top, in: history[$0].log) == cell }
     guard isFirst || isKnown || isSettled else { return nil }
-    // The program may print the step's new term after the commit index.
+    // The traced program may print its new term after its new commit index, so use the term at the end of the step.
     let term: Int? = isFirst ? state.term : window.isCutShort ? nil : history[window.lines.upperBound].term
     for cell in logs.cells(from: checked + 1, to: top, in: state.log) where logs.entry(of: cell) != TraceEntry() {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
@@ -72,7 +73,7 @@ struct Commits: Sendable {
   private func checkUnchanged(_ indexes: ClosedRange<Int>, _ node: Node, _ line: Int, _ replay: Replay, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let last: Int = logs.lastIndex(of: history[line].log) ?? 0
-    // A Fast Raft follower may briefly drop a committed value while the entry is re-stamped with a new term.
+    // In Fast Raft, a follower may briefly drop a committed value while its entry is replaced by one with a newer term.
     func isChanged(_ index: Int, in log: NodeLog) -> Bool {
       guard let known = byIndex[index], index > log.snapshotIndex else { return false }
       return logs.entry(at: index, in: log)?.differs(from: known.entry, comparingTerms: !replay.isFast)
@@ -102,7 +103,7 @@ struct Commits: Sendable {
       }
       let count: Int = frontiers.partitionPoint { $0.term >= election.term }
       guard count > 0 else { continue }
-      // In Fast Raft, a matching value does not imply that the earlier values match, so look further back.
+      // In Fast Raft, a matching value does not imply that the earlier values match, so check more of the preceding entries.
       let last: Int = frontiers[count - 1].index
       guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
         continue

@@ -1,7 +1,7 @@
 /// A check that could not run.
 public struct SkippedCheck: Hashable, Sendable {
   public let rule: TraceRule
-  /// The events that it needs, or why it does not apply.
+  /// A message that names the events missing from the trace, or says why the check does not apply.
   public let reason: String
 }
 
@@ -38,14 +38,14 @@ extension Replay {
     }
   }
 
-  /// Whether a node that reports its log sends a message after a restart without having reported it again.
+  /// Whether a node that normally reports its log restarts, and then sends or applies something before reporting its log again.
   private func omitsLogAfterRestart(_ node: Node) -> Bool {
     let history: NodeHistory = self[node]
     guard history.reported.contains(.entryTerms), !history.reported.contains(.gap) else { return false }
     return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.incarnation > 0 && line.state.log.tip == nil }
   }
 
-  /// The nodes that the checks cannot fully cover, because they omit events that other nodes report.
+  /// Notes for the report about what limits the checks, such as nodes that omit events or receives that match no send.
   var coverageNotes: [String] {
     let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
     var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in

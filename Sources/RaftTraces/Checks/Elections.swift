@@ -28,7 +28,7 @@ struct Elections: Sendable {
       guard ledTerms.insert([Int(node), term]).inserted else { return }
       let history: NodeHistory = replay[node]
       let end: NodeState = history[replay.window(of: node, from: line).lines.upperBound]
-      // A Fast Raft leader completes its log in the step that elects it.
+      // In Fast Raft, a new leader appends recovered entries as part of winning the election, so use its log at the end of that step.
       let log: NodeLog = replay.isFast && end.term == term ? end.log : history[line].term == term ? history[line].log : NodeLog()
       let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
       if !invariants.elect(NodeID(node + 1), in: Term(term)), let other = self[term] {
@@ -42,11 +42,11 @@ struct Elections: Sendable {
     }
   }
 
-  /// The term in which this line shows the node to be the leader, if it does.
+  /// Returns the term in which the node is the leader, if this line of its history shows that it is.
   private static func termLed(by node: Node, at line: Int, _ replay: Replay) -> Int? {
     let history: NodeHistory = replay[node]
     if history.lines[line].kind == .send {
-      // Only a leader sends appends, and it may print one before it prints its new role.
+      // Only a leader sends appends, and the traced program may print the send before it prints its new role.
       guard let message = replay.message(node, at: line), message.isAppend, message.isNamed,
         message.details.prevIndex != nil || message.details.commit != nil
       else { return nil }
@@ -58,12 +58,12 @@ struct Elections: Sendable {
     if before.role != .leader, case .state(let report) = replay.events[Int(history.lines[line].position)].body, report.term != nil {
       return term
     }
-    // The role and the term must hold at the end of the step, since either may still have its value from before the step.
+    // The program may print role and term separately, so one may be out of date. Require both to hold at the end of the node's step.
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A voter gets the benefit of the doubt unless it reports its sends and none of them could
-  /// be the vote.
+  /// Checks that a majority voted for each leader. A node is assumed to have voted unless it reports the messages it sends and none of them
+  /// could be that vote.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []
@@ -89,11 +89,12 @@ extension Replay {
   struct QuorumVerdict {
     var isReached: Bool
     var certainty: Finding.Certainty
-    /// Formats a vote count for the end of a sentence, such as `2 of 5 voters.`
+    /// The size of the group, worded as the end of a sentence, such as `2 of 5 voters.`
     var text: String
   }
 
-  /// Checks for a quorum under every membership that the node may have used during the line's step. Nil if the membership is unknown.
+  /// Checks whether the nodes that satisfy `isIncluded` form a quorum under any membership that `node` may have been using around `line`.
+  /// Returns nil if its membership is unknown.
   func quorum(of node: Node, around line: Int, _ isIncluded: (Node) -> Bool) -> QuorumVerdict? {
     let history: NodeHistory = self[node]
     guard let (membership, isReported) = membership(of: history[line]) else { return nil }

@@ -10,12 +10,12 @@ public struct Finding: Hashable, Sendable {
 
   public let rule: TraceRule
   public let certainty: Certainty
-  /// The event's number in the run, starting at 1.
+  /// The 1-based number of the offending event in the run.
   public let step: Int
-  /// What the node did.
+  /// A sentence that describes what the node did wrong.
   public let text: String
   let node: Node?
-  /// The log index that it concerns.
+  /// The log index that the finding concerns, if any.
   public let index: Int?
 }
 
@@ -34,7 +34,7 @@ struct Findings {
     earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
   }
 
-  /// The findings in trace order. Within a step, causes come before symptoms.
+  /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.
   var sorted: [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
     let first: Int = violations.map(\.step).min() ?? 0

@@ -1,11 +1,11 @@
 /// Checks that a follower commits only entries that are known to match its leader's.
 struct FollowerCommitCheck {
-  /// The highest index at which the appends that a node has received prove that its log matches the leader's.
+  /// Tracks how far a follower's log is known to match its leader's, based on the appends that it has received.
   private struct Match {
-    /// The term of the latest leader that it has heard from.
+    /// The term of the latest leader that the follower has heard from.
     var term: Int = 0
     var index: Int?
-    /// The match index established by the previous leader. It stays valid until the node's next send.
+    /// The match index established by the previous leader. It stays valid until the follower next sends a message.
     var earlierIndex: Int?
 
     var bound: Int? { index.map { max($0, earlierIndex ?? 0) } }
@@ -24,7 +24,7 @@ struct FollowerCommitCheck {
         if state.incarnation != history[line - 1].incarnation { match = Match() }
         if history.lines[line].kind == .receive { receive(node, line, into: &match) }
         if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
-        // After a restart, a node may restore any commit index that it had before.
+        // Only check a new highest commit index, because a restarted node may restore any commit index that it had before.
         guard let commit = state.commit, commit > highest else { continue }
         highest = commit
         if history[line - 1].commit != nil || match.index != nil { check(commit, node, line, match, &findings) }
@@ -38,7 +38,7 @@ struct FollowerCommitCheck {
     if let message, let kind = message.kind, kind != .snapshot {
       let details: SendReport.Details = message.details
       guard message.isAppend || details.commit ?? 0 > 0 else { return }
-      // As in etcd/raft, a leader may send heartbeats without a log position, with the commit index capped at the follower's match index.
+      // A heartbeat may have no log position, as in etcd/raft. The leader then caps its commit index at the follower's match index.
       let hasPosition: Bool = message.isAppend && (details.prevIndex ?? 0 > 0 || details.entryCount ?? 0 > 0)
       reach = isRejected(message, node, line) ? 0 : (hasPosition ? details.endIndex : details.commit) ?? .max
     }
@@ -47,7 +47,7 @@ struct FollowerCommitCheck {
     if term == match.term { match.index = max(match.index ?? 0, reach) }
   }
 
-  /// Whether the append fails its consistency check, both before and after the rest of the step.
+  /// Whether the append fails the log consistency check, both when it is received and after the node has finished handling it.
   private func isRejected(_ append: TraceMessage, _ node: Node, _ line: Int) -> Bool {
     guard append.isAppend, let index = append.details.prevIndex, index > 0 else { return false }
     func fails(_ state: NodeState) -> Bool {
@@ -67,7 +67,7 @@ struct FollowerCommitCheck {
     for later in line...window.lines.upperBound where history.lines[later].kind == .receive { receive(node, later, into: &match) }
     let term: Int = max(end.term ?? 0, match.term)
     let entries: [TraceEntry?] = window.lines.map { replay.logs.entry(at: commit, in: history[$0].log) }
-    // The node may have been the leader when it committed, and an entry of the leader's own term always matches.
+    // Skip two legal cases: the node may have been the leader when it committed, or the entry is from the current leader's term.
     let terms: [Int] = [history[line].term, term].compactMap(\.self)
     if terms.contains(where: { elections[$0]?.node == node }) && !isFollower(node, line) { return }
     if entries.contains(where: { $0?.term ?? -1 >= min(history[line].term ?? term, term) }) { return }

@@ -1,7 +1,7 @@
 import Raft
 
-/// The known facts about each entry, by index and term. The simulation's checker keeps whole entries, which takes too much memory for a
-/// million of them.
+/// What the trace has revealed about each entry, keyed by index and term, for the log matching check. The simulation's checker is not used
+/// because it stores whole entries, which takes too much memory for a million of them.
 struct KnownEntries {
   struct Facts {
     /// The term of the preceding entry, or 0 if it is unknown.
@@ -13,7 +13,7 @@ struct KnownEntries {
     }
   }
 
-  /// The first entry seen at each of the consecutive indexes from 1. Most indexes never have another one.
+  /// For each index from 1 upwards, the first entry seen there. Most indexes only ever have one entry, and any others go in `others`.
   private var firsts: PagedArray<(term: Int, facts: Facts)> = PagedArray()
   private var others: [EntryPosition: Facts] = [:]
 

@@ -3,8 +3,7 @@ struct LeaderCommitCheck {
   private let replay: Replay
   private let elections: Elections
   private let commits: Commits
-  /// For each node and term, the highest index of that term that the node has stored, and the trace position at which it reached each
-  /// index.
+  /// Records how far each node's log has grown in each term: a list of last indexes, each with the trace position at which it was reached.
   private var reaches: [[Int: [(index: Int, position: Int32)]]] = []
 
   init(replay: Replay, elections: Elections, commits: Commits) {
@@ -30,7 +29,7 @@ struct LeaderCommitCheck {
         let state: NodeState = history[line]
         guard let commit = state.commit, commit > history[line - 1].commit ?? .max, let term = state.term, state.role ?? .leader == .leader,
           let election = elections[term], election.node == node, election.line <= line, commit > state.log.snapshotIndex,
-          // The leader may only have learned of a commit by an earlier leader.
+          // Skip entries that were committed in an earlier term, because this leader may merely have learned of that commit.
           commits.byIndex[commit]?.term ?? term >= term, isOwnDecision(node, line)
         else { continue }
         checkTerm(node, line, term: term, &findings)
@@ -50,7 +49,7 @@ struct LeaderCommitCheck {
 
   private func checkTerm(_ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    // A program may raise the commit index one entry at a time, and apply each entry on the way.
+    // A program may raise its commit index one entry at a time, applying each as it goes. Only check the last of these increments.
     var last: Int = line
     while last + 1 < history.lines.count, history.lines[last + 1].kind == .state || history.lines[last + 1].kind == .apply,
       history[last + 1].term == term

@@ -33,13 +33,13 @@ struct LogCheck {
   private mutating func checkMatching(_ node: Node, _ line: Int, from first: Int, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let window: NodeHistory.Window = replay.window(of: node, from: line)
-    // Skip single-node clusters if a crash may have undone the step, because the node can then lead the same term again.
+    // Skip a single-node cluster if a crash may have lost this log change, because the node can then lead the same term again.
     if window.isCutShort && replay.membership(of: history[line])?.value.voters.count == 1 { return }
     let settled: NodeLog = history[window.lines.upperBound].log
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
       guard let term = entry.term else { continue }
-      // The program may print an entry before the snapshot that precedes it in the log.
+      // The program may print an entry before printing the snapshot that precedes it, so the previous entry may not be final yet.
       let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
       let isFirm: Bool =
         index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
@@ -80,7 +80,8 @@ struct LogCheck {
     }.map(logs.index)
     let index: Int = replaced ?? newLast + 1
     guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
-    // If the trace has no restart events, a shorter log may come from a restart that lost entries before any message depended on them.
+    // If the trace does not report restarts, the log may have shrunk in a restart. That is legal if no message depended on the lost
+    // entries.
     if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
@@ -104,7 +105,7 @@ struct LogCheck {
     let hasReceives: Bool = history.reported.contains(.receive)
     var hasReplied: Bool = false
     for other in line...window.lines.upperBound {
-      // A receive that follows a reply always starts a new step, whatever order the program prints a step's lines in.
+      // A receive that follows a reply always starts a new step, even if the program prints the events of a step out of order.
       if history.lines[other].kind == .receive && hasReplied && hasReceives { break }
       hasReplied = hasReplied || history.lines[other].isReply
       let log: NodeLog = history[other].log
@@ -116,7 +117,7 @@ struct LogCheck {
 
   private func staysLeader(_ node: Node, _ line: Int, replacement: TraceEntry?) -> Bool {
     let term: Int? = replay[node][line].term
-    // Only this node creates entries of its term, and only a later leader can make it step down and change its log.
+    // The node was still the leader if the new entry has its term. Otherwise it may have stepped down, but only if a later term exists.
     if replacement?.term == term { return true }
     let isLatest: Bool = highestTerm == term && replay.nodes.allSatisfy { $0.reported.intersection([.term, .gap]) == .term }
     return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }

@@ -11,7 +11,7 @@ struct TermCheck {
 
   private func checkTerms(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    // A restart may lose a term if no message has been sent in it.
+    // `floor` is the lowest term that the node may legally be in. A restart lowers it to `revealed`, the highest term in a sent message.
     var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
     for line in history.lines.indices.dropFirst() {
       let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
@@ -26,7 +26,8 @@ struct TermCheck {
       }
       if term > floor.term && (history.lines[line].isOutput || !history.reported.contains(.send)) { floor = (term, line) }
       guard history.lines[line].kind == .send, let message = replay.message(node, at: line) else { continue }
-      // With asynchronous writes, a message can be older than the state in memory.
+      // Pre-votes do not reveal the sender's term. With asynchronous writes, a message can also carry an older term than the node's current
+      // one.
       let isSilent: Bool =
         message.kind == .preVote || message.kind == .preVoteResponse || (message.kind == nil && message.details.term == nil)
       let shown: Int = isSilent ? 0 : min(term, message.details.term ?? term)
@@ -34,7 +35,8 @@ struct TermCheck {
     }
   }
 
-  /// This only raises a suspicion, because the reply may have acknowledged only part of the log.
+  /// Looks for entries that a node acknowledged and then lost in a restart. This is only reported as a suspicion, because the reply may
+  /// have acknowledged only part of the log.
   private func checkLogSurvives(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     var acknowledged: Int?
@@ -44,7 +46,7 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // The node may have restarted with the entry, and then truncated it on a conflict before its first send.
+        // Require the entry to be missing throughout, because the node may have restarted with it and then truncated it on a conflict.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

@@ -1,6 +1,6 @@
 /// A rule that a trace can break. The raw value is its name in reports.
 ///
-/// The rules of the paper's Figure 2 come first. Breaking one of them is a cause, and breaking a safety property is its symptom.
+/// The rules from Figure 2 of the Raft paper come before the safety properties, so that a cause is reported before its symptom.
 public enum TraceRule: String, CaseIterable, Sendable {
   case durableVote = "durable-vote"
   case upToDateVote = "up-to-date-vote"
@@ -20,7 +20,7 @@ public enum TraceRule: String, CaseIterable, Sendable {
   case appliedValues = "applied-values"
   case linearizable
 
-  /// What Raft allows, and where the paper says so.
+  /// A statement of the rule, followed by a reference to the Raft paper.
   public var statement: String { "\(text.allows) (\(text.source))" }
 
   /// The name of the built-in lesson that teaches the rule.

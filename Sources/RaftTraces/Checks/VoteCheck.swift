@@ -5,7 +5,7 @@ struct VoteCheck {
   private struct Ballot {
     let candidate: Node
     let line: Int
-    /// The send that told another node about the vote.
+    /// The line at which the node first sent a message that revealed this vote, if it has.
     var revealedAt: Int?
     var isCompared: Bool = false
   }
@@ -26,9 +26,9 @@ struct VoteCheck {
   private let elections: Elections
   /// The most up-to-date log that a node may have had when it campaigned in a term.
   private var campaigns: [Campaign: LogEnd] = [:]
-  /// Whether grants may be pre-votes that look like votes.
+  /// Whether the program uses pre-votes but its pre-vote responses cannot be told apart from real votes.
   private let hasHiddenPreVotes: Bool
-  /// The current node's vote in each term.
+  /// The vote in each term of the node that is being checked.
   private var ballots: [Int: Ballot] = [:]
   private var lastOutput: Int = 0
 
@@ -77,8 +77,8 @@ struct VoteCheck {
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
     guard case .node(let candidate) = vote else {
       guard let former = ballots[term] else { return }
-      // A program may print a cleared vote before the new term, so look ahead for the term. That does not apply to a vote restored at a
-      // restart.
+      // A program may print that its vote is cleared before printing the new term, so look ahead for a term change. This is not needed for
+      // the state loaded at a restart.
       let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
@@ -90,7 +90,7 @@ struct VoteCheck {
     }
     let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
     let later: ClosedRange<Int> = line...window.lines.upperBound
-    // The program may print the vote before its term, or the vote may be left over from the previous term.
+    // Ignore the vote if it may belong to another term: it may be printed before its term, or be left over from the previous one.
     let raise: Int? = later.first { history[$0].term != term }
     if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
     if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
@@ -98,7 +98,7 @@ struct VoteCheck {
     cast(for: candidate, term: term, node, line, isGrant: false, &findings)
   }
 
-  /// Whether the line is the state that the node loaded at a restart, and no following line adds the missing vote.
+  /// Whether the line reports the state that the node loaded at a restart, and that state lacks its earlier vote for `candidate`.
   private func isRestoredState(_ node: Node, _ line: Int, lacking candidate: Node) -> Bool {
     let history: NodeHistory = replay[node]
     guard replay.isInOrder, history.reported.contains(.receive), history[line - 1].vote == nil || history[line - 1].term == nil,
@@ -127,7 +127,7 @@ struct VoteCheck {
 
   private mutating func cast(for candidate: Node, term: Int, _ node: Node, _ line: Int, isGrant: Bool, _ findings: inout Findings) {
     if let former = ballots[term], former.candidate != candidate {
-      // Some programs store the leader as their vote. That is not a second vote, since the election is over.
+      // Some programs set `votedFor` to the leader once they hear from it. That is not a second vote, since the election is over.
       let isLeaderNoted: Bool = !isGrant && elections[term].map { $0.node == candidate && isBefore($0, node, line) } == true
       if isLeaderNoted { return }
       report(former, replacedBy: candidate, node, line, term: term, &findings)
@@ -150,7 +150,7 @@ struct VoteCheck {
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
-    // A restart may lose a vote that was never sent, and traces need not report restarts.
+    // A restart may legally lose a vote that was never sent, and a trace need not report restarts, so the violation is not always certain.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
     findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {
@@ -169,7 +169,8 @@ struct VoteCheck {
     else {
       return
     }
-    // A program that handles several messages at once may have changed its log since it decided.
+    // A program that handles messages in batches may have changed its log since it voted, so also consider its log when the request
+    // arrived.
     var moments: [Int] = [ballot.line, line]
     var receive: Int? = history.nearest(.receive, from: ballot.line, direction: -1)
     while let earlier = receive, earlier > ballot.line - TraceLimits.nodes {

@@ -7,14 +7,14 @@ struct ClientCalls: Sendable {
     var report: ClientReport
     let start: Int
     var end: Int?
-    /// What a get returned. `.some(nil)` is a missing key.
+    /// The value that a get returned: nil if unknown, or `.some(nil)` if the key did not exist.
     var result: Symbol??
   }
 
   private var calls: [Call] = []
   private var culprits: Set<Int> = []
   private var verdict: String = "The run has no call events."
-  /// Why linearizability was not checked, or not for every key.
+  /// The reason why linearizability was not checked for some or all keys, or nil if it was fully checked.
   private(set) var skipReason: String?
 
   init(_ replay: Replay, _ findings: inout Findings) {
@@ -36,14 +36,14 @@ struct ClientCalls: Sendable {
     if let skipReason, culprits.isEmpty { verdict = "Linearizability is not fully checked: \(skipReason)." }
   }
 
-  /// Pairs calls with returns, and returns whether no call is missing.
+  /// Pairs each `call` event with its `return` event. Returns false if a call is missing from the trace.
   private mutating func pair(_ replay: Replay) -> Bool {
     var (open, isWhole): ([Symbol: [Int]], Bool) = ([:], true)
     var answered: Set<Symbol> = []
     for position in replay.events.indices {
       switch replay.events[position].body {
       case .call(let report):
-        // A second call with the ID of an open one is a retry.
+        // A call that repeats an unanswered request with the same ID is a retry, not a new operation.
         let isRetry: Bool = open[report.id]?.suffix(64).contains { calls[$0].report.isSameRequest(as: report) } ?? false
         if isRetry { continue }
         open[report.id, default: []].append(calls.count)
@@ -75,7 +75,7 @@ struct ClientCalls: Sendable {
       let key: Int32 = call.report.key?.number ?? -1
       let kind: KeyOperation.Kind? = Self.kind(of: call, symbols)
       guard let kind, let value = kind == .get ? call.result : call.report.value, kind != .get || call.end != nil else {
-        // A get without a result can be ignored, but an unknown write could explain any result.
+        // A get without a result can be ignored. A write of an unknown value could explain any result, so its key cannot be checked.
         if kind != .get { unknown.insert(key) }
         continue
       }
@@ -86,7 +86,7 @@ struct ClientCalls: Sendable {
     var earliest: [KeyOperation] = []
     for key in histories.keys.sorted() where !unknown.contains(key) {
       var history: [KeyOperation] = histories[key] ?? []
-      // Keys are checked in order of appearance. Once one has a violation, only earlier operations matter for the remaining keys.
+      // Only the earliest violation is reported, so once one is found, the remaining keys only need to be checked up to that time.
       if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
       let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
       switch verdict {
@@ -135,7 +135,7 @@ struct ClientCalls: Sendable {
     }
   }
 
-  /// The operations, with step numbers as their times. The caller adds the marks.
+  /// Returns the operations for display, using event numbers as times. The caller adds markers for crashes, restarts and elections.
   func view(_ replay: Replay) -> ClientHistoryView {
     var view: ClientHistoryView = ClientHistoryView()
     view.verdict = verdict

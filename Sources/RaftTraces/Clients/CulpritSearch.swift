@@ -1,11 +1,13 @@
-/// Shrinks a history that is not linearizable until no operation can be left out, or until its budget is used up.
+/// Shrinks a history that is not linearizable until no operation can be removed, or until its work budget is used up.
 ///
-/// A write is kept as long as a remaining get may have seen it. Without that rule any get alone would look wrong. With it, a subset of a
-/// linearizable history is linearizable, so the result proves the violation by itself.
+/// A write is kept as long as a remaining get may have seen it. Otherwise any get on its own would look like a violation. With this rule,
+/// shrinking never makes a linearizable history non-linearizable, so the result proves the violation by itself.
 struct CulpritSearch {
   private var budget: Int = 3_000_000
 
-  /// - Parameter time: The time of the first return that no order explains, if it is already known.
+  /// Returns a small subset of the operations that is still not linearizable.
+  ///
+  /// - Parameter time: The time at which the history first stops being linearizable, if it is already known.
   static func culprits(in operations: [KeyOperation], time: Int? = nil) -> [KeyOperation] {
     var search: CulpritSearch = CulpritSearch()
     return search.shrink(operations, time: time)
@@ -13,7 +15,7 @@ struct CulpritSearch {
 
   private mutating func shrink(_ all: [KeyOperation], time: Int?) -> [KeyOperation] {
     var sweepBudget: Int = budget + 100 * all.count
-    // Nothing that starts after the first unexplained return is needed, and neither is a get that returns after it.
+    // Drop the writes that start, and the gets that return, after the history has stopped being linearizable.
     let time: Int = time ?? KeySearch.sweep(all, budget: &sweepBudget).time ?? .max
     var kept: [KeyOperation] = all.filter { $0.kind == .get ? $0.end ?? .max <= time : $0.start <= time }
     var size: Int = max(kept.count / 2, 1)

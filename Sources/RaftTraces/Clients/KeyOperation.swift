@@ -4,12 +4,12 @@ struct KeyOperation: Sendable {
     case get, put, append
   }
 
-  /// The position in the run's list of operations.
+  /// The operation's index in the run's list of client calls.
   let number: Int
   let kind: Kind
   let value: ArraySlice<UInt8>
   let start: Int
-  /// Nil if the operation may take effect at any later time, or never.
+  /// The time at which the operation returned. Nil if it never did, in which case it may take effect at any later time, or never.
   let end: Int?
 
   /// Whether a get may have seen this write.

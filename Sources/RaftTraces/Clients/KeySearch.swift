@@ -6,8 +6,8 @@ import RaftSimulation
 /// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
 /// 4).
 struct KeySearch {
-  /// A value, represented by the range of sorted get results that have it as a prefix. All values that are a prefix of no result share the
-  /// same empty range.
+  /// A value of the key, stored as its length and the range of sorted get results that start with it. Values that no get could have
+  /// observed all share the empty range, which merges their states.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -30,15 +30,17 @@ struct KeySearch {
     check(operations, budget: &budget).verdict
   }
 
+  /// Checks whether the operations are linearizable.
+  ///
   /// - Parameter budget: The number of states that may still be visited.
-  /// - Returns: The verdict, and the time of a violation if a sweep found it.
+  /// - Returns: The verdict and, if it is known, the time at which the history stops being linearizable.
   static func check(_ operations: [KeyOperation], budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
     guard operations.count <= shortCount, !operations.contains(where: { $0.kind == .append }) else {
       return sweep(operations, budget: &budget)
     }
     budget -= operations.count
     let plain: [ClientOperation] = operations.map { (operation: KeyOperation) -> ClientOperation in
-      // One scalar per byte, so that strings are equal only if their bytes are.
+      // Map each byte to one Unicode scalar, so that two strings are equal only if their bytes are.
       let text: String = String(String.UnicodeScalarView(operation.value.map { Unicode.Scalar($0) }))
       let action: ClientOperation.Action = operation.kind == .put ? .write(text) : .read(text)
       return ClientOperation(key: "", action: action, invoked: operation.start, answered: operation.end)
@@ -48,7 +50,7 @@ struct KeySearch {
     return verdict == .undecided ? sweep(operations, budget: &budget) : (verdict, nil)
   }
 
-  /// - Returns: The verdict, and for a violation the time of the first return that no order explains.
+  /// Checks the operations in time order. Returns the verdict and, for a violation, the time at which the history stops being linearizable.
   static func sweep(_ operations: [KeyOperation], budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
     var search: KeySearch = KeySearch(operations)
     return search.run(budget: &budget)
@@ -103,7 +105,7 @@ struct KeySearch {
     while var state = stack.popLast() {
       cost += 1 + pending.count / 4
       if cost > budget || seen.count > Self.stateCountMax {
-        // Charge a fixed cost. The actual cost depends on set iteration order, which must not affect the result.
+        // Charge a fixed cost to the budget. The actual cost depends on set iteration order, which must not affect the result.
         budget -= Self.stateCountMax
         return nil
       }

@@ -1,4 +1,4 @@
-/// An optional integer in one word instead of two. A trace stores several for each of its lines.
+/// Stores an optional `Int` in 8 bytes instead of 16, using `Int.min` for nil. A trace keeps several of these for every line.
 @propertyWrapper
 struct Compact: Hashable, Sendable {
   private var raw: Int

@@ -1,4 +1,4 @@
-/// Translates etcd/raft's state traces. Each line has a node's whole state, so only what changed becomes an event.
+/// Decodes etcd/raft's state traces. Each line holds a node's whole state, so events are emitted only for the fields that changed.
 struct EtcdDecoder: Sendable {
   private struct Known: Sendable {
     var state: StateReport?
@@ -8,7 +8,7 @@ struct EtcdDecoder: Sendable {
 
   private var nodes: [Symbol: Known] = [:]
 
-  /// The trace event in a line, which etcd's logger wraps in an object of its own.
+  /// Returns the etcd/raft trace event in a JSON line, or nil if there is none. etcd's logger nests it under the `event` key.
   static func record(in fields: Fields) -> Fields? {
     let record: Fields = fields.object(.event) ?? fields
     return record[.nid] != nil && record[.name] != nil ? record : nil
@@ -31,7 +31,7 @@ struct EtcdDecoder: Sendable {
     }
     now.membership = Membership(voters: halves.first ?? [], outgoing: halves.dropFirst().first ?? [])
     if let state = now.state, state != before.state { bodies.append(.state(state)) }
-    // Only the length of the log is traced, so its entries stay unknown.
+    // etcd/raft traces only the length of the log, so its entries stay unknown.
     if let last = now.lastIndex, last != before.lastIndex { bodies.append(.log(from: last + 1, [])) }
     if now.membership != before.membership { bodies.append(.config(now.membership)) }
     nodes[node] = now
@@ -44,7 +44,7 @@ struct EtcdDecoder: Sendable {
     return bodies.map { TraceEvent(body: $0, node: node) }
   }
 
-  /// Messages have no IDs, so their contents identify them.
+  /// Decodes a message. etcd/raft's messages have no IDs, so one is built from the contents to match receives with sends.
   private static func report(_ message: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport {
     let type: Symbol = try message.require(.type, symbols.intern(.type, of: message))
     let isAccepted: Bool? = message.flag(.reject).map { !$0 }

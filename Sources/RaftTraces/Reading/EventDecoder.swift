@@ -31,7 +31,7 @@ enum EventDecoder {
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
     event.time = microseconds(fields, .time, unit: 1000)
-    // Symbols are numbered in order of appearance, which also orders incarnations that are not numbers.
+    // An incarnation that is not a number is replaced by its symbol number, which increases in order of first appearance.
     if let span = fields[.incarnation] {
       event.incarnation = fields.scanner.integer(span) ?? Int(symbols.intern(span, in: fields.scanner).number)
     }
@@ -95,7 +95,7 @@ enum EventDecoder {
     throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map(\.rawValue)))")
   }
 
-  /// A `send` event may have arbitrary fields, so a field of an unexpected type is treated as unknown, not as an error.
+  /// Decodes the optional fields of a `send` event. Programs may add their own, so a field of an unexpected type is ignored.
   private static func details(_ fields: Fields) -> SendReport.Details {
     var details: SendReport.Details = SendReport.Details()
     // Treat term 0 as unknown: no message is sent in it, and Go prints 0 for an unset field.

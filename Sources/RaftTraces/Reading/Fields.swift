@@ -1,15 +1,15 @@
-/// The keys that the reader understands.
+/// The JSON keys that the trace reader recognizes.
 enum Field: Int, CaseIterable {
   case node, event, time, incarnation, role, term, vote, commit, from, entries, index, value, id, to, type
   case prevIndex, prevTerm, lastIndex, lastTerm, granted, success, preVote, isPreVote, voters, outgoing, client, op, key, text, ok, error
   case contentID
-  // etcd/raft's state traces.
+  // Keys that only occur in etcd/raft's state traces.
   case ts, name, nid, state, log, conf, msg, logTerm, reject
 
   fileprivate static let table: WordTable<Field> = WordTable(allCases.map { ("\($0)", $0) })
 }
 
-/// Looks words up by a hash that ignores letter case, hyphens, underscores and spaces, so that no string has to be built.
+/// A table of keywords that is looked up by hash, without allocating a string. It ignores letter case, hyphens, underscores and spaces.
 struct WordTable<Value: Sendable>: Sendable {
   private let values: [UInt64: Value]
 
@@ -21,7 +21,7 @@ struct WordTable<Value: Sendable>: Sendable {
     span.kind == .string ? values[Self.hash(scanner.slice(span.start, span.end))] : nil
   }
 
-  /// FNV-1a.
+  /// Returns the FNV-1a hash of the lowercased bytes, skipping hyphens, underscores and spaces.
   private static func hash(_ bytes: UnsafeRawBufferPointer) -> UInt64 {
     var (hash, position): (UInt64, Int) = (0xCBF2_9CE4_8422_2325, 0)
     while position < bytes.count {
@@ -33,12 +33,12 @@ struct WordTable<Value: Sendable>: Sendable {
   }
 }
 
-/// The known members of one JSON object.
+/// The members of one JSON object whose keys the trace reader recognizes.
 struct Fields {
   private static let count: Int = Field.allCases.count
 
   let scanner: JSONScanner
-  /// The position after the object.
+  /// The byte offset just after the object's closing brace.
   private(set) var end: Int = 0
   /// The syntax error, if there is one. The members before it are still available.
   private(set) var error: LineError?
@@ -53,10 +53,10 @@ struct Fields {
     } catch { self.error = error }
   }
 
-  /// The value, even if it is null.
+  /// Returns the field's value, even if it is JSON `null`, or nil if the field is missing.
   func raw(_ field: Field) -> JSONSpan? { spans[field.rawValue] }
 
-  /// The value, unless it is missing or null.
+  /// Returns the field's value, or nil if it is missing or JSON `null`.
   subscript(field: Field) -> JSONSpan? {
     guard let span = spans[field.rawValue], span.kind != .null else { return nil }
     return span
@@ -66,7 +66,7 @@ struct Fields {
 
   func flag(_ field: Field) -> Bool? { self[field].flatMap { $0.kind == .true ? true : $0.kind == .false ? false : nil } }
 
-  /// A term or an index. Programs use -1 for "none yet", which is 0 here.
+  /// Parses a term or a log index. Some programs use -1 for "none yet", so negative numbers become 0.
   func number(_ field: Field) throws(LineError) -> Int? {
     guard let span = self[field] else { return nil }
     guard let number = scanner.integer(span), number <= TraceLimits.number else {
@@ -80,7 +80,7 @@ struct Fields {
     return value
   }
 
-  /// The elements of a list, which is empty if it is missing or null.
+  /// Returns the elements of an array field. A missing or `null` field counts as an empty array.
   func list(_ field: Field) throws(LineError) -> [JSONSpan] {
     guard let span = self[field] else { return [] }
     guard span.kind == .array else { throw LineError("\"\(field)\" must be a list") }

@@ -5,23 +5,23 @@ struct LineError: Error {
   init(_ cause: String) { self.cause = cause }
 }
 
-/// Where a JSON value is in its line.
+/// The type and byte range of a JSON value within its line.
 struct JSONSpan {
   enum Kind {
     case string, number, object, array, null, `true`, `false`
   }
 
   var kind: Kind
-  /// For a string, the bytes between the quotes.
+  /// The offset of the value's first byte. For a string, `start..<end` excludes the quotes.
   var start: Int
   var end: Int
   var hasEscapes: Bool = false
 }
 
-/// Finds the values in one line of JSON without building them.
+/// Locates the values in one line of JSON without decoding them.
 ///
-/// `JSONDecoder` does not fit: the object is surrounded by other text, keys ignore letter case, strings may be invalid UTF-8, and the
-/// members before a syntax error still say which node's event was lost.
+/// `JSONDecoder` is unsuitable: the object may be surrounded by other text, keys are case-insensitive, and strings may be invalid UTF-8.
+/// The members before a syntax error are also needed, because they identify the node whose event was lost.
 struct JSONScanner {
   let bytes: UnsafeRawBufferPointer
 
@@ -115,7 +115,7 @@ struct JSONScanner {
 }
 
 extension JSONScanner {
-  /// A whole number, which may be written as `5`, `5.0` or `"5"`.
+  /// Parses an integer, which may be written as `5`, `5.0` or `"5"`.
   func integer(_ span: JSONSpan) -> Int? {
     guard span.kind == .number || span.kind == .string else { return nil }
     var (value, position): (Int, Int) = (0, span.start)

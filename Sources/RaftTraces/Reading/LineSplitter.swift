@@ -1,6 +1,6 @@
-/// Collects the bytes of one file into lines, however they are chunked.
+/// Splits the bytes of one file into lines. The bytes may arrive in chunks of any size.
 struct LineSplitter: Sendable {
-  /// The bytes since the last line break, cut off just above the limit.
+  /// The bytes since the last line break. At most one byte more than the line length limit is kept, which is enough to detect an overflow.
   private(set) var pending: [UInt8] = []
   private var isUTF16: Bool?
   private var undecoded: [UInt8] = []
@@ -24,7 +24,7 @@ struct LineSplitter: Sendable {
 
   private var room: Int { TraceLimits.lineBytes + 1 - pending.count }
 
-  /// Drops a byte order mark, and converts the UTF-16 that PowerShell's `>` writes.
+  /// Converts a chunk to UTF-8 and drops any byte order mark. UTF-16 is supported because PowerShell's `>` redirection writes it.
   private mutating func decoded(_ chunk: [UInt8]) -> [UInt8] {
     if isUTF16 == false { return chunk }
     undecoded += chunk

@@ -1,4 +1,4 @@
-/// One event, as the file reports it.
+/// One event, as read from a trace file.
 struct TraceEvent: Sendable {
   enum Body: Sendable {
     indirect case state(StateReport)
@@ -12,11 +12,11 @@ struct TraceEvent: Sendable {
     case crash, restart
     indirect case call(ClientReport)
     indirect case `return`(ClientReport)
-    /// The payload is the text of a `note` event. It is nil for any other line, whose source text is used instead.
+    /// A `note` event with its text, or a line that is not an event. In the latter case the text is nil and the line itself is shown.
     case note(Symbol?)
-    /// A new run, with the name of its test.
+    /// The start of a new run, with the name of its test if there is one.
     case reset(Symbol?)
-    /// A placeholder for a damaged line. Without a node, it affects every node.
+    /// A placeholder for a damaged line. If the event has no node, it affects every node.
     case gap(Loss)
   }
 
@@ -28,12 +28,12 @@ struct TraceEvent: Sendable {
   var body: Body
   var node: Symbol?
   var line: SourceLine = SourceLine()
-  /// In microseconds.
+  /// The event's timestamp in microseconds, if it has one.
   @Compact var time: Int? = nil
   @Compact var incarnation: Int? = nil
 }
 
-/// Where a line came from, and where its text is stored.
+/// The file and line number of a trace line, and the location of its text in ``TraceSource``.
 struct SourceLine: Sendable {
   var file: Int32 = 0
   var number: Int32 = 0
@@ -51,7 +51,7 @@ enum TraceRole: String, Sendable, CaseIterable {
 struct StateReport: Hashable, Sendable {
   var role: TraceRole?
   @Compact var term: Int? = nil
-  /// `.some(nil)` is a reported null.
+  /// The node's vote: nil if the event omits it, or `.some(nil)` if the event reports it as `null`.
   var vote: Symbol??
   @Compact var commit: Int? = nil
 }
@@ -116,7 +116,7 @@ struct ClientReport: Sendable {
   var client: Symbol?
   var operation: Symbol?
   var key: Symbol?
-  /// `.some(nil)` is a reported null.
+  /// The value written or read: nil if the event omits it, or `.some(nil)` if the event reports it as `null`.
   var value: Symbol??
   var hasFailed: Bool
 }

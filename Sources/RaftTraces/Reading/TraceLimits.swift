@@ -1,18 +1,18 @@
-/// Limits on a trace. A test keeps the table in Documentation/Traces.md in step with them.
+/// Limits on the size of a trace. A test checks that they match the table in Documentation/Traces.md.
 public enum TraceLimits {
-  /// All files together.
+  /// The maximum combined size of all files.
   public static let totalBytes: Int = 512 << 20
   public static let events: Int = 5_000_000
-  /// A longer line is reported and skipped.
+  /// The maximum length of a line. A longer line is reported and skipped.
   public static let lineBytes: Int = 1 << 20
   public static let nodes: Int = 64
-  /// The depth of JSON arrays and objects.
+  /// The maximum nesting depth of JSON arrays and objects.
   public static let nesting: Int = 64
-  /// Terms and indexes stay far enough below `Int.max` that their sums cannot overflow.
+  /// The largest term or log index. It is far enough below `Int.max` that sums cannot overflow.
   static let number: Int = 1 << 61
 }
 
-/// Input that cannot be used at all.
+/// An error that makes a whole trace unusable, as opposed to one damaged line.
 public struct TraceError: Error, Hashable, Sendable, CustomStringConvertible {
   public let description: String
 

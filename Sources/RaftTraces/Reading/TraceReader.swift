@@ -7,10 +7,10 @@ public struct TraceReader: Sendable {
   private static let testStart: [UInt8] = Array("=== RUN".utf8)
   private static let problemCountMax: Int = 20
 
-  /// The first damaged lines, each as `file:line: cause`.
+  /// Error messages for the first few damaged lines, each formatted as `file:line: cause`.
   public private(set) var problems: [String] = []
   public private(set) var damagedCount: Int = 0
-  /// The valid events, not counting notes and resets.
+  /// The number of valid events, not counting notes and resets.
   public private(set) var eventCount: Int = 0
   /// The final lines of files that end in the middle of an event, each as `file:line`.
   public private(set) var cutOffLines: [String] = []
@@ -26,7 +26,7 @@ public struct TraceReader: Sendable {
   /// Whether the line that is being read ends its file without a line break.
   private var isUnterminated: Bool = false
 
-  /// - Parameter files: The names to use in messages.
+  /// Creates a reader for files with the given names, which are only used in messages.
   public init(files: [String]) {
     source = TraceSource(files: files)
     splitters = files.map { _ in LineSplitter() }
@@ -79,7 +79,7 @@ public struct TraceReader: Sendable {
     }
   }
 
-  /// Reads a line that is only a JSON object. Returns false if it is some other JSON, such as the program's own logging.
+  /// Reads a line that starts with a JSON object and has no `@raft` marker. Returns false if the object is not a trace event.
   private mutating func takeBareEvent(_ scanner: JSONScanner, at start: Int) -> Bool {
     let fields: Fields = Fields(scanner, at: start)
     if let record = EtcdDecoder.record(in: fields) {
@@ -97,7 +97,7 @@ public struct TraceReader: Sendable {
     let isBroken: Bool = fields.error != nil && (name != nil || fields[.node] != nil || fields[.ts] != nil)
     guard isBroken || (name != nil && (fields[.node] != nil || needsNoNode)) else { return false }
     decode(fields)
-    // Concurrent printing can put a second event on the line.
+    // Two threads printing at once can put a second event on the same line.
     let next: Int = scanner.skippingSpace(fields.end)
     if fields.error == nil && next < scanner.bytes.count { takeEvents(scanner, startingAt: scanner[next] == 0x7B ? next : nil) }
     return true
@@ -105,7 +105,7 @@ public struct TraceReader: Sendable {
 
   private mutating func takeMarkedEvents(_ scanner: JSONScanner) -> Bool {
     guard let start = Self.eventStart(in: scanner, from: 0) else { return false }
-    // A logger, or go test -json, has put the event into a JSON string.
+    // A backslash here means that a logger, or `go test -json`, has wrapped the event in a JSON string, so unescape it first.
     if scanner[scanner.skippingSpace(start + 1)] == 0x5C {
       var position: Int = start - 1
       if let span = try? scanner.string(at: &position) {
@@ -130,7 +130,7 @@ public struct TraceReader: Sendable {
     }
   }
 
-  /// The position of the next object that follows a marker.
+  /// Returns the offset of the next JSON object that follows an `@raft` marker.
   static func eventStart(in scanner: JSONScanner, from start: Int) -> Int? {
     var position: Int = start
     while position < scanner.bytes.count {
@@ -191,7 +191,7 @@ public struct TraceReader: Sendable {
     var loss: TraceEvent.Loss? = .anything
     if let name = EventDecoder.name(in: fields) { loss = name.loss }
     if isCutOff {
-      // This is the last line, so its only effect is to leave its node in the middle of a step.
+      // A truncated last line cannot affect later events. It only means that its node's last step may be incomplete.
       node = node ?? source.events.last?.node
       loss = loss == .anything ? .nodeState : loss
     }

@@ -1,12 +1,12 @@
 import Raft
 
-/// A node's log at one moment: a pointer into the ``LogTree``.
+/// One version of a node's log, represented as a pointer into the ``LogTree``.
 struct NodeLog: Hashable, Sendable {
   /// The last index that a snapshot has replaced.
   var snapshotIndex: Int = 0
-  /// The last known entry. Nil if nothing is known.
+  /// The last known entry of the log, or nil if nothing is known about it.
   var tip: LogTree.Cell?
-  /// False if more entries may follow the tip.
+  /// Whether `tip` is known to be the last entry. If false, unreported entries may follow it.
   var hasKnownEnd: Bool = false
 }
 
@@ -18,7 +18,7 @@ struct LogTree: Sendable {
   private struct Link: Sendable {
     let index: Int
     let entry: TraceEntry
-    /// A root is its own parent. The entries before a root exist, but are unknown.
+    /// The preceding entry. An entry whose predecessors are unknown is a root of the tree, and is its own parent.
     let parent: Cell
     /// A distant ancestor, chosen as in a skew-binary list (Myers, 1983), which makes lookups logarithmic.
     let jump: Cell
@@ -49,7 +49,7 @@ struct LogTree: Sendable {
 
   func entry(at index: Int, in log: NodeLog) -> TraceEntry? { cell(at: index, in: log).map(entry) }
 
-  /// The known cells with indexes from `first` to `last`, in ascending order.
+  /// Returns references to the log's known entries with indexes from `first` to `last`, in ascending order.
   func cells(from first: Int, to last: Int, in log: NodeLog) -> [Cell] {
     guard let tip = log.tip, var cell = cell(at: min(last, index(of: tip)), in: log) else { return [] }
     var cells: [Cell] = []
@@ -61,9 +61,9 @@ struct LogTree: Sendable {
     return cells.reversed()
   }
 
-  /// Replaces the entries from an index on.
+  /// Replaces the log's entries from index `from` onwards.
   ///
-  /// - Returns: The first index that changed, or nil if the log already was like this.
+  /// - Returns: The first index that changed, or nil if the log is unchanged.
   mutating func write(_ entries: [TraceEntry], from: Int, to log: inout NodeLog) -> Int? {
     let first: Int = max(from, log.snapshotIndex + 1)
     var entries: ArraySlice<TraceEntry> = entries.dropFirst(first - from)
@@ -86,7 +86,7 @@ struct LogTree: Sendable {
     let held: Cell? = cell(at: index, in: log)
     let tipIndex: Int = log.tip.map(self.index) ?? 0
     let heldTerm: Int? = held.flatMap { entry(of: $0).term }
-    // If the entry at the index is unknown, keep the entries after it, which were reported separately.
+    // If the term at the snapshot's index is unknown, no conflict can be shown, so keep the later entries that the node has reported.
     if tipIndex > index && heldTerm == nil { return }
     if heldTerm != nil && heldTerm == last.term { return }
     if tipIndex > index && last.term == nil { log.hasKnownEnd = false }

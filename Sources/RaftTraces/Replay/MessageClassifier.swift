@@ -1,11 +1,11 @@
 import Raft
 
-/// Determines a message's kind from the program's name for it and from its fields.
+/// Determines a message's kind from the type name that the traced program gives it and from its fields.
 ///
-/// The name comes first, because a Go program may print every field on every message.
+/// The name takes precedence, because a Go program may print every field on every message.
 struct MessageClassifier {
   private struct Name {
-    /// The request kind of this family, or nil if the name is not recognized.
+    /// The kind of request that the name refers to, whether it names the request or its reply. Nil if the name is not recognized.
     var family: MessageKind?
     var isReply: Bool
   }
@@ -20,7 +20,7 @@ struct MessageClassifier {
   ]
 
   private var names: [Symbol: Name] = [:]
-  /// The families whose replies have a name of their own. In the others, the fields distinguish replies from requests.
+  /// The request kinds whose replies have their own type name. For other kinds, replies are recognized by their fields.
   private var namedReplies: Set<MessageKind> = []
 
   mutating func learn(_ type: Symbol?, _ symbols: SymbolTable) {
@@ -34,7 +34,7 @@ struct MessageClassifier {
     if let family = name.family, name.isReply { namedReplies.insert(family) }
   }
 
-  /// - Returns: The kind, or nil if it is unknown, and whether it was determined by the name.
+  /// Returns the message's kind, or nil if it is unknown, and whether the kind was determined from the type name.
   func classify(_ send: SendReport) -> (kind: MessageKind?, isNamed: Bool) {
     let details: SendReport.Details = send.details
     let name: Name? = send.type.flatMap { names[$0] }

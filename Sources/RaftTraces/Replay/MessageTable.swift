@@ -5,14 +5,14 @@ struct TraceMessage: Sendable {
   let position: Int32
   let from: Node
   let to: Node
-  /// Nil if neither the name nor the fields identify the kind.
+  /// The kind of message, or nil if neither its type name nor its fields identify it.
   let kind: MessageKind?
   let isNamed: Bool
   /// Whether some receive matches both this send and another one.
   var isAmbiguous: Bool = false
-  /// The position of the first receive.
+  /// The trace position at which the message was first received, if it was.
   var receivedAt: Int32?
-  /// The previous send with the same ID and receiver.
+  /// The index of the previous message with the same ID and receiver, if any.
   fileprivate var twin: Int32?
 
   var details: SendReport.Details { report.details }
@@ -22,11 +22,11 @@ struct TraceMessage: Sendable {
 /// The messages of a run, with each receive matched to its send.
 struct MessageTable: Sendable {
   private(set) var messages: PagedArray<TraceMessage> = PagedArray()
-  /// For each receive that matches several sends, their number.
+  /// The number of matching sends for each receive that matches more than one, keyed by the receive's trace position.
   private(set) var ambiguousReceives: [Int32: Int] = [:]
   private(set) var unmatchedCount: Int = 0
   private(set) var kinds: Set<MessageKind> = []
-  /// For each position in the run, the message that is sent or received there, or -1.
+  /// For each trace position, the index in `messages` of the message sent or received there, or -1 if there is none.
   private var numbers: [Int32] = []
 
   init() {}
@@ -58,7 +58,7 @@ struct MessageTable: Sendable {
       default: break
       }
     }
-    // A program may print a send after the message has already arrived.
+    // Match the remaining receives now, because a program may print a send after the message has already arrived.
     for (position, key) in early {
       if let sends = latest[key] { match(position, sends) } else { unmatchedCount += 1 }
     }

@@ -1,4 +1,4 @@
-/// A node's position in its run's list of nodes.
+/// A node, identified by its index in the run's list of nodes.
 typealias Node = Int8
 
 enum Vote: Hashable, Sendable {
@@ -15,7 +15,7 @@ struct NodeState: Sendable {
   var role: TraceRole?
   var vote: Vote?
   var isDown: Bool = false
-  /// The position in the run's list of memberships.
+  /// The node's membership configuration, as an index into `Replay.memberships`.
   var membership: Int32?
   /// Increases whenever the state becomes unknown: at a restart, and after a damaged line.
   var incarnation: Int32 = 0
@@ -58,32 +58,33 @@ struct Reported: OptionSet, Sendable {
   static let config: Reported = Reported(rawValue: 1 << 12)
   static let learner: Reported = Reported(rawValue: 1 << 13)
   static let preCandidate: Reported = Reported(rawValue: 1 << 14)
-  /// A damaged line may have held one of the events.
+  /// Set if a damaged line may have contained an event, so that the reported events may be incomplete.
   static let gap: Reported = Reported(rawValue: 1 << 15)
 }
 
-/// Every state of one node.
+/// The events of one node, each with the node's state after it.
 struct NodeHistory: Sendable {
-  /// The lines at which a step may end. A rule counts as violated only if it is violated after every one of them.
+  /// The range of a node's lines at which one step (the handling of one input) may end. A trace does not mark this point, so a rule counts
+  /// as violated only if it is violated at every line in the range.
   struct Window {
     var lines: ClosedRange<Int>
     /// Whether a crash or the end of the input may have interrupted the step.
     var isCutShort: Bool = false
   }
 
-  /// Bounds the search for the end of a step, which keeps the checks linear.
+  /// The maximum number of state changes to scan when looking for the end of a step. The limit keeps the checks linear in time.
   private static let changesPerStepMax: Int = 32
 
   let name: String
   var reported: Reported = []
-  /// The first line is the state at the start.
+  /// The node's events in order. The first element is not an event but the initial state.
   var lines: [NodeLine] = []
-  /// For each index, the values that its slot has held, with the lines that set them.
+  /// For each log index, the self-approved values that the node has held there, with the lines that set them.
   var slots: [Int: [(line: Int, value: Symbol?)]] = [:]
 
   subscript(line: Int) -> NodeState { lines[line].state }
 
-  /// The last line at or before a position in the run.
+  /// Returns the index of this node's last line at or before the given trace position.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
 
   /// Returns the range of lines at which the step containing line `first` may end.
@@ -92,7 +93,7 @@ struct NodeHistory: Sendable {
   /// sends, the step may end at any line before the first sign of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
-    // One step cannot contain a log change, a commit and then another log change, so that sequence starts a new step.
+    // Counts progress through the sequence: log change, commit, log change. One step cannot do all three, so the third starts a new step.
     var phase: Int = 0
     for line in first + 1..<lines.count {
       switch lines[line].kind {
@@ -116,7 +117,8 @@ struct NodeHistory: Sendable {
     return isComplete ? Window(lines: last...last) : Window(lines: first...last, isCutShort: true)
   }
 
-  /// The nearest line of a kind before or after a line, within the same incarnation and a bounded distance.
+  /// Returns the nearest line of the given kind after `line` (`direction` 1) or before it (-1). The search is bounded and stops at a
+  /// restart.
   func nearest(_ kind: NodeLine.Kind, from line: Int, direction: Int) -> Int? {
     var other: Int = line + direction
     while lines.indices.contains(other) && abs(other - line) <= 8 * Self.changesPerStepMax

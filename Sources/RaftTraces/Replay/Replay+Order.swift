@@ -3,7 +3,7 @@ extension Replay {
   /// ends of its steps.
   func printsLate(_ node: NodeHistory) -> Bool {
     var unanswered: [Int] = nodes.map { _ in 0 }
-    // Replies are not counted in Fast Raft, where one message can have several.
+    // Do not pair replies with requests in Fast Raft, where one message can have several replies.
     var countsReplies: Bool = node.reported.contains(.receive) && !isFast
     var hasReplied: Bool = false
     for line in node.lines.indices {
@@ -39,7 +39,7 @@ extension Replay {
     return false
   }
 
-  /// Whether a message contains something that its sender reports only afterwards.
+  /// Whether a message carries a term, vote, entry or commit index that its sender reports only after the send.
   private func isAhead(_ message: TraceMessage, of line: Int, _ node: NodeHistory) -> Bool {
     guard message.kind != .preVote && message.kind != .preVoteResponse else { return false }
     let (state, details): (NodeState, SendReport.Details) = (node[line], message.details)
@@ -54,7 +54,7 @@ extension Replay {
     return state.role == .candidate && changes(node, after: line) { $0.role == .leader }
   }
 
-  /// Whether a condition becomes true within what may be the same step.
+  /// Whether `condition` holds at `line` or soon enough after it to be part of the same step.
   private func changes(_ node: NodeHistory, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].incarnation == node[line].incarnation }
       .contains { condition(node[$0]) }

@@ -17,7 +17,7 @@ extension Replay {
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
   }
 
-  /// Like ``window(of:from:)``, but extends to a send that carries a term, since only that proves that the step did not change the term.
+  /// Like ``window(of:from:)``, but looks past a send that carries no term, because such a send does not show that the term is final.
   func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
     let window: NodeHistory.Window = window(of: node, from: line)
     guard self[node].lines[window.lines.upperBound].kind == .send, message(node, at: window.lines.upperBound)?.details.term == nil else {

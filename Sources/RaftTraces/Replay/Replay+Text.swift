@@ -1,7 +1,7 @@
 extension Replay {
   private static let valueLength: Int = 60
 
-  /// A node's name in a sentence: `node 2`, or `alice`.
+  /// Returns a node's name for use within a sentence, such as `node 2` or `alice`.
   func name(_ node: Node) -> String {
     let name: String = Self.shortened(self[node].name)
     return Int(name) == nil ? name : "node \(name)"
@@ -16,16 +16,16 @@ extension Replay {
 
   func quoted(_ symbol: Symbol) -> String { "‘\(text(symbol))’" }
 
-  /// `‘x’ of term 2`
+  /// Describes an entry for use within a sentence, such as `‘x’ of term 2`.
   func describe(_ entry: TraceEntry) -> String { (entry.value.map(quoted) ?? "an entry") + (entry.term.map { " of term \($0)" } ?? "") }
 
-  /// `line 12`, or `n1.log:12` if the run has several files.
+  /// Formats the location of an event, such as `line 12`, or `n1.log:12` if the run has several files.
   func place(_ position: Int32) -> String {
     let line: SourceLine = events[Int(position)].line
     return events.isTotallyOrdered ? "line \(line.number)" : "\(events.source.files[Int(line.file)]):\(line.number)"
   }
 
-  /// `entry 5` or `entries 5 to 7`
+  /// Formats a range of log indexes, such as `entry 5` or `entries 5 to 7`.
   static func entries(_ first: Int, _ last: Int) -> String { first >= last ? "entry \(first)" : "entries \(first) to \(last)" }
 
   static func shortened(_ text: String, to length: Int = valueLength) -> String {

@@ -1,6 +1,6 @@
 import Raft
 
-/// One run with the state of every node after every event.
+/// One run from a trace, with the reconstructed state of every node after every event.
 struct Replay: Sendable {
   let events: RunEvents
   let messages: MessageTable
@@ -10,12 +10,12 @@ struct Replay: Sendable {
   private(set) var memberships: [Membership<Node>] = []
   /// The kinds of event and field that at least one node reports.
   private(set) var reported: Reported
-  /// Whether every node prints its changes before the sends and applies that depend on them, as the format asks.
+  /// Whether every node prints its state changes before the sends and applies that depend on them, as the trace format recommends.
   private(set) var isInOrder: Bool = true
-  /// False while more events may arrive.
+  /// Whether the whole run has been read. False while more events may arrive.
   let isComplete: Bool
 
-  /// Distinguishes a node's current incarnation from earlier ones, whose threads may still be printing.
+  /// Tracks a node's restarts, so that events printed late by the threads of a crashed instance can be ignored.
   private struct Incarnation {
     var number: Int?
     /// Whether the incarnation began without a `restart` event, which may still follow.
@@ -56,7 +56,7 @@ struct Replay: Sendable {
 
   var allNodes: Range<Node> { 0..<Node(nodes.count) }
 
-  /// Whether the run is Fast Raft, where a committed value may get a new term and commits need no classic quorum.
+  /// Whether the traced program runs Fast Raft, in which a committed value may get a new term and the commit rules differ.
   var isFast: Bool { reported.contains(.slot) || messages.kinds.contains(.fastProposal) || messages.kinds.contains(.fastVote) }
 
   func window(of node: Node, from line: Int) -> NodeHistory.Window {
@@ -109,7 +109,7 @@ struct Replay: Sendable {
     case .send: (line.kind, line.isReply) = (.send, messages.message(at: line.position)?.kind?.isResponse == true)
     case .receive:
       line.kind = .receive
-      // A node that does not report snapshots may have replaced its log, which is therefore unknown.
+      // If the node receives a snapshot but never reports installing any, its log becomes unknown.
       if !nodes[node].reported.contains(.snapshot) && messages.message(at: line.position)?.kind == .snapshot { line.state.log = NodeLog() }
     case .config(let membership):
       let voters: [Node] = Set(membership.voters.compactMap { numbers[$0] }).sorted()

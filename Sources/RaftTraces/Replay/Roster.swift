@@ -4,7 +4,7 @@ struct Roster {
   private(set) var names: [String] = []
   private(set) var reported: [Reported] = []
   private(set) var eventCounts: [Int] = []
-  /// The nodes whose first `log` event starts at index 1. Their logs were empty until then.
+  /// For each node, whether its first `log` event starts at index 1, which implies that its log was empty until then.
   private(set) var startsEmpty: [Bool] = []
   /// The positions of the crashes that a `restart` event follows.
   private(set) var crashesWithRestart: Set<Int> = []
@@ -16,7 +16,7 @@ struct Roster {
     var crashes: [Int] = []
   }
 
-  /// - Throws: If the run has too many nodes.
+  /// Scans a run to find its nodes. Throws if there are too many.
   init(_ events: RunEvents) throws(TraceError) {
     let symbols: SymbolTable = events.source.symbols
     var surveys: [Symbol: Survey] = [:]
@@ -46,7 +46,7 @@ struct Roster {
       let file: String = events.source.files[Int(events[0].line.file)]
       throw TraceError("\(file): the run names \(named.count) nodes, but the limit is \(TraceLimits.nodes)")
     }
-    // Shorter names first, so that node 10 follows node 9.
+    // Sort by length first, so that node 10 follows node 9.
     let sorted: [Symbol] = named.sorted { left, right in
       let (first, second): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (symbols.bytes(of: left), symbols.bytes(of: right))
       return first.count != second.count ? first.count < second.count : first.lexicographicallyPrecedes(second)

@@ -3,7 +3,7 @@ import Raft
 /// The events of one run, in the order in which they are shown and checked.
 struct RunEvents: RandomAccessCollection, Sendable {
   let source: TraceSource
-  /// Positions in the source.
+  /// The run's events, as indexes into `source.events`.
   let order: [Int32]
   /// The name of the test, if the file has one.
   let title: String?
@@ -20,7 +20,8 @@ extension RunEvents {
   private struct Segment {
     var title: Symbol?
     var order: [Int32] = []
-    /// The nodes that report their own steps here. A test harness may report crashes and client calls for any node.
+    /// The nodes that report their own state or messages in this segment. Crashes and client calls do not count, because a test harness may
+    /// report those for any node.
     var nodes: Set<Symbol> = []
     var hasEvents: Bool = false
   }
@@ -33,7 +34,8 @@ extension RunEvents {
     if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
       groups = files.joined().map { [$0] }
     } else {
-      // If every file has the same resets, an empty segment is a node that took no part in that run.
+      // If all files have equally many segments, they line up, and an empty one is a node that sat out that run. Otherwise drop empty
+      // segments.
       if Set(files.map(\.count)).count > 1 { files = files.map { $0.filter(\.hasEvents) } }
       groups = (0..<(files.map(\.count).max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
     }
@@ -65,9 +67,10 @@ extension RunEvents {
     return zip(finished, open).map { $0 + [$1] }
   }
 
-  /// Keeps each file's order and puts a receive after its send. Times break ties; without them, the files advance evenly.
+  /// Interleaves several files, keeping each file's order and putting every receive after its send. Otherwise events are ordered by
+  /// timestamp or, without timestamps, by their relative position in their file.
   private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
-    // Several files of one node are its successive incarnations, in the order given.
+    // Concatenate files that come from the same node, in the order given. They are its output from successive restarts.
     var parts: [Segment] = []
     for segment in segments {
       if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {

@@ -13,7 +13,7 @@ public struct TraceReport {
     var (lines, coverage): ([String], [String]) = ([], [])
     for (number, run) in runs.enumerated() {
       lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
-      // Print the coverage only when it changes, because the runs in a file usually report the same kinds of event.
+      // List the checks that ran only when the list changes, because the runs in a file usually report the same kinds of event.
       if Self.coverageLines(of: run) != coverage { lines += Self.coverageLines(of: run) }
       coverage = Self.coverageLines(of: run)
       lines.append("")
@@ -21,7 +21,9 @@ public struct TraceReport {
     return lines + ["\(runs.count { $0.firstViolation != nil }) of \(runs.count) runs break a rule."]
   }
 
-  /// - Parameter step: A step whose violations are explained first, even if they are not the earliest.
+  /// Returns the report for one run.
+  ///
+  /// - Parameter step: The number of an event whose violations are listed first, even if they are not the earliest.
   public static func lines(of run: TraceRun, leadingWith step: Int? = nil) -> [String] {
     let current: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation && $0 != run.firstViolation }
     let isLater: Bool = step != run.firstViolation?.step
@@ -77,7 +79,7 @@ public struct TraceReport {
     String(String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.isWhitespace ? " " : $0 }))
   }
 
-  /// - Parameter problems: The damaged lines.
+  /// Returns the report as JSON. `problems` holds the error messages for damaged lines.
   public func json(problems: [String]) -> String {
     JSONText.object([
       ("ok", "\(!hasViolation)"), ("runs", JSONText.array(runs.map(Self.json))),

@@ -2,14 +2,14 @@ import ClusterView
 import Raft
 
 extension TraceRun {
-  /// How many indexes above the logs are searched for self-approved entries.
+  /// The number of indexes beyond the longest log that are searched for self-approved entries.
   private static let slotWindow: Int = 64
 
-  /// The cluster after a step.
+  /// Returns the view of the cluster after event number `step`.
   ///
   /// - Parameters:
   ///   - indexes: The log indexes to include.
-  ///   - first: The first step whose messages are included. By default, the most recent ones are.
+  ///   - first: The first event whose messages are included. By default, only recent messages are.
   public func view(at step: Int, indexes: ClosedRange<LogIndex>, messagesFrom first: Int? = nil) -> ClusterView {
     var view: ClusterView = logView(at: step, indexes: indexes)
     let messages: [MessageView] = messageViews(at: step, from: first)
@@ -29,7 +29,7 @@ extension TraceRun {
     return view
   }
 
-  /// The nodes and their logs, without messages and votes.
+  /// Returns a view of the nodes and their logs after event number `step`, without messages and votes.
   public func logView(at step: Int, indexes: ClosedRange<LogIndex>) -> ClusterView {
     let (states, names): ([NodeState], [String]) = (states(at: step), nodeNames)
     let range: ClosedRange<Int> = Int(indexes.lowerBound)...Int(indexes.upperBound)
@@ -74,7 +74,7 @@ extension TraceRun {
     return LogIndex(top ?? last)
   }
 
-  /// The indexes whose cells a step may change, or nil if it changes none.
+  /// Returns the log indexes whose display may change at event number `step`, or nil if none does.
   public func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
     let (last, previous): (LogIndex, LogIndex) = (lastIndex(at: step), lastIndex(at: step - 1))
     var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap(\.index)
@@ -85,7 +85,7 @@ extension TraceRun {
         starts.append(1)
       }
       if new.commit != old.commit { starts.append(min(new.commit ?? 0, old.commit ?? 0) + 1) }
-      // Conflicts are determined by comparing with the leader's log.
+      // A change of leader can affect any uncommitted entry, because conflicts are marked by comparing with the leader's log.
       if (new.role == .leader) != (old.role == .leader) { starts.append((new.commit ?? 0) + 1) }
     }
     if let (node, line) = nodeLine(of: step), let changed = replay[node].lines[line].changedIndex { starts.append(changed) }
@@ -147,7 +147,8 @@ extension TraceRun {
     return bytes.isEmpty ? "\"\"" : TraceReport.oneLine(String(decoding: bytes.prefix(1024), as: UTF8.self))
   }
 
-  /// The copies of the leader's first uncommitted entry, and the votes of the highest term, as far as the nodes report them.
+  /// Returns two tallies for display, based on what the nodes report: the replicas of the leader's first uncommitted entry, and the votes
+  /// in the highest term.
   private func tallies(_ states: [NodeState], at step: Int, _ view: ClusterView) -> [VoteTally] {
     func marks(_ owner: Node, _ isCounted: (NodeState) -> Bool) -> [NodeID: VoteTally.Mark] {
       let voters: [Node] = replay.membership(of: states[Int(owner)]).map { $0.value.voters + $0.value.outgoing } ?? Array(replay.allNodes)

@@ -13,7 +13,7 @@ public struct TraceEventLine: Hashable, Sendable {
 extension TraceRun {
   static func id(_ node: Node) -> NodeID { NodeID(node + 1) }
 
-  /// The nodes' names in the order of their IDs, shortened so that they stay distinct.
+  /// The nodes' names in ID order, abbreviated in a way that keeps them distinct.
   public var nodeNames: [String] {
     let names: [String] = replay.nodes.map { $0.name.isEmpty ? "\"\"" : TraceReport.oneLine($0.name) }
     let labels: ValueLabels = ValueLabels(names, length: 12)
@@ -23,7 +23,7 @@ extension TraceRun {
   /// The time of an event in microseconds, if the file has one.
   public func time(of step: Int) -> Int? { replay.events[step - 1].time }
 
-  /// The node that reported an event, and its line for it. Nil if the event changed no node.
+  /// Returns the node that reported an event and the event's index in that node's history, or nil if it belongs to no node's history.
   func nodeLine(of step: Int) -> (node: Node, line: Int)? {
     guard let node = replay.node(of: replay.events[step - 1]) else { return nil }
     let line: Int = replay[node].line(at: step - 1)
@@ -41,7 +41,7 @@ extension TraceRun {
     return TraceEventLine(step: step, node: replay.node(of: event).map(Self.id), text: TraceReport.oneLine(text), tone: tone)
   }
 
-  /// The program's name for a message.
+  /// Returns the traced program's own name for the message's type.
   func name(of send: SendReport) -> String { send.type.map { TraceReport.oneLine(Replay.shortened(replay.text($0), to: 32)) } ?? "message" }
 
   private func words(for event: TraceEvent, step: Int) -> (String, Headline.Tone) {
@@ -78,7 +78,7 @@ extension TraceRun {
     }
   }
 
-  /// Only the fields that changed, because many programs print all of them every time.
+  /// Describes a `state` event. Only the fields that changed are mentioned, because many programs print all of them every time.
   private func words(for report: StateReport, step: Int) -> (String, Headline.Tone) {
     guard let (node, line) = nodeLine(of: step) else { return ("reports its state", .neutral) }
     let (state, before): (NodeState, NodeState) = (replay[node][line], replay[node][line - 1])
@@ -133,7 +133,7 @@ extension TraceRun {
     return content
   }
 
-  /// What the event did, or the rule that it breaks.
+  /// Returns a one-line summary of an event: the rule that it breaks, if any, or else what it did.
   public func headline(at step: Int) -> Headline {
     guard step > 0 else { return Headline(.neutral, "This is the start of the run.") }
     if let finding = findings.first(where: { $0.step == step }) {
@@ -178,7 +178,8 @@ extension TraceRun {
     }
   }
 
-  /// The next step, in a direction, whose line in the file or whose description contains the text. ASCII letters match in either case.
+  /// Returns the next event, forwards (`direction` 1) or backwards (-1), whose source line or description contains `text`. The search
+  /// ignores the case of ASCII letters.
   public func search(_ text: String, from step: Int, direction: Int) -> Int? {
     func folded(_ byte: UInt8) -> UInt8 { byte &- 0x41 < 26 ? byte | 0x20 : byte }
     let needle: [UInt8] = text.utf8.map(folded)

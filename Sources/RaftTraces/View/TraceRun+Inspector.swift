@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 
 extension TraceRun {
-  /// The current event, the selected node and the selected message, with every field that the file has for them.
+  /// Returns the inspector pane's contents: every field in the trace for the current event, the selected node and the selected message.
   public func inspector(at step: Int, node: NodeID?, message: Int?) -> InspectorView {
     var sections: [InspectorView.Section] = []
     if step > 0 { sections.append(section("Event \(step)", step: step)) }

@@ -11,7 +11,7 @@ extension TraceRun {
     return replay.messages.messages.partitionPoint { $0.position > message.position }
   }
 
-  /// The step that sends a message.
+  /// Returns the number of the event that sends a message.
   public func step(ofMessage number: Int) -> Int { Int(replay.messages.messages[number - 1].position) + 1 }
 
   /// The messages that were sent up to a step, numbered from 1 in the order of sending.
@@ -31,7 +31,7 @@ extension TraceRun {
       let line: Int = replay[message.from].line(at: Int(message.position))
       var view: MessageView = MessageView(
         number: number + 1, from: Self.id(message.from), to: Self.id(message.to), content: content(of: message))
-      // Consecutive sends are one broadcast.
+      // Draw consecutive sends by one node as a single broadcast.
       view.sentIn = bursts[message.from].flatMap { $0.line == line - 1 ? $0.step : nil } ?? Int(message.position) + 1
       bursts[message.from] = (line, view.sentIn)
       view.delay = message.kind?.isResponse == true ? 2 : 1
@@ -61,7 +61,7 @@ extension TraceRun {
     return number.flatMap { self.step(ofMessage: $0) <= step ? $0 : nil }
   }
 
-  /// Whether it is a heartbeat that changed nothing, or the reply to one.
+  /// Whether the message is a heartbeat that changed nothing, or the reply to one.
   private func isRoutine(_ message: TraceMessage, sentAt line: Int) -> Bool {
     func isHeartbeat(_ message: TraceMessage?) -> Bool {
       message?.kind == .heartbeat || (message?.kind == .append && message?.details.entryCount == 0)

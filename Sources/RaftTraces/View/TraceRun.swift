@@ -1,6 +1,6 @@
 import ClusterView
 
-/// One checked run of a cluster. Its events are numbered from 1, and step 0 is the state before them.
+/// One run of a cluster read from a trace, with the results of checking it. Events are numbered from 1, and 0 is the initial state.
 public struct TraceRun: Sendable {
   let replay: Replay
   let elections: Elections
@@ -8,7 +8,7 @@ public struct TraceRun: Sendable {
   private let calls: ClientCalls
   /// The earliest finding for each rule, in the order of the run.
   public let findings: [Finding]
-  /// Elections, crashes, restarts, first commits and violations, in order. Their texts leave out the node's name.
+  /// The run's elections, crashes, restarts, new commits and violations, in order. Their descriptions omit the node's name.
   public let milestones: [SequenceNote]
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {

@@ -39,7 +39,7 @@ struct DirectiveLineParser {
     guard rest.utf8.first == Self.equals else { return DirectiveArgument(key: key) }
     drop(1)
     if rest.utf8.first == Self.open { return DirectiveArgument(key: key, values: try list()) }
-    // The value may be empty: `content=`.
+    // The value may be empty, as in `content=`.
     return DirectiveArgument(key: key, values: [word { $0 == Self.space }])
   }
 

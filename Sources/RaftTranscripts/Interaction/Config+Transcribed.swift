@@ -10,7 +10,7 @@ extension Config {
     config.takesTermlessMessages = !fast
     config.sendsOutgrownSnapshots = !fast
     config.answersReadsOfLoneVoterAtOnce = !fast
-    // Never yield, so that transcripts exercise the fast track from the first proposal.
+    // Never fall back to the classic track under contention, so that transcripts exercise the fast track from the first proposal.
     config.yieldsUnderContention = false
     return config
   }

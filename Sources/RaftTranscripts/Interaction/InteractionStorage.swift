@@ -2,7 +2,7 @@ import Raft
 
 /// A node's disk together with a trivial application that appends every applied payload to its state.
 public struct InteractionStorage: Storage, Hashable {
-  /// The disk.
+  /// The node's persisted Raft state.
   public package(set) var memory = MemoryStorage()
   /// The application's state after each applied entry, oldest first. Never empty.
   public package(set) var history: [Snapshot]

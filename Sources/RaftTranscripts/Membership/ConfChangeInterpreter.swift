@@ -2,7 +2,7 @@ import Raft
 
 /// Runs configuration change transcripts. Each directive is a change, and its output is the resulting configuration.
 struct ConfChangeInterpreter: TranscriptInterpreter {
-  /// Every directive increments the last index, even if it is rejected, so a member's `next` shows when it was added.
+  /// Applies the changes. Every directive increments its `lastIndex`, even a rejected one, so a member's `next` shows when it was added.
   private var changer = Changer(tracker: ProgressTracker(inflightMessagesMax: 10), lastIndex: 0)
 
   mutating func run(_ directive: Directive) throws(TranscriptError) -> String {

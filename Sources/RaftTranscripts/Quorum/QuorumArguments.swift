@@ -46,9 +46,9 @@ extension QuorumArguments {
     var isJoint = false
     var incoming: [NodeID] = []
     var outgoing: [NodeID] = []
-    /// The acknowledged indexes, with 0 for `_`.
+    /// The acknowledged indexes. The placeholder `_`, for a voter that has acknowledged nothing, is stored as 0.
     var indexes: [LogIndex] = []
-    /// The votes: 0 for `_`, 1 for no and 2 for yes.
+    /// The votes: 0 for a voter that has not voted (written `_`), 1 for no and 2 for yes.
     var votes: [LogIndex] = []
 
     /// Parses one argument. Arguments without a value are ignored, as in etcd/raft's tests.

@@ -38,9 +38,9 @@ extension ClusterModel {
     }
   }
 
-  /// The number of values to try at `index`. Unused values are symmetric, so only the first of them is tried.
+  /// Returns how many of the competing values to propose at `index`. Values not yet proposed are interchangeable, so only one is tried.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
-    // Fixed tie-breaking destroys the symmetry between values.
+    // If ties are only broken the way the core breaks them, the values are not interchangeable, so try them all.
     if !triesBothTies { return bounds.valuesPerIndex }
     return min(bounds.valuesPerIndex, state.introducedCount(at: index) + 1)
   }

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension ClusterModel {
-  /// Checks the safety properties after the node at `column` has changed state.
+  /// Checks the safety properties after a node has changed state. `column` is the node's ID minus 1.
   mutating func observe(_ column: Int, _ before: NodeStateID, _ state: inout SystemState) {
     let old = table[before]
     let new = table[state.nodes[column]]

@@ -10,17 +10,17 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   var table: NodeTable
   /// The violation caused by the last step, if any.
   private(set) var violation: ExplorationViolation?
-  /// Whether to explore every tie-break that the rules allow, rather than only the one that the core implements.
+  /// Whether to explore every way of breaking a tie between competing values, rather than only the way that the core implements.
   let triesBothTies: Bool
   /// The steps to run before the search starts.
   private(set) var prefix: [ScheduleStep]
 
   private var chosenTies: TieWinners = []
-  /// The indexes at which the last action had a tie, across all the variants tried so far.
+  /// The log indexes at which the last action had to break a tie between values, accumulated over all the tie-breaks tried so far.
   private var openTies: TieWinners = []
   /// The tie-breaks already tried for the last action, other than the default.
   private var takenTies: [TieWinners] = []
-  /// For each CPU core, the mapping from the IDs in its table to the IDs in this one.
+  /// For each CPU core, maps the interned IDs in that core's `NodeTable` to the IDs in this model's table.
   private var known: [IDMapping] = []
   /// Whether each node state has been counted in the coverage, indexed by ID.
   private var isCounted: [Bool] = []
@@ -34,7 +34,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
     self.prefix = prefix
     broken = mutants.broken
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
-    // Value symmetry is only implemented for two values.
+    // Merging states that differ only in the names of their values is implemented only for two competing values per index.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
     let isSwapping = swapsValues && triesBothTies && areAlike && Steps.granularity == .macroSteps
     table = NodeTable(
@@ -75,7 +75,7 @@ extension ClusterModel {
     }
   }
 
-  /// Applies a stimulus to a node and routes the messages that it sends in response.
+  /// Applies an input to a node and routes the messages that the node sends in response.
   mutating func apply(_ stimulus: Stimulus, to node: NodeID, _ state: inout SystemState) {
     let column = Int(node) - 1
     let before = state.nodes[column]
@@ -88,8 +88,8 @@ extension ClusterModel {
     for position in outcome.messages { Steps.send(table.sent[Int(position)], &state, &self) }
   }
 
-  /// Crashes and restarts a node, losing its volatile state and all pending writes. Each write could have been persisted by an earlier
-  /// step, so the search covers every prefix of them.
+  /// Crashes and restarts a node, which loses its volatile state and all pending writes. Crashes that lose only some of the writes are
+  /// covered by schedules that persist the others first.
   private mutating func crash(_ node: NodeID, _ state: inout SystemState) {
     state.crashes += 1
     apply(.restart, to: node, &state)
@@ -116,7 +116,7 @@ extension ClusterModel: SearchModel {
     return states
   }
 
-  /// Runs the prefix and returns the resulting state. If a step violates a property, stops there and drops the rest of the prefix.
+  /// Runs the fixed steps that precede the search and returns the resulting state. If a step violates a property, drops the later steps.
   private mutating func runPrefix(_ start: SystemState) -> SystemState {
     var state = start
     for (number, step) in prefix.enumerated() {
@@ -145,10 +145,11 @@ extension ClusterModel: SearchModel {
     return next
   }
 
-  /// Returns the next untried tie-break. R4 and R10 allow any, so all are explored, which also makes values and nodes symmetric.
+  /// Returns `action` with a tie-break that has not been tried yet. Rules R4 and R10 allow any tied value to win, so all are explored. This
+  /// is also what makes values and nodes interchangeable.
   mutating func nextVariant(of action: ScheduleStep) -> ScheduleStep? {
     if !triesBothTies || openTies.isEmpty { return nil }
-    // The outcome of one tie can determine whether another occurs.
+    // `openTies` can grow between calls, because the winner of one tie can cause another tie.
     guard let ties = openTies.subsets.first(where: { !takenTies.contains($0) }) else { return nil }
     takenTies.append(ties)
     return ScheduleStep(action.step, ties: ties)

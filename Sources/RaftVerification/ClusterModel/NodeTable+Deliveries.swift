@@ -1,7 +1,7 @@
 import Raft
 
 extension NodeTable {
-  /// The 48 bits of a message's fingerprint that identify it in a schedule.
+  /// Returns the low 48 bits of a message's fingerprint, which a schedule uses to refer to the message.
   func deliveryFingerprint(_ id: MessageID) -> UInt64 { exactMessageFingerprints[Int(id)].low & 0xFFFF_FFFF_FFFF }
 
   /// Finds the in-flight message that a delivery refers to.

@@ -12,7 +12,7 @@ protocol StepGranularity: Sendable {
   static func send(_ message: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<Self>)
   /// Discards data that can no longer have any effect, so that equivalent states compare equal.
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<Self>)
-  /// Returns the in-flight messages that need not be delivered right after `step` (see ``SystemState/asleep``).
+  /// Returns a bitmask of the in-flight messages that need not be delivered right after `step` (see ``SystemState/asleep``).
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<Self>) -> UInt64
   /// Returns the fingerprint used to deduplicate states.
   static func fingerprint(of state: SystemState, _ model: ClusterModel<Self>) -> Fingerprint

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension SystemState {
-  /// Returns the initial states: one for each choice of which nodes have a slow disk and which node has a slow application.
+  /// Returns the initial states: one for each choice of the nodes that have a slow disk and the node that is slow to apply entries.
   static func starts(_ model: inout ClusterModel<some StepGranularity>) -> [SystemState] {
     let bounds = model.bounds
     let slowApplications: [Int?] = bounds.hasSlowApplication ? Array(0..<bounds.nodeCount) : [nil]
@@ -11,13 +11,14 @@ extension SystemState {
     }
   }
 
-  /// Returns the possible sets of slow disks, as bitmasks of columns. Only nodes that may crash need a slow disk.
+  /// Returns the possible sets of nodes with a slow disk, as bitmasks in which bit 0 is node 1. Only nodes that may crash need a slow disk.
   ///
-  /// **Why the other disks can be fast.** On a node that will not crash again, delaying a write only delays the messages that depend on it,
-  /// and the network can delay those anyway. The node's responses to itself (its own vote, or a leader's acknowledgement of its own log)
-  /// are messages like any other. So every state reachable by delaying its writes is also reachable by delaying messages. There is one
-  /// exception: without R18, a candidate can be elected by the other nodes before its own vote is durable. That case is only explored on
-  /// nodes that may crash.
+  /// On a node that will not crash again, delaying a write only delays the messages that depend on it, including the node's responses to
+  /// itself (its own vote, or a leader's acknowledgement of its own log). The network can delay those messages anyway, so a slow disk adds
+  /// no new states.
+  ///
+  /// There is one exception: with rule R18 disabled, a candidate can be elected by the other nodes before its own vote is durable. That
+  /// case is only explored on nodes that may crash.
   private static func slowDisks(_ bounds: ExplorationBounds) -> [UInt8] {
     if !bounds.hasSlowDisks { return [0] }
     if bounds.delaysEveryWrite { return [UInt8(1 << bounds.nodeCount) - 1] }
@@ -28,8 +29,8 @@ extension SystemState {
   /// Creates the state in which the first node leads term 1 and its no-op is committed on every node.
   ///
   /// - Parameters:
-  ///   - slowDisks: A bitmask of the columns whose disks are slow.
-  ///   - slowApplication: The column of the node whose application lags.
+  ///   - slowDisks: A bitmask of the nodes whose disks are slow. Bit 0 is node 1.
+  ///   - slowApplication: The zero-based position of the node that is slow to apply committed entries.
   init<Steps>(startingWith model: inout ClusterModel<Steps>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(

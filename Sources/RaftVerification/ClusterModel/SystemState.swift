@@ -9,25 +9,25 @@ package struct SystemState: Sendable {
     var message: MessageID
   }
 
-  /// The state ID of each node, indexed by column (the node ID minus 1).
+  /// The ID of each node's interned state, indexed by node ID minus 1. The search calls this index the node's column.
   var nodes = SIMD8<UInt32>()
-  /// The message ID of each term's vote request, plus 1. Zero if no node has campaigned in the term.
+  /// For each term, the ID of the candidate's interned vote request plus 1, or 0 if no node has campaigned in that term.
   var requests = SIMD8<UInt32>()
-  /// The ID of the latest log of each term's leader, plus 1. Zero if the term has had no leader.
+  /// For each term, the ID of the leader's latest interned log plus 1, or 0 if the term has had no leader.
   var logs = SIMD8<UInt32>()
   /// The latest commit index of each term's leader.
   var commits = SIMD8<UInt8>()
-  /// The latest fast frontier of each term's leader.
+  /// For each term, the leader's latest fast-track commit index.
   var fasts = SIMD8<UInt8>()
-  /// The column of each term's candidate.
+  /// For each term, the node that campaigned in it, stored as the node ID minus 1.
   var owners = SIMD8<UInt8>()
   /// The last log index of each term's candidate when it campaigned.
   var origins = SIMD8<UInt8>()
-  /// The content code committed at each index, or 0 if none.
+  /// For each log index, the code (see ``Content``) of the value committed there, or 0 if none is.
   var committed = SIMD8<UInt32>()
   /// For each index, the lowest term in which a node knew it to be committed.
   var committedTerms = SIMD8<UInt8>()
-  /// The number of competing values used so far, in three bits per index.
+  /// The number of distinct values proposed so far for each log index, packed into three bits per index.
   var introduced: UInt32 = 0
   var crashes: UInt8 = 0
   var compactions: UInt8 = 0
@@ -38,13 +38,15 @@ package struct SystemState: Sendable {
   var grants: [Grant] = []
   /// A bitmask of the terms that have had a leader.
   var ledTerms: UInt8 = 0
-  /// In a single-message search, the deliverable messages in canonical order. With slow disks, the vote requests that can still be
-  /// answered, in the order they were sent: before a restart, a candidate may have sent a request with a different log.
+  /// In a single-message search, the messages that can be delivered, in canonical order.
+  ///
+  /// In a macro-step search with slow disks, the vote requests that can still be answered, in the order they were sent. A term can have
+  /// several, because a candidate may campaign again with a different log after a restart.
   var inFlight: [MessageID] = []
   /// The fast votes sent so far. Only tracked for the mutant that counts votes from older terms.
   var votes: [MessageID] = []
-  /// The sleep set: a bitmask of the positions in `inFlight` that need not be delivered next. It depends on the path taken and is not part
-  /// of the state's identity.
+  /// The sleep set for partial-order reduction: a bitmask of the positions in `inFlight` whose messages need not be delivered next. It
+  /// depends on the path to this state, so it is ignored when states are compared.
   var asleep: UInt64 = 0
 }
 
@@ -52,7 +54,7 @@ extension SystemState {
   /// The number of crashes and compactions used so far, which count against the search's bounds.
   var budgetUsed: BudgetUsed { BudgetUsed(crashes: crashes, compactions: compactions) }
 
-  /// Returns a voter's grants in a term, newest first.
+  /// Returns the votes that `voter` has granted in `term`, newest first.
   func grants(of voter: NodeID, inTerm term: Int) -> [Grant] {
     grants.reversed().filter { Int($0.term) == term && NodeID($0.voter) == voter }
   }
@@ -67,7 +69,7 @@ extension SystemState {
   /// The number of values used so far at `index`.
   func introducedCount(at index: Int) -> Int { Int(introduced >> (UInt32(index) * 3) & 7) }
 
-  /// Records that a value was used. Values are symmetric, so they are introduced in order.
+  /// Records that `value` has been proposed at `index`. Values are interchangeable, so they are first proposed in ascending order.
   mutating func introduce(_ value: Int, at index: Int) {
     guard value >= introducedCount(at: index) else { return }
     let shift = UInt32(index) * 3
@@ -93,7 +95,7 @@ extension SystemState {
 }
 
 extension SystemState {
-  /// Translates the state's IDs from `other` to `table`.
+  /// Returns a copy of the state whose interned IDs refer to `table` instead of `other`.
   func renumbered(from other: NodeTable, into table: inout NodeTable, _ known: inout IDMapping) -> SystemState {
     var state = self
     for column in 0..<table.nodeCount { state.nodes[column] = known.nodeState(nodes[column], of: other, in: &table) }

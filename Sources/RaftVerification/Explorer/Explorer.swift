@@ -9,7 +9,7 @@ public struct Explorer: Sendable {
   /// The limits of the search.
   public let bounds: ExplorationBounds
 
-  // Exactly one of these is set. They have separate types so that the compiler specializes the search loop for each.
+  // Exactly one of `macroSteps` and `singleMessages` is set. They have separate types so that the compiler specializes the search loop.
   private var macroSteps: Search<ClusterModel<MacroSteps>>?
   private var singleMessages: Search<ClusterModel<SingleMessages>>?
 
@@ -31,7 +31,7 @@ public struct Explorer: Sendable {
   ) {
     self.bounds = bounds
     var bounds = bounds
-    // The partial-order reduction relies on breadth-first order.
+    // Disable partial-order reduction in a depth-first search, because the reduction relies on breadth-first order.
     if order == .depthFirst { bounds.triesEveryOrder = true }
     func search<Steps: StepGranularity>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
       let model = ClusterModel<Steps>(
@@ -67,7 +67,7 @@ public struct Explorer: Sendable {
     return singleMessages.shard(place)
   }
 
-  /// The values in a node's log in the initial state, such as `N1` and `2x`.
+  /// Returns the names of the entries in a node's initial log, such as `N1` for the no-op of term 1 and `2x` for value x at index 2.
   package func startLog(of node: NodeID) -> [String] {
     macroSteps?.beginning.model.log(of: node, macroSteps!.beginning.start) ?? []
   }
@@ -83,7 +83,7 @@ public struct Explorer: Sendable {
     }
   }
 
-  /// The node states seen by the first CPU core.
+  /// The distinct node states that the first CPU core has interned.
   package var nodeStates: [NodeState] { table?.states ?? [] }
 
   /// Returns the states along `wayCount` random walks, and the model's fingerprint function.
@@ -91,7 +91,7 @@ public struct Explorer: Sendable {
     macroSteps?.beginning.model.samples(wayCount: wayCount) ?? singleMessages?.beginning.model.samples(wayCount: wayCount)
   }
 
-  /// Returns the fingerprint of a node's state without symmetry reduction.
+  /// Returns a fingerprint of a node's state that includes node IDs, so that symmetric states are not merged.
   package func fingerprint(of node: NodeState) -> Fingerprint? {
     table?.fingerprinter(of: node).exact
   }

@@ -2,7 +2,7 @@ import Raft
 
 /// Executes the steps that are specific to the macro-step search.
 extension ClusterModel where Steps == MacroSteps {
-  /// Delivers a message immediately if there is no choice to make about it, or stores it for a later step to deliver.
+  /// Routes a sent message. Acknowledgements and fast votes reach the leader immediately. Election messages are stored for a later step.
   mutating func route(_ id: MessageID, _ state: inout SystemState) {
     let message = table.envelope(id)
     switch message.kind {
@@ -52,7 +52,7 @@ extension ClusterModel where Steps == MacroSteps {
 
   mutating func replicate(_ term: Int, _ behind: Int, _ through: Int, _ node: NodeID, _ state: inout SystemState) {
     guard state.logs[term] > 0 else { return }
-    // Send the leader's commit indexes unclamped: it is the receiver's job to clamp them to the last new entry.
+    // Send the leader's commit indexes even if they exceed `through`. The receiver must clamp them to the last entry in the message.
     apply(
       .entries(
         state.logs[term] - 1, term: term, from: NodeID(Int(state.owners[term]) + 1), behind: behind, through: through,

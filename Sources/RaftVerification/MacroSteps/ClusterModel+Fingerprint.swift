@@ -1,12 +1,12 @@
 import Raft
 
 extension ClusterModel where Steps == MacroSteps {
-  /// Returns a fingerprint that is invariant under renaming nodes and swapping the two values that compete for an index. It excludes the
-  /// crash and compaction counts, which ``SystemState/budgetUsed`` tracks.
+  /// Returns a fingerprint that does not change if nodes are renamed or the two values that compete for an index are swapped. It excludes
+  /// the crash and compaction counts, which ``SystemState/budgetUsed`` tracks.
   ///
-  /// Nodes are referred to only by their role in a term, and the per-node fingerprints are summed so that their order does not matter. The
-  /// result is the lowest fingerprint over all value swaps (``ValueSwap``). If an index has only one value, that value is renamed to
-  /// the first one without trying the alternative.
+  /// Nodes are identified only by their role in a term, and their fingerprints are summed so that their order does not matter. The result
+  /// is the lowest fingerprint over all value swaps (``ValueSwap``). An index with only one value needs no search: that value is always
+  /// renamed to x.
   func symmetricFingerprint(of state: SystemState) -> Fingerprint {
     if table.exchangeCount == 1 { return fingerprint(of: state, exchange: 0) }
     let (forced, open) = values(of: state).exchanges(count: table.exchangeCount)

@@ -1,6 +1,7 @@
 import Raft
 
-/// Elections with several requests and grants per term. With slow disks, these can outlive the incarnation that campaigned.
+/// Election steps for searches with slow disks. A candidate can crash, forget its term and campaign in it again, so one term can have
+/// several vote requests and several grants per voter.
 extension ClusterModel where Steps == MacroSteps {
   func addIncarnations(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
@@ -17,7 +18,7 @@ extension ClusterModel where Steps == MacroSteps {
       for column in 0..<bounds.nodeCount where NodeID(column + 1) != node && summary.isVoter(NodeID(column + 1)) {
         let voter = table[state.nodes[column]]
         let term = Int(request.term.value)
-        // A voter that has voted for one incarnation of the candidate also answers the others.
+        // A voter that has already voted for this candidate also answers requests that the candidate sent before or after a restart.
         if voter.term < term || (voter.term == term && (voter.vote == noNode || voter.vote == node)) {
           steps.add(.answer(NodeID(column + 1), candidate: node, ago: ago))
         }
@@ -25,8 +26,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds a win for every minimal set of granters and every choice of their grants. On the fast track a candidate must wait for its own
-  /// vote (R10), so larger sets are possible until that vote is durable.
+  /// Adds a `win` step for every minimal quorum of voters and every choice among the votes they granted. On the fast track, a candidate
+  /// must wait until its own vote is durable (rule R10), so until then it can collect more votes than a quorum.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
@@ -54,7 +55,7 @@ extension ClusterModel where Steps == MacroSteps {
     apply(.campaign(term: term), to: node, &state)
   }
 
-  /// Stores a vote request if it comes from the term's candidate. Other nodes only pass through the term on the way to a higher one.
+  /// Stores a vote request if it comes from the term's candidate. Other nodes only campaign in the term in order to reach a higher one.
   mutating func storeVoteRequest(_ message: Message, _ state: inout SystemState) {
     guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
@@ -83,7 +84,7 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Returns a bitmask of the terms that their candidate has not persisted, and could therefore campaign in again after a crash.
+  /// Returns a bitmask of the terms that their candidate has not persisted yet. After a crash, it could campaign in such a term again.
   func forgettableTerms(_ state: SystemState) -> UInt8 {
     guard bounds.hasSlowDisks, state.termLast > 1 else { return 0 }
     return (2...Int(state.termLast)).reduce(0) { terms, term in

@@ -2,7 +2,7 @@ import Raft
 
 /// Lists the steps that are specific to the macro-step search.
 extension ClusterModel where Steps == MacroSteps {
-  /// Adds the node's leader and election steps.
+  /// Adds the steps that the node can take as a leader or in an election.
   func addLeadership(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role == .leader {
       if !bounds.isClassic { steps.add(.decide(node)) }
@@ -20,7 +20,7 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Whether the candidate wins with the `granters` bitmask plus its own vote, if that is durable.
+  /// Whether the candidate has a quorum with the votes of the nodes in the `granters` bitmask, plus its own vote if that is durable.
   func wins(_ node: NodeID, _ candidate: NodeSummary, with granters: UInt8) -> Bool {
     let granters = granters | (candidate.hasOwnVote ? 1 << node.value : 0)
     func agrees(_ half: UInt8) -> Bool {
@@ -31,10 +31,10 @@ extension ClusterModel where Steps == MacroSteps {
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  /// Returns every set of granters in which the last grant could be the deciding one. With any other set, the candidate would have won
-  /// earlier.
+  /// Returns every set of voters whose votes can elect the candidate. Sets in which no vote is decisive are omitted, because the candidate
+  /// would have won before receiving all of them.
   ///
-  /// - Parameter hearsMore: Whether the candidate keeps collecting grants after it has a quorum.
+  /// - Parameter hearsMore: Whether the candidate keeps collecting votes after it has a quorum.
   func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, hearsMore: Bool = false) -> [[NodeID]] {
     let granters = state.granters(inTerm: candidate.term)
     guard wins(node, candidate, with: granters), !wins(node, candidate, with: 0) else { return [] }
@@ -80,14 +80,14 @@ extension ClusterModel where Steps == MacroSteps {
       let log = table.logs[Int(state.logs[term]) - 1]
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
-      // Include the empty append, which identifies the leader and confirms how far the log matches. Do so even if the node already knows
-      // the leader, because the fingerprint omits the leader of a node that may not cast fast votes.
+      // Start with an empty append, which tells the follower who leads and how far its log matches. This is needed even if the follower
+      // already knows the leader, because fingerprints omit the known leader of a node that may not cast fast votes.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))
         through += 1
       }
-      // A new leader probes from the end of its old log, which may be below the follower's commit index.
+      // A new leader first probes at the last index it had when it campaigned, which may be below the follower's commit index.
       let origin = Int(state.origins[term])
       guard origin < behind, origin >= log.first - 1 else { continue }
       for through in (broken.isEmpty ? log.last : origin + 1)...log.last {

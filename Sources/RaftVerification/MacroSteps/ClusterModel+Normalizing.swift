@@ -24,8 +24,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Returns a bitmask of the terms whose candidate can still win. It cannot once it lacks a quorum and every voter has either answered or
-  /// moved to a later term.
+  /// Returns a bitmask of the terms whose candidate can still win. A candidate has lost if it lacks a quorum and every voter has either
+  /// answered or moved to a later term.
   private func electingTerms(_ state: SystemState) -> UInt8 {
     var terms = forgettableTerms(state)
     for column in 0..<bounds.nodeCount {
@@ -55,8 +55,8 @@ extension ClusterModel where Steps == MacroSteps {
     return false
   }
 
-  /// Rounds the term in which a value committed down to the nearest term whose election can still be won. The commit term only matters if
-  /// an election for an earlier term is won afterwards.
+  /// Rounds the term in which a value was committed down to the nearest term whose election can still be won, or to 0. The commit term is
+  /// only ever compared with the terms of future leaders, so rounding it merges equivalent states.
   private static func relevant(_ committedTerm: UInt8, _ electing: UInt8) -> UInt8 {
     var term = committedTerm
     while term > 0 && electing >> term & 1 == 0 { term -= 1 }

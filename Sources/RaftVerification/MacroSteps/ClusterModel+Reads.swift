@@ -4,8 +4,8 @@ import RaftSimulation
 extension ClusterModel where Steps == MacroSteps {
   /// Requests a read index from a leader and checks that it is not stale. Reads do not affect later steps, so this produces no new state.
   ///
-  /// Terms only increase, so any node that could confirm the leader later can also confirm it now. A read that is answered immediately is
-  /// therefore the worst case.
+  /// The read is answered immediately. That is the worst case: terms only increase, so any node that could confirm the leader's authority
+  /// later can also confirm it now.
   mutating func read(at leader: NodeID, _ state: SystemState) {
     let term = table[state.nodes[Int(leader) - 1]].term
     let confirming = (0..<bounds.nodeCount).reduce(UInt8(0)) { table[state.nodes[$1]].termAfterCrash <= term ? $0 | 2 << $1 : $0 }

@@ -32,7 +32,7 @@ enum MacroSteps: StepGranularity {
 
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<MacroSteps>) { model.normalize(&state) }
 
-  /// Always empty: nearly every macro step affects the leader, so few of them commute.
+  /// Returns an empty sleep set. Nearly every macro step affects the leader, so few commute and partial-order reduction would gain little.
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<MacroSteps>) -> UInt64 {
     0
   }

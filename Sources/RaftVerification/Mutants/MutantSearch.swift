@@ -7,13 +7,13 @@ public struct MutantSearch: Hashable, Sendable {
   public let mutant: Mutant
   /// The limits of the search.
   public let bounds: ExplorationBounds
-  /// The length of the shortest counterexample found on an abstract model, or nil if it has none.
+  /// The number of steps in the shortest counterexample found on an abstract model of the protocol, or nil if none is known.
   public let stepsKnown: Int?
 
   /// The steps to run before the search starts. Empty if the search can reach the counterexample from the initial state.
   public let prefix: [ScheduleStep]
 
-  /// - Precondition: A mutant with exactly these rules exists.
+  /// Creates a search for the mutant that disables exactly `rules`. That mutant must exist.
   init(
     _ rules: BrokenRule..., nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
     stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, reads: Bool = false, behind prefix: [ScheduleStep] = []
@@ -78,18 +78,20 @@ extension MutantSearch {
     MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
   ]
 
-  /// Four nodes. All three followers hold x at index 2, and two of them hold x at index 3. Both entries are fast-committed.
+  /// Opening steps for four nodes: x is committed on the fast track at indexes 2 and 3. All three followers hold x at index 2, and two of
+  /// them hold x at index 3.
   private static let twoFastCommits: [ScheduleStep] = [2, 3].flatMap { index in
     [2, 3, 4].map { ScheduleStep(.propose($0, index: index, value: $0 == 4 && index == 3 ? 1 : 0)) }
   }
 
-  /// After `twoFastCommits`, S2 campaigns and gets hints for both indexes from two voters. The old leader then compacts the fast-committed
-  /// entries.
+  /// Opening steps that extend `twoFastCommits`. S2 campaigns, and two voters report their entries at both indexes. The old leader, S1,
+  /// then compacts the entries that were committed on the fast track.
   private static let compactedByOldLeader =
     twoFastCommits + [.campaign(2), .answer(4, candidate: 2), .answer(3, candidate: 2), .compact(1)].map { ScheduleStep($0) }
 
-  /// A vote is addressed to one leader, so a stale vote can only count if that node leads again. S2 and S3 have voted for x at index 3
-  /// while S1 led, and S4 has voted for y. Now S2 leads: one node reported x and one reported y, and it chose y.
+  /// Opening steps that leave stale fast votes in flight. While S1 leads, S2 and S3 vote for x at index 3 and S4 votes for y. S2 then
+  /// campaigns and hears from S1 and S4, so x and y tie and S2 may choose y. The votes for x are addressed to S1, so they can only be
+  /// counted if S1 leads again.
   private static let votedAndOverruled: [ScheduleStep] = [
     .propose(2, index: 2, value: 0), .propose(2, index: 3, value: 0), .propose(3, index: 3, value: 0), .propose(4, index: 3, value: 1),
     .campaign(2), .answer(1, candidate: 2), .answer(4, candidate: 2),

@@ -48,8 +48,8 @@ public enum MutantTrial {
     return nil
   }
 
-  /// Runs the mutant's predefined bounded searches. If it has none, runs general ones, starting with the smallest sufficient cluster, one
-  /// crash and one compaction.
+  /// Runs the bounded searches that are predefined for the mutant. If there are none, runs general-purpose searches, starting with the
+  /// smallest cluster that can expose the mutant, with one crash and one compaction.
   ///
   /// - Parameter statesMax: The maximum number of distinct states per search.
   public static func search(_ mutant: Mutant, statesMax: Int) -> String? {

@@ -5,17 +5,17 @@ import Raft
 enum Content {
   private static let termStride: UInt64 = 1000
 
-  /// The ID of a competing value. Clients are numbered after the nodes, so their IDs sort above those of leaders' own entries.
+  /// Returns the content ID of a client's value. Clients are numbered after the nodes, so these IDs sort after those of a leader's no-ops.
   static func value(_ value: Int, index: Int, nodeCount: Int) -> ContentID {
     ContentID(node: NodeID(nodeCount + 1 + value), incarnation: 1, sequence: UInt64(index))
   }
 
-  /// The sequence number to give a proposer so that its next ID encodes `term` and `lastIndex`.
+  /// Returns the sequence number to assign to a node's proposer so that the next content ID it generates encodes `term` and `lastIndex`.
   static func sequence(term: Term, lastIndex: LogIndex) -> UInt64 { term.value * termStride + lastIndex }
 
-  /// Returns a unique code for the content that does not depend on node IDs, or 0 for no content.
+  /// Packs a content ID into an integer code that does not depend on node IDs. Returns 0 if the ID is unset.
   ///
-  /// - Parameter exchange: The indexes at which the first two values are swapped.
+  /// - Parameter exchange: The log indexes at which the values x and y are swapped.
   static func code(_ content: ContentID, nodeCount: Int, exchange: ValueSwap = .none) -> UInt32 {
     if content.isNone { return 0 }
     if content.node > NodeID(nodeCount) {
@@ -24,7 +24,7 @@ enum Content {
     return 1 << 31 | UInt32(truncatingIfNeeded: content.sequence)
   }
 
-  /// The payload of a client value, such as `2x`.
+  /// Returns the payload of a client's value, such as `2x` for value x at index 2.
   static func data(_ value: Int, _ index: Int) -> [UInt8] { Array("\(index)\(MacroStep.name(ofValue: value))".utf8) }
 
   /// Returns the code of an entry's content. Without the fast track entries have no content IDs, so the payload is used instead.
@@ -40,13 +40,13 @@ enum Content {
     return exchange.applied(toCode: UInt32(letter - UInt8(ascii: "x") + 1) << 16 | UInt32(entry.index))
   }
 
-  /// The code of every configuration change. These have no content ID, and the preceding entries determine which change it is.
+  /// The code shared by all configuration changes. They have no content ID, but the preceding entries determine which change it is.
   static let changeCode: UInt32 = 1 << 30
 
   /// Whether `code` denotes a client value.
   static func isValue(code: UInt32) -> Bool { code != 0 && code < changeCode }
 
-  /// The display name of a code, such as `2x`, or `N3` for the no-op of term 3.
+  /// Returns the display name of a code, such as `2x` for value x at index 2, or `N3` for the no-op of term 3.
   static func name(ofCode code: UInt32) -> String {
     if code == 0 || code == changeCode { return "the conf change" }
     if code >> 31 == 1 { return "N\(UInt64(code & 0x7FFF_FFFF) / termStride)" }

@@ -1,15 +1,15 @@
 import Raft
 
-/// A leader-approved log.
+/// A copy of a node's log entries, excluding the self-approved entries in its slots.
 struct LogView: Hashable, Sendable {
-  /// The position before the first entry.
+  /// The index and term of the entry that precedes the first one in `entries`.
   var previous: EntryPosition
   var entries: [Entry]
 
   var first: Int { Int(previous.index) + 1 }
   var last: Int { Int(previous.index) + entries.count }
 
-  /// Normalizes `insertedBy`, which only matters for display.
+  /// Returns the entries with `insertedBy` reset. That field is only used for display and must not make two logs differ.
   static func alike(_ entries: [Entry]) -> [Entry] {
     var entries = entries
     for position in entries.indices { entries[position].insertedBy = .leader }

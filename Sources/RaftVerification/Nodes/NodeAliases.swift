@@ -1,7 +1,7 @@
 import Raft
 
-/// Maps node IDs to "self" or "other" for symmetry reduction. Each term has one candidate, so the term already identifies the leader and
-/// the node's vote.
+/// Replaces node IDs with "self" or "other" when fingerprinting, so that symmetric states are merged. No information is lost: each term has
+/// one candidate, so the term already identifies the leader and the node that was voted for.
 final class NodeAliases: StateAliases {
   let peer: NodeID
   private let own: NodeID
@@ -19,7 +19,7 @@ final class NodeAliases: StateAliases {
 
   func alias(of node: NodeID) -> UInt64 { node == noNode ? 0 : node == own ? 1 : 2 }
 
-  /// Numbers incarnations backwards from the current one. Zero means none.
+  /// Numbers the node's incarnations (one per restart) backwards, with the current one as 1. Zero, which means no incarnation, stays 0.
   func alias(ofIncarnation other: UInt64) -> UInt64 { other == 0 ? 0 : 1 &+ incarnation &- other }
 
   func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }

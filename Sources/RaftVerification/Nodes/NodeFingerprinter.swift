@@ -22,14 +22,14 @@ struct NodeFingerprinter {
   /// Whether the term in which a slot was filled affects behavior. Only some mutants read it.
   static func slotTermsMatter(_ broken: BrokenRules) -> Bool { !broken.isDisjoint(with: [.slotsCountAsLog, .recoveredKeepOldTerm]) }
 
-  /// The fingerprinter to use once the election in the node's term can no longer be won.
+  /// A copy of this fingerprinter that also erases election state, for use once the election in the node's term can no longer be won.
   var afterElection: Self {
     var later = self
     later.node.raft.eraseElection(isDurable: !node.isDiskSlow)
     return later
   }
 
-  /// The fingerprint including node IDs.
+  /// The node's fingerprint including node IDs, so that symmetric states are not merged.
   var exact: Fingerprint {
     var fingerprint = node.fingerprint(omitting: omissions)
     fingerprint.combine(node.raft.replica.id.value)
@@ -48,7 +48,7 @@ struct NodeFingerprinter {
     return fingerprint
   }
 
-  /// The fingerprint of what a leader or candidate knows about one peer. The term identifies the leader or candidate.
+  /// Returns a fingerprint of what this leader or candidate knows about `peer`. It includes the term instead of this node's ID.
   func knowledge(of peer: NodeID, _ exchange: ValueSwap) -> Fingerprint {
     var encoder = StateEncoder(omitting: omissions, aliases: aliases(peer: peer, exchange))
     encoder.encode(node.raft.replica.term)

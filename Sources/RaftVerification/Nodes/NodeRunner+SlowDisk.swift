@@ -51,7 +51,7 @@ extension NodeRunner {
     answer(message.responses)
   }
 
-  /// Steps the storage thread's responses that are addressed to this node, and sends the rest.
+  /// Delivers the storage thread's responses: those addressed to this node are stepped locally, and the rest are sent.
   private mutating func answer(_ responses: [Message]) {
     for response in responses where response.to == raft.replica.id {
       setNextContentID()

@@ -1,6 +1,6 @@
 import Raft
 
-/// Applies a stimulus to one node and runs the node until it is idle. Writes are durable immediately unless its disk is slow.
+/// Applies an input to one node and runs the node until it is idle. Writes are durable immediately unless its disk is slow.
 struct NodeRunner {
   var node: NodeState
   /// The sent messages that the search needs: votes, grants and acknowledgements, or all of them in a single-message search.
@@ -99,7 +99,7 @@ struct NodeRunner {
     settle()
   }
 
-  /// Sets the content ID of the node's next own entry to its canonical value.
+  /// Resets the proposer's sequence number, so that the ID of the node's next entry depends only on its term and last log index.
   mutating func setNextContentID() {
     raft.replica.proposer.sequence = Content.sequence(term: raft.replica.term, lastIndex: raft.replica.log.lastIndex)
   }

@@ -4,10 +4,10 @@ import Raft
 package struct NodeState: Sendable {
   /// The Raft core. Its storage models the disk.
   var raft: RawNode<MemoryStorage>
-  /// The pending messages to the append thread, oldest first. The responses of each are sent once it is durable.
+  /// The writes queued for the append thread, oldest first. Each write's responses are sent once it is durable.
   ///
-  /// None of them is empty. An empty write completes immediately if the queue is empty, and is otherwise merged into the previous write.
-  /// That is the earliest its responses can be sent, and sending them later is equivalent to a network delay.
+  /// Empty writes are never queued. They complete immediately if the queue is empty, and are otherwise merged into the previous write. That
+  /// is the earliest their responses can be sent, and sending them later is equivalent to a network delay.
   var waitingWrites: [Message] = []
   /// Whether each write waits for a `persist` step instead of being durable immediately.
   var isDiskSlow = false

@@ -8,7 +8,7 @@ struct NodeSummarizer {
 
   private var replica: Replica { node.raft.replica }
 
-  /// The leader-approved log.
+  /// The node's log, including entries that are not yet durable but excluding its slots.
   var knownLog: LogView {
     let index = replica.log.firstIndex - 1
     let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)
@@ -21,7 +21,7 @@ struct NodeSummarizer {
     return (1...NodeID(nodeCount)).contains { replica.campaignVote(of: $0) != nil }
   }
 
-  /// Adds the values on disk, in pending writes and in received hints to `values`.
+  /// Adds the proposed values found on the node's disk, in its pending writes and in the vote responses it has received to `values`.
   private func addPendingValues(_ values: inout ValueSet) {
     var entries = node.diskEntries + node.raft.storage.slots
     for write in node.waitingWrites {

@@ -27,18 +27,18 @@ struct NodeSummary: Sendable {
   let lastIndex: Int
   let commit: Int
   let fast: Int
-  /// A bitmask of the indexes of its occupied slots.
+  /// A bitmask of the log indexes at which the node holds a self-approved entry.
   let slotBits: UInt32
-  /// The competing values that it holds, or knows others to hold.
+  /// The proposed values that the node holds, or knows other nodes to hold.
   let values: ValueSet
   let snapshotIndex: Int
   /// The highest index that may be compacted.
   let compactionIndexMax: Int
-  /// A bitmask of the voters in its applied configuration.
+  /// A bitmask of the voters in the configuration that the node has applied.
   let incomingBits: UInt8
   /// A bitmask of the outgoing voters of a joint configuration.
   let outgoingBits: UInt8
-  /// How much of the planned membership change it has applied.
+  /// How much of the planned membership change the node has applied.
   let stage: PlannedChange.Stage
   /// The persisted term, which the node restarts with after a crash.
   let durableTerm: Int32

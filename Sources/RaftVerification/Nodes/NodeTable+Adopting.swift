@@ -1,6 +1,6 @@
 /// A cache that maps the IDs of one ``NodeTable`` to those of another.
 struct IDMapping: Sendable {
-  // Each element is the mapped ID plus 1, or 0 if it is not mapped yet.
+  // Each array is indexed by the ID in the source table. An element is the ID in the target table plus 1, or 0 if not yet mapped.
   private var states: [UInt32] = []
   private var logs: [UInt32] = []
   private var messages: [UInt32] = []

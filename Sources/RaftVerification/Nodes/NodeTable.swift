@@ -9,9 +9,9 @@ struct NodeTable: Sendable {
   let change: PlannedChange?
   let broken: BrokenRules
   let granularity: Granularity
-  /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below store one fingerprint for each of them.
+  /// The number of ways to swap competing values (``ValueSwap``). Arrays used for symmetry reduction hold one fingerprint for each swap.
   let exchangeCount: Int
-  /// See ``ExplorationBounds/distinguishesEncodings``.
+  /// Whether to compare node states by their full encoding. See ``ExplorationBounds/distinguishesEncodings``.
   var distinguishesEncodings = false
   private(set) var summaries: [NodeSummary] = []
   /// The full node states, including their disks.
@@ -22,7 +22,7 @@ struct NodeTable: Sendable {
   private(set) var ownFingerprints: [Fingerprint] = []
   /// Like `ownFingerprints`, for when the election in the node's term can no longer be won.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
-  /// Fingerprints of what each leader knows about each peer, by column.
+  /// Fingerprints of what each leader knows about each of its peers, in order of the peer's node ID.
   private(set) var peerFingerprints: [Fingerprint] = []
   private(set) var logs: [LogView] = []
   private(set) var logFingerprints: [Fingerprint] = []
@@ -32,7 +32,7 @@ struct NodeTable: Sendable {
   /// Fingerprints of whole messages, including node IDs.
   private(set) var exactMessageFingerprints: [Fingerprint] = []
   private(set) var messageValues: [ValueSet] = []
-  /// The sent messages of all outcomes, concatenated.
+  /// The messages sent in all memoized outcomes, concatenated. Each ``Outcome`` refers to a range of this array.
   private(set) var sent: [MessageID] = []
 
   private var envelopes: [Envelope] = []
@@ -94,8 +94,8 @@ extension NodeTable {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
-  /// Computes the outcome of every other tie-break. The winner at one index does not affect the hints or votes at another, so ties can be
-  /// detected by changing the tie-break at one index at a time.
+  /// Computes the outcome under every non-default way of breaking ties between values. Ties at different log indexes are independent, so
+  /// they can be detected by changing the tie-break at one index at a time.
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }

@@ -11,7 +11,7 @@ struct OutcomeCache: Sendable {
   private static let count = 1 << 15
   private var places = [Place](repeating: Place(), count: count)
 
-  /// - Parameter stimulus: The ``Stimulus/code`` of the stimulus.
+  /// Returns the cached outcome for a node state and a ``Stimulus/code``, or nil on a cache miss.
   func outcome(of node: NodeStateID, _ stimulus: UInt64) -> Outcome? {
     let place = places[Self.position(node, stimulus)]
     return place.node == node && place.stimulus == stimulus ? place.outcome : nil

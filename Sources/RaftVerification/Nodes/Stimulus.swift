@@ -16,7 +16,7 @@ enum Stimulus: Hashable, Sendable {
   case message(MessageID)
   /// The granted votes arrive in order.
   case grants([MessageID])
-  /// An append with part of the log of a term's leader arrives.
+  /// An append arrives from the leader of `term`, carrying the entries of its log after index `behind` up to index `through`.
   case entries(LogID, term: Int, from: NodeID, behind: Int, through: Int, commit: Int, fast: Int)
   /// The node crashes and restarts.
   case restart
@@ -30,7 +30,7 @@ enum Stimulus: Hashable, Sendable {
   case makeDiskFast
   /// The leader proposes the next stage of the planned membership change.
   case change
-  /// The leader serves a read index request, and the nodes in the bitmask answer its heartbeats. Its state does not change.
+  /// The leader serves a read index request, and the nodes in the `confirming` bitmask answer its heartbeats. No node changes state.
   case read(confirming: UInt8)
 
   /// A unique cache key, or nil for rare stimuli, which are not cached.
@@ -56,7 +56,7 @@ enum Stimulus: Hashable, Sendable {
 
 /// The ID of an interned message.
 typealias MessageID = UInt32
-/// The ID of an interned leader-approved log.
+/// The ID of an interned ``LogView``.
 typealias LogID = UInt32
 /// The ID of an interned node state.
 typealias NodeStateID = UInt32
@@ -67,6 +67,6 @@ struct Outcome: Sendable {
   var node: NodeStateID
   /// The range in ``NodeTable/sent`` of the votes, grants and acknowledgements that the node sent, in order.
   var messages: Range<Int32>
-  /// The indexes at which a tie could have been broken differently.
+  /// The log indexes at which a tie between competing values could have been broken differently.
   var ties: TieWinners = []
 }

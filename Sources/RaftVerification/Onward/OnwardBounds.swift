@@ -2,7 +2,7 @@
 public struct OnwardBounds: Hashable, Sendable {
   /// The maximum number of steps in a schedule.
   public var stepsMax = 8
-  /// How far campaigns may raise the term above the highest starting term.
+  /// The maximum number of terms by which elections may advance beyond the highest term in the starting state.
   public var termsMax = 1
   /// The maximum number of proposals.
   public var proposalsMax = 1
@@ -10,7 +10,7 @@ public struct OnwardBounds: Hashable, Sendable {
   public var crashesMax = 1
   /// The maximum number of restarts of nodes that are already down.
   public var restartsMax = 0
-  /// The maximum number of heartbeat rounds, which are ticks of a leader's clock.
+  /// The maximum number of heartbeat rounds. Each round is one tick of a leader's clock.
   public var heartbeatsMax = 0
   /// The maximum number of linearizable reads.
   public var readsMax = 0
@@ -34,23 +34,23 @@ public struct OnwardBounds: Hashable, Sendable {
 extension OnwardBounds {
   /// The names of the bounds on the command line.
   public enum Setting: String, Hashable, Sendable, CaseIterable {
-    /// ``OnwardBounds/stepsMax``.
+    /// The maximum number of steps in a schedule.
     case steps
-    /// ``OnwardBounds/termsMax``.
+    /// The maximum number of new terms.
     case terms
-    /// ``OnwardBounds/proposalsMax``.
+    /// The maximum number of proposals.
     case proposals
-    /// ``OnwardBounds/crashesMax``.
+    /// The maximum number of crashes, each followed by a restart.
     case crashes
-    /// ``OnwardBounds/restartsMax``.
+    /// The maximum number of restarts of nodes that are already down.
     case restarts
-    /// ``OnwardBounds/heartbeatsMax``.
+    /// The maximum number of heartbeat rounds.
     case heartbeats
-    /// ``OnwardBounds/readsMax``.
+    /// The maximum number of linearizable reads.
     case reads
-    /// ``OnwardBounds/changesMax``.
+    /// The maximum number of membership changes.
     case changes
-    /// ``OnwardBounds/ticksMax``.
+    /// The maximum number of clock ticks.
     case ticks
 
     /// The allowed values. A search with higher ones would not finish.

@@ -4,12 +4,12 @@ import RaftSimulation
 extension OnwardReport.Counterexample {
   /// A step written as a scenario command.
   public struct StepText: Hashable, Sendable {
-    /// The command for the chosen step, in a form that stays valid outside this run.
+    /// The scenario command for the step, written so that it does not depend on this particular run.
     public var command: String
     /// The number of messages delivered immediately after the command.
     public var followerCount: Int
 
-    /// A suffix such as ` and 2 immediate deliveries`, or an empty string.
+    /// Text to print after the command, such as ` and 2 immediate deliveries`. Empty if no messages were delivered.
     public var followers: String {
       switch followerCount {
       case 0: ""

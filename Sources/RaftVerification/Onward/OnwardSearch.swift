@@ -13,8 +13,8 @@ import RaftSimulation
 /// Cut links stay cut and held messages stay held. Unless the bounds allow it, clocks do not tick and crashed nodes stay down. Users can
 /// therefore narrow the search by setting up faults first.
 public struct OnwardSearch: Sendable {
-  /// The fields left out of fingerprints. Any message may be delivered next regardless of its arrival time, and by default no clock ticks
-  /// other than a leader's.
+  /// The fields left out of fingerprints. Arrival times do not matter because any message may be delivered next. Clocks do not matter
+  /// because, by default, only a leader's clock ticks.
   package static let omissions: StateOmissions = [.arrivals, .clocks, .counts]
 
   /// The limits of the search.
@@ -42,7 +42,7 @@ public struct OnwardSearch: Sendable {
 
   /// Returns one shard of this search, from its starting state.
   public func shard(_ place: ShardPlace) -> any SearchShard<OnwardReport.Counterexample> {
-    // Simulation states take about ten times as long to expand, so use smaller pieces.
+    // A simulated cluster takes about ten times as long to expand as a model state, so expand fewer states between checkpoints.
     var place = place
     place.statesPerPiece = max(place.statesPerPiece / 10, 1)
     return search.shard(place)

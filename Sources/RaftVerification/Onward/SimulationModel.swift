@@ -8,10 +8,10 @@ struct OnwardStep: Sendable {
   var inputs: [Input]
 }
 
-/// A search model that steps a simulated cluster directly.
+/// A search model whose states are whole simulated clusters.
 ///
-/// A cluster takes about a hundred times as much memory as the path to it, so the frontier stores no clusters. They are rebuilt by
-/// replaying the path.
+/// A cluster takes about a hundred times as much memory as the path that leads to it, so the queue of unexpanded states stores no clusters.
+/// Each one is rebuilt by replaying its path.
 struct SimulationModel: SearchModel {
   private let bounds: OnwardBounds
   private let termMax: Term

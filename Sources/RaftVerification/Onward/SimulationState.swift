@@ -10,7 +10,7 @@ struct SimulationState: Sendable {
   /// The inputs applied in the last step.
   private(set) var inputs: [Input] = []
 
-  /// Cached per node, so that a step only rehashes the nodes that it affects.
+  /// The fingerprint of each node, cached so that a step only rehashes the nodes that it affects.
   private var nodeFingerprints: [Fingerprint] = []
   /// Whether reads are possible, in which case the client history is part of the state.
   private let mayRead: Bool
@@ -72,8 +72,8 @@ struct SimulationState: Sendable {
 }
 
 extension Cluster {
-  /// Returns the next message sent after `number` that is delivered within the same step, because it only carries information that its
-  /// receiver would get anyway.
+  /// Returns the next response, read request or pre-vote sent after message `number`. These messages are delivered within the step that
+  /// caused them, because they only carry information that the receiver would get anyway.
   fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }

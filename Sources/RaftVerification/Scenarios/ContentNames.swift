@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Maps a scenario's content IDs to the search's values x, y and z at each index. IDs are assigned in ascending order, so that ties break
-/// the same way in both.
+/// Maps the content IDs in a scenario to the values x, y and z that a search uses at each index. The lowest ID becomes x, and so on, so
+/// that ties break the same way in the scenario and in the search.
 struct ContentNames {
   private var indexes: [ContentID: Int] = [:]
   private var contents: [[ContentID]] = []

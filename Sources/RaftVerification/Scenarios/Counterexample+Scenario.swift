@@ -57,7 +57,8 @@ extension ExplorationReport.Counterexample {
     return nil
   }
 
-  /// Returns the schedule under every swap of values. The lowest ID always wins a tie in a scenario, so only some of them reproduce.
+  /// Returns every variant of the schedule obtained by swapping the values x and y at some indexes. In the simulation, the lowest content
+  /// ID always wins a tie, so only some variants reproduce the violation.
   private func relabelledSchedules(_ bounds: ExplorationBounds) -> [[ScheduleStep]] {
     let indexes = Set(schedule.compactMap(\.step.index)).sorted()
     return (0..<(1 << indexes.count)).map { bits in

@@ -33,7 +33,8 @@ struct MessageScenarioWriter {
 
   private mutating func perform(_ command: Command) -> Bool { (try? run.perform(command)) != nil }
 
-  /// Makes a learner propose its value at every index in order, because a proposer always targets the index after its last proposal.
+  /// Makes a learner propose `value` at every index up to the last one needed. A proposer cannot skip indexes: it always targets the index
+  /// after its previous proposal.
   private mutating func propose(_ value: Int) {
     let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
     for index in 2...max(2, last) {

@@ -2,12 +2,12 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Reproduces stale reads. A read is only detectably stale if a client has already seen the write complete.
+/// Reproduces stale reads in the simulation. A stale read is only detected if a client has already seen the newer write complete.
 extension ScenarioWriter {
   /// The key written at `index`. Each index has its own key, because concurrent writes to one key could be linearized in either order.
   static func key(_ index: Int) -> String { "k\(index)" }
 
-  /// Delivers all appends to the proposing learners, and their responses.
+  /// Delivers all appends to the learners that act as clients, whose IDs are above `last`, and delivers their responses.
   mutating func replicateToClients(above last: NodeID) {
     deliverAll { message, cluster in
       (message.kind == .append && message.to > last)
@@ -15,7 +15,8 @@ extension ScenarioWriter {
     }
   }
 
-  /// Reads at the leader and at its followers. The leader alone could hide a stale read index, because it may have applied beyond it.
+  /// Reads at the leader and at its followers. Reading only at the leader could hide a stale read index, because the leader may already
+  /// have applied later entries.
   mutating func read(at leader: NodeID) -> Bool {
     if let id = replay.slowApplication { apply(.holdApplication(id, false)) }
     guard let newest = run.cluster.commits.records.last(where: { $0.request != nil }) else { return false }

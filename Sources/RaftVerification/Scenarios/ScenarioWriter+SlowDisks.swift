@@ -46,7 +46,7 @@ extension ScenarioWriter {
     }
   }
 
-  /// Delivers the simulated counterparts of the current step's vote requests or grants.
+  /// Delivers the simulation's copies of the vote requests or granted votes that the current step delivered in the search.
   mutating func deliverDetails(to id: NodeID) -> Bool {
     for message in replay.details[position].messages {
       let found = run.cluster.network.messages.first {

@@ -11,7 +11,8 @@ struct ScenarioWriter {
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
 
   var run: Run
-  /// Whether to stop delivering appends as soon as a follower matches its state in the search. One more could advance its commit index.
+  /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. A further append could advance
+  /// its commit index too far.
   var isSparing = false
   /// The number of events that the opening commands produce.
   private(set) var openingEventCount = 0
@@ -52,8 +53,8 @@ struct ScenarioWriter {
     return true
   }
 
-  /// Whether the simulation has found a violation. With slow disks it must be the property that the search found, because a message sent
-  /// before its write is durable is flagged immediately, before it has caused any harm.
+  /// Whether the simulation has found a violation. With slow disks, only the property that the search reported counts. The simulation also
+  /// flags any message sent before its write is durable, which happens before any harm is done.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty
@@ -71,7 +72,8 @@ struct ScenarioWriter {
 
   private func node(_ id: NodeID) -> RawNode<MemoryStorage>? { run.cluster.running(id)?.raw }
 
-  /// Makes each learner propose its value at every index in order, because a proposer always targets the index after its last proposal.
+  /// Makes each learner propose its value at every index up to the last one needed. A proposer cannot skip indexes: it always targets the
+  /// index after its previous proposal.
   private mutating func proposeAll() {
     for value in 0..<(bounds.isClassic ? 0 : ClusterSettings.valueCount(of: schedule)) {
       let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
@@ -221,7 +223,8 @@ extension ScenarioWriter {
       && log.frontier >= wanted.frontier
   }
 
-  /// Substitutes a non-empty append for an empty one. They have the same effect if the follower responds before looking at the entries.
+  /// Delivers a non-empty append where the schedule has an empty one. The effect is the same if the follower responds before it looks at
+  /// the entries.
   private mutating func triggersEarlyResponse(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term],
       let append = messages(.append, from: leader, to: id).first(where: {

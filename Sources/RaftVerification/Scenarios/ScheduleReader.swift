@@ -15,7 +15,7 @@ public struct ScheduleReader {
   var model: ClusterModel<MacroSteps>
   var state: SystemState
   private(set) var schedule: [ScheduleStep] = []
-  /// The voters whose grants have reached each candidate.
+  /// For each candidate, the voters whose granted votes it has received.
   var grants: [NodeID: [NodeID]] = [:]
   /// Whether the last step violated a safety property.
   private var isBroken = false

@@ -1,9 +1,9 @@
 import Raft
 import RaftSimulation
 
-/// Replays a counterexample in the model to collect the details that its steps leave implicit.
+/// Replays a counterexample in the search model to recover what its steps do not record, such as the exact messages delivered.
 struct ScheduleReplay {
-  /// The implicit details of one step.
+  /// What the replay recovered about one step.
   struct Detail {
     /// The vote request that a voter answers, or the grants that elect a candidate.
     var messages: [Message] = []
@@ -15,9 +15,9 @@ struct ScheduleReplay {
 
   /// The violated property.
   let property: ExplorationViolation.Property
-  /// The node whose application lags.
+  /// The node that is slow to apply committed entries, if any.
   private(set) var slowApplication: NodeID?
-  /// One element per step.
+  /// The recovered details of each step, in schedule order.
   private(set) var details: [Detail] = []
 
   /// Replays a schedule from each initial state until one violates `property`.

@@ -1,15 +1,15 @@
-/// The states that have been discovered but not yet expanded, in expansion order.
+/// The queue of states that have been discovered but not yet expanded.
 struct Frontier<State: Sendable>: Sendable {
   struct Item: Sendable {
     var state: State
     var number: StateNumber
     var depth: Int
-    /// The CPU core whose model the state's IDs refer to.
+    /// The CPU core that found the state. The interned IDs in the state are only valid in that core's copy of the model.
     var owner: Int
   }
 
   private let order: SearchOrder
-  /// In a breadth-first search, `items` holds the current depth and `later` the next. A depth-first search only uses `items`.
+  /// The queued states. In a breadth-first search, `items` holds the current depth and `later` the next. Depth-first uses only `items`.
   private var items: [Item] = []
   private var later: [Item] = []
   /// The position of the first unexpanded item.
@@ -29,8 +29,8 @@ struct Frontier<State: Sendable>: Sendable {
     if order == .depthFirst { items.append(item) } else { later.append(item) }
   }
 
-  /// Returns the positions of up to `countMax` states to expand next. A depth-first search gets one at a time, because a state's successors
-  /// come before the rest of the frontier.
+  /// Returns the positions of up to `countMax` states to expand next. A depth-first search gets one at a time, because that state's
+  /// successors must be expanded before any other queued state.
   mutating func next(countMax: Int) -> Range<Int> {
     if order == .depthFirst { return max(items.count - 1, 0)..<items.count }
     if position == items.count {

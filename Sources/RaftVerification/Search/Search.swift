@@ -174,7 +174,7 @@ extension Search {
     for kind in changesByKind.indices { changesByKind[kind] += expansion.counts.changed(kind) }
     if let (step, violation) = expansion.violation {
       let path = visited.path(to: item.number)
-      // Use the first expander, because the initial states' IDs refer to its model.
+      // Use the first expander's model, because the interned IDs in the initial states are only valid there.
       counterexample = expanders[0].model.counterexample(path.steps + [step], from: starts[Int(path.start)], violation)
     }
   }

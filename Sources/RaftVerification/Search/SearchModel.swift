@@ -1,12 +1,12 @@
 import Raft
 
-/// A state machine that a ``Search`` can explore. Like stateright's `Model`, it defines the initial states, the actions, the next state,
-/// the properties and the boundary.
+/// A state machine that a ``Search`` can explore. Like `Model` in the Stateright model checker, it defines the initial states, the actions,
+/// the transitions, the safety properties and the bounds.
 ///
 /// Each CPU core has its own copy of the model. A copy may cache results, but the cache must not affect its answers.
 protocol SearchModel: Sendable {
   associatedtype State: Sendable
-  /// The form in which the frontier stores a state: either the whole state, or nothing if it can be rebuilt from its path.
+  /// The form in which a state is queued for expansion: either the whole state, or `Void` if the state can be rebuilt from its path.
   associatedtype Waiting: Sendable
   /// A transition that can be enabled in a state.
   associatedtype Action: Sendable
@@ -38,14 +38,15 @@ protocol SearchModel: Sendable {
   func step(to state: State, by action: Action) -> Step
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
-  /// Returns the fault budget used to reach the state. A state that has used less must allow every behavior of one that has used more.
+  /// Returns the number of crashes and compactions used to reach the state. Of two otherwise equal states, the one that has used fewer must
+  /// allow every behavior of the other.
   func budgetUsed(in state: State) -> BudgetUsed
 
-  /// Converts a state to the form stored in the frontier.
+  /// Converts a state to the form in which it is queued for expansion.
   func waiting(_ state: State) -> Waiting
-  /// Restores a state from the form stored in the frontier.
+  /// Restores a state from the form in which it was queued for expansion.
   mutating func state(_ waiting: Waiting, number: StateNumber, _ visited: borrowing VisitedStates<Step>) -> State
-  /// Imports a frontier state from another CPU core's copy of the model.
+  /// Imports a queued state from another CPU core's copy of the model.
   mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting
 
   /// Records a newly discovered state in `coverage`.

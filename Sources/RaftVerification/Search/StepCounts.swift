@@ -1,6 +1,6 @@
 /// Counts the transitions tried from one state, and how many of each kind changed the state.
 struct StepCounts: Sendable {
-  /// The maximum number of kinds. The last lane is reserved for `tried`.
+  /// The maximum number of action kinds. The last of the 32 SIMD lanes is reserved for `tried`.
   static let kindCountMax = 31
 
   private var lanes = SIMD32<UInt16>()

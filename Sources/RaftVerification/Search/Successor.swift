@@ -2,7 +2,7 @@
 struct Successor {
   /// The action's position in the list of enabled actions.
   var position: Int
-  /// The variant of the action, starting at 0.
+  /// The zero-based variant of the action, such as which tie-break was used.
   var ending: Int
   /// The number of transitions tried so far, including this one.
   var triedCount: Int

@@ -1,7 +1,7 @@
 /// A file of states, each stored as its hash and its path. The prefix that a path shares with the previous one is omitted.
 struct FrontierFile: Sendable {
   private(set) var file: ShardFile
-  /// The state most recently added or read.
+  /// The hash and path of the state most recently added or read.
   private(set) var hash = StateHash()
   private(set) var path: ChoicePath = []
   /// The number of states added.

@@ -1,5 +1,5 @@
-/// Writes a shard's new states at one depth, split into pieces. Each piece has a file of paths, which is deleted after expansion, and a
-/// file of hashes, which is kept.
+/// Writes the new states that a shard has at one search depth, in batches called pieces. Each piece has a file of paths, which is deleted
+/// once the states are expanded, and a file of hashes, which is kept.
 struct LevelWriter {
   private let place: ShardPlace
   private let depth: Int

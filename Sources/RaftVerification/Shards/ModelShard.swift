@@ -104,13 +104,15 @@ extension ModelShard {
     for name in names.joined() { place.files.remove(name) }
   }
 
-  // Callers go through a protocol, which hides the model's type from the compiler. Specializing halves the running time.
+  // Expands the next batch of states and writes a checkpoint.
+  //
+  // Callers go through a protocol, which hides the model's type from the compiler. Explicit specialization halves the running time.
   @_specialize(where Model == ClusterModel<MacroSteps>) @_specialize(where Model == ClusterModel<SingleMessages>) @inline(never)
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, checkpoint.levels[depth].piecesDone)
     var states = FrontierFile(try ShardFile(place.statesName(depth, piece), at: place))
     var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
-    // Most duplicates occur close together, so a small cache avoids writing them twice.
+    // Most duplicate states are found close together, so a small cache of recent hashes avoids writing them twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while checkpoint.breaking.isEmpty, try states.advance() {
       guard let state = walker.walk(states.path), Self.locate(state, walker.model, shardCount: 1).hash == states.hash else {

@@ -13,7 +13,7 @@ extension ChoicePath {
 
 /// Replays paths through a model. It caches the states along the last path, so replaying a similar one takes only a step or two.
 struct PathReplayer<Model: SearchModel>: Sendable {
-  /// A choice is encoded as `position * endingsMax + ending`: the action's position in the list, and its variant.
+  /// The maximum number of variants of one action. A path encodes each step as `actionPosition * endingsMax + variant`.
   private static var endingsMax: UInt32 { 1 << 9 }
 
   private(set) var model: Model

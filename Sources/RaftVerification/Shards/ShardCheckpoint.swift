@@ -6,14 +6,14 @@ struct ShardCheckpoint: Sendable {
     var stateCount = 0
     /// The number of files that the states are split into.
     var pieceCount = 0
-    /// The number of pieces expanded so far, and the states and transitions in them.
+    /// The number of state files expanded so far. `statesDone` and `transitions` count the states and transitions processed.
     var piecesDone = 0
     var statesDone = 0
     var transitions = 0
   }
 
   var levels: [Level] = []
-  /// The first violating path found at the last depth, or empty if there is none.
+  /// The first path found at the deepest level that violates a safety property, or empty if there is none.
   var breaking: ChoicePath = []
 
   /// Whether the shard has no work left at `depth`.

@@ -29,7 +29,7 @@ struct ShardFile: Sendable {
   var isAtEnd: Bool { position == bytes.count }
   var damaged: ShardError { ShardError(name, "is damaged") }
 
-  /// Includes the search's title and the file name, so that a renamed or foreign file is rejected.
+  /// Returns the checksum of the contents, the search's title and the file name, so that a renamed or unrelated file is rejected.
   private func checkSum(_ title: String) -> [UInt8] {
     var encoder = StateEncoder()
     encoder.encode(title + name)

@@ -5,6 +5,8 @@ public struct ShardPlace: Sendable {
   let title: String
   var statesPerPiece: Int
 
+  /// Creates the description of one shard.
+  ///
   /// - Parameters:
   ///   - title: Uniquely identifies the search. Files written under another title are rejected.
   ///   - statesPerPiece: The number of states to expand between checkpoints.
@@ -16,7 +18,7 @@ public struct ShardPlace: Sendable {
   }
 }
 
-/// File names, by depth and piece.
+/// The names of a shard's files. Each name includes the search depth and the number of the batch of states (`piece`).
 extension ShardPlace {
   func statesName(_ depth: Int, _ piece: Int) -> String { "states-\(shard.number).\(depth).\(piece)" }
   func hashesName(_ depth: Int, _ piece: Int) -> String { "hashes-\(shard.number).\(depth).\(piece)" }

@@ -1,9 +1,9 @@
 import Raft
 
-/// A ten-byte digest of a state: half of its fingerprint, plus the budget used. With 10⁸ states, the probability of any collision is about
-/// 3 in 10,000.
+/// A ten-byte digest of a state: half of its fingerprint, plus its crash and compaction counts. With 10⁸ states, the probability of any
+/// collision is about 3 in 10,000.
 struct StateHash: Equatable, Sendable {
-  /// Zero marks an empty entry.
+  /// The high 64 bits of the fingerprint. Zero is reserved for empty hash table buckets.
   var key: UInt64 = 0
   var budgetUsed = BudgetUsed(crashes: 0, compactions: 0)
 

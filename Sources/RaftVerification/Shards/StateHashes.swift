@@ -1,6 +1,6 @@
 /// A shard's visited set, using 14 to 27 bytes per state. The shard keeps nothing else about visited states in memory.
 struct StateHashes: Sendable {
-  // Separate arrays, because a combined element would be padded to 16 bytes.
+  // The hash table's keys. `budgetUsed` is a parallel array, because a struct with both fields would be padded to 16 bytes.
   private var keys: [UInt64]
   private var budgetUsed: [BudgetUsed]
   private var count = 0
@@ -10,10 +10,10 @@ struct StateHashes: Sendable {
     budgetUsed = Array(repeating: StateHash().budgetUsed, count: capacity)
   }
 
-  /// Whether the state was already visited with the same or less budget used.
+  /// Whether this state has already been visited on a path that used no more crashes and compactions.
   func covers(_ hash: StateHash) -> Bool { freeBucket(for: hash) == nil }
 
-  /// - Returns: Whether the state is new.
+  /// Inserts a state and returns whether it is new.
   @discardableResult
   mutating func insert(_ hash: StateHash) -> Bool {
     if count * 4 >= keys.count * 3 { grow() }

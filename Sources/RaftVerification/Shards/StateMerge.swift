@@ -13,7 +13,7 @@ struct StateMerge {
     }
   }
 
-  /// The file names of each shard, in order.
+  /// For each shard, the names of the files that it wrote, in order.
   let names: [[String]]
   let place: ShardPlace
 

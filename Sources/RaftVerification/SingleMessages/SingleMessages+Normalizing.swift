@@ -6,7 +6,7 @@ extension SingleMessages {
     var termMin = UInt8.max
     for column in 0..<model.bounds.nodeCount { termMin = min(termMin, UInt8(model.table[nodes[column]].termAfterCrash)) }
     for term in 1...Int(state.termLast) where term < Int(termMin) { state.logs[term] = 0 }
-    // A value's commit term is only checked against new leaders, and no node can win a term that every node has left.
+    // Forget commit terms below the lowest term of any node. They are only compared with the terms of future leaders, which are higher.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
       let message = model.table.envelope($0)
@@ -24,7 +24,7 @@ extension SingleMessages {
     switch message.kind {
     // A leader that has stepped down never leads the same term again.
     case .appendResponse, .heartbeatResponse, .fastVote: return receiver.role != .leader
-    // The set of grants is fixed when the candidate wins (R10).
+    // Only a candidate counts votes. Once it has won, its set of voters is fixed (rule R10).
     case .voteResponse: return receiver.role != .candidate
     default: return false
     }

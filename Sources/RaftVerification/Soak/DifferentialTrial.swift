@@ -2,13 +2,13 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Runs the same random faults and proposals with and without the fast track, in simulated time. Whatever classic Raft commits, the fast
-/// track must commit too, or report as unknown, at most one election timeout later.
+/// Runs the same random faults and proposals with and without the fast track, in simulated time. Every proposal that classic Raft commits
+/// must be committed on the fast track too, or reported as unknown, at most one election timeout later.
 ///
-/// The faults happen first and then persist. Two cases are not compared:
-/// - The clusters have different leaders, so the same faults mean different things.
-/// - The link from the leader to the proposer is cut. A fast proposal may only move once its proposer learns that it lost its index (rule
-///   L1), whereas a classic proposal needs no reply.
+/// The faults are injected before the compared proposals and are never healed. Two cases are not compared:
+/// - The clusters have different leaders, so the same faults have different effects.
+/// - The link from the leader to the proposer is cut. A fast proposal may only be retried at another index once its proposer learns that it
+///   lost the first one (rule L1), whereas a classic proposal needs no reply.
 public struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
   public private(set) var failure: ScheduleFailure?
@@ -148,14 +148,14 @@ extension DifferentialTrial {
   }
 }
 
-/// A cluster that plays in simulated time and records when each proposal was committed or reported as unknown.
+/// A cluster that runs in simulated time and records when each proposal was committed or reported as unknown.
 private struct TimedCluster: Sendable {
   private(set) var cluster: Cluster
   private(set) var inputs: [Input] = []
   private(set) var resolvedAt: [String: UInt64] = [:]
   private(set) var failure: ScheduleFailure?
   private var values: [ContentID: String] = [:]
-  /// The time up to which the cluster has been played. Its own clock stops at the last event.
+  /// The simulated time up to which the cluster has run. This can be later than `cluster.time`, which stops at the last event.
   private var horizon: UInt64 = 0
 
   init(_ settings: ClusterSettings) { cluster = Cluster(settings: settings) }

@@ -111,8 +111,8 @@ private struct StateTraceReplay {
     return .compact(node, index + indexesAhead)
   }
 
-  /// Removes the last `Ready` event of a node that crashed before writing. The event would claim that its writes were durable and its
-  /// messages sent.
+  /// Removes the last `Ready` event of a node that crashed before writing. Otherwise the trace would show that `Ready` as persisted and
+  /// sent.
   private func removingLostReadies(_ events: [TraceEvent], _ record: EventRecord) -> [TraceEvent] {
     var events = events
     for case .crashed(let node, .beforeWrite) in record.facts {

@@ -1,6 +1,6 @@
 import Raft
 
-/// Node IDs are encoded as strings, because the specification treats them as names. Terms, indexes and counts are numbers.
+/// Encodes events in etcd/raft's trace format. Node IDs become strings, because the TLA+ specification treats them as names.
 extension TraceEvent {
   /// The event as a JSON object, with fields in etcd/raft's order. Fields that do not apply are omitted.
   var json: String {

@@ -36,8 +36,8 @@ extension TraceValue {
     ])
   }
 
-  /// Encodes a message. A snapshot is represented by its last index and term. The entries of a granted vote are its hints. A heartbeat's
-  /// `round` is the number of reads that it confirms.
+  /// Encodes a message. A snapshot is represented by its last index and term. For a granted vote, `entries` holds the entries that the
+  /// voter reports to the candidate. For a heartbeat, `round` is the number of reads that it confirms.
   fileprivate init(_ message: Message) {
     self.init([
       "type": .word("\(message.kind)"), "from": TraceValue(message.from), "to": TraceValue(message.to),
@@ -54,7 +54,7 @@ extension TraceValue {
     self = .list(entries.map { TraceValue(["index": .number($0.index), "term": .number($0.term.value), "value": Self.value(of: $0)]) })
   }
 
-  /// Encodes the parts of an entry that do not change when it is re-stamped with a new term. The payload is replaced by its hash.
+  /// Encodes the parts of an entry that stay the same when a new leader gives it a new term. The payload is replaced by its hash.
   private static func value(of entry: Entry) -> TraceValue {
     var payload = StateEncoder()
     payload.encode(entry.data)

@@ -3,9 +3,9 @@ import RaftSimulation
 
 /// The delivery of one previously sent message.
 public struct Delivery: Sendable {
-  /// 48 bits of the message's fingerprint, enough to identify it among the messages in flight.
+  /// The low 48 bits of the message's fingerprint, which are enough to identify it among the messages in flight.
   let fingerprint: UInt64
-  /// The message, or nil if the step was unpacked and has not been replayed yet.
+  /// The message, or nil if this step was restored from its packed form and the schedule has not been replayed yet.
   let message: Message?
   /// The display names of the message's entries.
   let names: [String]

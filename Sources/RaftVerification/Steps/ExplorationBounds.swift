@@ -36,15 +36,16 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var hasSlowApplication = false
   /// Whether clients may read from leaders at any time.
   public var hasReads = false
-  /// Whether a voter may answer a vote request that it has already granted.
+  /// Whether a vote request may be delivered again to a voter that has already granted it.
   public var repeatsRequests = false
-  /// Makes every disk slow, to test that delaying messages is equivalent on nodes that do not crash.
+  /// Whether every disk is slow. A test uses this to confirm that slow disks add no states on nodes that do not crash.
   package var delaysEveryWrite = false
-  /// Disables the partial-order reduction, to test that it loses no states.
+  /// Whether partial-order reduction is disabled. A test uses this to confirm that the reduction loses no states.
   package var triesEveryOrder = false
-  /// Distinguishes nodes by their full encoding, including IDs and flow control, to test that the erased fields have no effect.
+  /// Whether node states are compared by their full encoding, including IDs and flow control. A test uses this to confirm that the fields
+  /// normally left out of fingerprints have no effect.
   package var distinguishesEncodings = false
-  /// Keeps the normal fingerprint of every state, so that two searches can be compared.
+  /// Whether the search records the fingerprint of every visited state, so that two searches can be compared.
   package var keepsFingerprints = false
 
   public init(
@@ -62,13 +63,13 @@ public struct ExplorationBounds: Hashable, Sendable {
     self.stepsMax = stepsMax
   }
 
-  /// Whether the search tracks several requests per candidate and several grants per voter.
+  /// Whether the search tracks several vote requests per candidate and several granted votes per voter.
   var keepsRequests: Bool { hasSlowDisks || repeatsRequests }
 
   /// The initial number of voters.
   var voterCount: Int { nodeCount - (change?.learnerCount ?? 0) }
 
-  /// The number of voters before and after the change, such as `3`, `4→3` or `3→joint→5`.
+  /// The number of voters before and after the membership change, such as `4→3` or `3→joint→5`. Without a change, just the count.
   public var votersText: String {
     guard let parts = change?.parts(nodeCount: nodeCount) else { return "\(nodeCount)" }
     return "\(voterCount)→\(parts.count > 1 ? "joint→" : "")\(nodeCount - parts.count { $0.kind == .remove })"

@@ -10,18 +10,18 @@ public enum MacroStep: Hashable, Sendable {
   case propose(NodeID, index: Int, value: Int)
   /// A fast proposal reaches a node, which crashes before persisting anything and then restarts.
   case proposeAndCrash(NodeID, index: Int, value: Int)
-  /// A fast proposal reaches the leader, which appends it without waiting for votes (L1, L3).
+  /// A fast proposal reaches the leader, which appends it without waiting for votes (rules L1 and L3).
   case append(NodeID, index: Int, value: Int)
-  /// The leader decides its undecided slots without waiting for more votes (L3).
+  /// The leader chooses a value for its undecided log indexes without waiting for more votes (rule L3).
   case decide(NodeID)
   /// A node campaigns in the next unused term.
   case campaign(NodeID)
-  /// A node that lost its term in a crash campaigns in it again.
+  /// A node that crashed before persisting its new term campaigns in the same term again.
   case campaignAgain(NodeID, term: Int)
   /// A voter answers a candidate's vote request. `ago` selects the request, with 0 for the latest.
   case answer(NodeID, candidate: NodeID, ago: Int = 0)
-  /// A candidate wins with its own vote and those of `grants`. `ago` has two bits per voter that select which of that voter's grants is
-  /// used, with 0 for the latest.
+  /// A candidate wins with its own vote and the votes of the nodes in `grants`. A voter may have granted its vote several times, so `ago`
+  /// has two bits per voter that select the response, with 0 for the latest.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
   /// A node receives the log of `term`'s leader, after index `behind` and up to index `through`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)
@@ -31,7 +31,7 @@ public enum MacroStep: Hashable, Sendable {
   case restart(NodeID)
   /// The oldest pending write on a node's slow disk becomes durable, and its responses are sent.
   case persist(NodeID)
-  /// A node with a slow application applies all its committed entries.
+  /// A node whose application lags applies all its committed entries.
   case apply(NodeID)
   /// A node takes a snapshot and compacts its log as far as it is allowed to.
   case compact(NodeID)
@@ -46,10 +46,10 @@ public enum MacroStep: Hashable, Sendable {
 extension MacroStep: CustomStringConvertible {
   static func name(ofValue value: Int) -> String { ["x", "y", "z"][value] }
 
-  /// Returns `count` prime marks (′). The notation marks an older message with one prime for each newer message of the same kind.
+  /// Returns `count` prime marks (′). In a printed schedule, `S2′` refers to S2's second-to-last message, `S2′′` to the one before.
   private static func primes(_ count: Int) -> String { String(repeating: "′", count: count) }
 
-  /// The step in schedule notation, such as `P(S2,2x)`.
+  /// The step in the notation of printed schedules. For example, `P(S2,2x)` means that S2 receives a proposal of x for index 2.
   public var description: String {
     switch self {
     case .propose(let node, let index, let value): return "P(\(nodeName(node)),\(index)\(Self.name(ofValue: value)))"

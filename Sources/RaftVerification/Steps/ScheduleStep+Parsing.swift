@@ -21,7 +21,8 @@ extension ScheduleStep {
 extension MacroStep {
   /// Parses a step in the notation of ``description``. Returns nil if the text is invalid.
   init?(_ text: String) {
-    // Split into tokens. For some steps, only the separators identify the kind.
+    // Split the text into words, dropping the separators. Some steps, such as `S1+2x` and `S3→S2`, can only be recognized by their
+    // separator.
     let words = text.split { " (),+→>≤{}".contains($0) }.map(String.init)
     guard let first = words.first, let step = Self.step(text, first, words) else { return nil }
     self = step

@@ -1,6 +1,7 @@
 import Raft
 
-/// A macro step and its tie-breaks between equally supported values. R4 and R10 allow any tie-break, so a search tries them all.
+/// A macro step together with the way it breaks ties between values that have equally many votes. Rules R4 and R10 allow any of the tied
+/// values to win, so a search tries them all.
 public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
   /// The step to execute.
   public var step: MacroStep
@@ -12,7 +13,7 @@ public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
     self.ties = ties
   }
 
-  /// The step in schedule notation, such as `P(S2,2x)`.
+  /// The step as it is printed in a schedule, followed by any non-default tie-breaks.
   public var description: String { "\(step)\(ties)" }
 }
 
@@ -49,7 +50,7 @@ extension ScheduleStep {
     kind << 48 | node.value << 40 | UInt64(first) << 24 | UInt64(second) << 12 | UInt64(third)
   }
 
-  /// Unpacks ``packed``. A delivery has only its fingerprint until the message is looked up during a replay.
+  /// Restores a step from its ``packed`` form. A delivery holds only the message's fingerprint until the schedule is replayed.
   init(packed: PackedStep) {
     let node = packed >> 40 & 0xFF
     let first = Int(packed >> 24 & 0xFFFF)

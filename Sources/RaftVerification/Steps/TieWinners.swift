@@ -1,14 +1,15 @@
 import Raft
 
-/// The indexes at which the highest or middle content ID, instead of the lowest, wins a tie between equally supported values. R4 and R10
-/// allow any tie-break, so a search tries them all, independently at each index.
+/// The log indexes at which the highest or middle content ID, instead of the lowest, wins a tie between values that have equally many
+/// votes. Rules R4 and R10 allow any of them to win, so a search tries each, independently at each index.
 public struct TieWinners: OptionSet, Hashable, Sendable {
   /// The low eight bits mark the indexes at which the highest ID wins. The bits above mark those at which the middle ID wins.
   public let rawValue: UInt16
 
   /// The highest ID wins at every index.
   public static let everywhere = TieWinners(rawValue: 0xFF)
-  /// The indexes at which the middle ID can win. Searches with three values never go beyond them, and a packed step has no room for more.
+  /// The log indexes at which the middle of three content IDs can win a tie. Searches with three values never propose at a higher index,
+  /// and a packed step has no bits for more.
   static let middleIndexes = 2...4
   private static let highestIndexes = 1...ExplorationBounds.numberMax
 
@@ -25,7 +26,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
   private var highest: [Int] { Self.highestIndexes.filter { contains(.highest(at: $0)) } }
   private var middle: [Int] { Self.middleIndexes.filter { contains(.middle(at: $0)) } }
 
-  /// All non-empty subsets that have at most one winner per index.
+  /// All non-empty subsets of these tie-breaks, except those that make both the highest and the middle ID win at the same index.
   var subsets: [TieWinners] {
     sequence(first: 0) { $0 == rawValue ? nil : ($0 &- rawValue) & rawValue }.dropFirst().map(TieWinners.init).filter { choice in
       !choice.middle.contains { choice.contains(.highest(at: $0)) }

@@ -15,7 +15,7 @@ import Raft
 /// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
 /// three values do not swap either.
 struct ValueSwap: Hashable, Sendable {
-  /// One bit per index.
+  /// A bitmask of the log indexes at which x and y are swapped.
   let bits: UInt8
 
   /// Swaps nothing.
@@ -23,15 +23,15 @@ struct ValueSwap: Hashable, Sendable {
 
   /// The first index at which clients propose.
   private static let indexMin = 2
-  /// The maximum number of indexes to swap at, since each doubles the fingerprints stored per node state. Swapping at fewer indexes is
-  /// still sound.
+  /// The maximum number of log indexes at which values are swapped. Each one doubles the number of fingerprints stored per node state. The
+  /// limit only means that fewer states are merged, so it is sound.
   private static let indexCountMax = 3
 
   private init(bits: UInt8) {
     self.bits = bits
   }
 
-  /// Creates the swap with the given number, which must be less than ``count(userIndexMax:)``.
+  /// Creates a swap from its ordinal, which must be less than ``count(userIndexMax:)``. Bit 0 of the ordinal refers to ``indexMin``.
   init(number: Int) {
     self.init(bits: UInt8(number << Self.indexMin))
   }
@@ -47,14 +47,14 @@ struct ValueSwap: Hashable, Sendable {
   }
 }
 
-/// The competing values that occur in a state, with two bits per index: one for each of the first two values.
+/// The set of proposed values that occur in a state. Each log index has two bits, one for the value x and one for y.
 struct ValueSet: Hashable, Sendable {
   private var bits: UInt32 = 0
 
   /// Records the value with this content code.
   @inline(__always)
   mutating func note(code: UInt32) {
-    // A third value is never swapped.
+    // Ignore no-ops and the third value, z, which are never swapped.
     guard code != 0, code >> 31 == 0, code >> 16 <= 2 else { return }
     bits |= 1 << ((code & 0xFFFF) * 2 + (code >> 16) - 1)
   }
@@ -62,8 +62,8 @@ struct ValueSet: Hashable, Sendable {
   @inline(__always)
   mutating func formUnion(_ other: ValueSet) { bits |= other.bits }
 
-  /// Returns the swaps (``ValueSwap/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`.
-  /// An index with only the second value is always swapped. An index with both values is tried both ways.
+  /// Returns the swaps (``ValueSwap/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`. An
+  /// index at which only y occurs is always swapped. An index at which both x and y occur is tried both ways.
   @inline(__always)
   func exchanges(count: Int) -> (forced: Int, open: Int) {
     let second = Int(bits >> 5)

@@ -17,7 +17,7 @@ struct CertificateOptions: ParsableArguments {
     }
   }
 
-  /// The same options for `fastraft-node`; nil if none was given.
+  /// The arguments that pass these files on to `fastraft-node`, or nil if none was given.
   var arguments: [String]? {
     guard let certificate, let key, let authority else { return nil }
     return ["--certificate", certificate, "--key", key, "--authority", authority]

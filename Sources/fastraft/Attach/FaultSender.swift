@@ -8,7 +8,9 @@ struct FaultSender {
   private let ports: [HostAddress]
   private let token: String
 
-  /// - Throws: ``Failure`` for an invalid address or a file without a token.
+  /// Resolves the addresses and reads the authentication token.
+  ///
+  /// - Throws: ``Failure`` if an address is invalid or the file does not contain a token.
   init(addresses: [String], tokenFile: String) throws {
     ports = try addresses.map(HostAddress.init)
     let expected = "the file with the token of the nodes"
@@ -17,7 +19,7 @@ struct FaultSender {
     token = String(words[0])
   }
 
-  /// - Throws: ``Failure`` unless every port accepts the token.
+  /// Checks that every server is reachable and accepts the token, and throws ``Failure`` otherwise.
   func check() throws {
     for port in ports {
       // Retry, because nodes that were just started may not be listening yet.
@@ -27,9 +29,9 @@ struct FaultSender {
     }
   }
 
-  /// Sends a command to every port. Each executes the part that concerns its own nodes.
+  /// Sends a fault command to every server. Each server applies the part that concerns its own nodes.
   ///
-  /// - Throws: ``Failure`` if a node has not executed it.
+  /// - Throws: ``Failure`` if the command was not applied at every node that it names.
   func send(_ fault: FaultCommand) throws {
     let answers = ports.map { port in Result { try ask(port, fault) } }
     let appliedAt = answers.flatMap { (try? $0.get()) ?? [] }
@@ -40,7 +42,7 @@ struct FaultSender {
     throw Failure.unusable("\(part)no --orders address reaches \(nodeNames(missing))")
   }
 
-  /// - Returns: The nodes on which the server at `port` executed the command.
+  /// Sends a fault command to one server and returns the nodes at which it was applied. If `fault` is nil, only checks the token.
   private func ask(_ port: HostAddress, _ fault: FaultCommand?) throws -> [NodeID] {
     let exchange: HTTPExchange = HTTPExchange(
       fault == nil ? "GET" : "POST", port, "/orders", body: fault?.description ?? "", headers: ["Authorization: Bearer \(token)"],

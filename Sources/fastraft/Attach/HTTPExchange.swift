@@ -57,7 +57,7 @@ final class HTTPExchange {
     request = nil
   }
 
-  /// Returns nil until the response is complete.
+  /// Parses the bytes received so far. Returns nil if the response is still incomplete.
   private func parse() -> Outcome? {
     guard let gap: Range<Int> = response.firstRange(of: Array("\r\n\r\n".utf8)) else { return nil }
     let words: [Substring] = String(decoding: response[..<gap.lowerBound], as: UTF8.self).lowercased().split(whereSeparator: \.isWhitespace)

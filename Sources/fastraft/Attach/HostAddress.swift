@@ -3,7 +3,7 @@ import Platform
 
 /// A resolved host and port.
 struct HostAddress {
-  /// The original text.
+  /// The address as the user wrote it, such as `127.0.0.1:7201`.
   let text: String
   /// The host's socket addresses, in the order to try them.
   let places: [Place]
@@ -14,7 +14,9 @@ struct HostAddress {
     var bytes: [UInt8]
   }
 
-  /// - Throws: ``Failure`` for a malformed address or an unknown host.
+  /// Parses and resolves `host:port`.
+  ///
+  /// - Throws: ``Failure`` if the address is malformed or the host is unknown.
   init(_ text: String) throws {
     self.text = text
     guard let colon = text.lastIndex(of: ":"), colon > text.startIndex, let port = UInt16(text[text.index(after: colon)...]), port > 0

@@ -6,7 +6,7 @@ import RaftSimulation
 
 /// Reads the streams of running nodes and turns them into events.
 struct LiveFeed {
-  /// The maximum number of reads per connection and poll, so that receiving a large state doesn't freeze the screen.
+  /// The maximum number of reads from one connection in one poll, so that receiving a large state doesn't freeze the screen.
   private static let readCountMax: Int = 16
   /// The interval between progress reports while the nodes send their state, in microseconds.
   private static let progressInterval: UInt64 = 5_000_000
@@ -16,15 +16,17 @@ struct LiveFeed {
   private var connections: [NodeConnection]
   private var session: LiveSession
   private let start: ContinuousClock.Instant = .now
-  /// Why each connection was last closed, by its position.
+  /// The reason why each connection was last closed, keyed by its index in `connections`.
   private var failures: [Int: String] = [:]
   /// The number of bytes that the last poll read.
   private var polledByteCount: Int = 0
 
+  /// Creates a feed. The connections are opened when it is first polled.
+  ///
   /// - Parameters:
-  ///   - addresses: the nodes' observer ports.
-  ///   - certificates: the TLS options for `fastraft-node`, if the nodes require TLS.
-  /// - Throws: ``Failure`` for an invalid address.
+  ///   - addresses: The nodes' observer ports.
+  ///   - certificates: The TLS options for `fastraft-node`, if the nodes require TLS.
+  /// - Throws: ``Failure`` if an address is invalid.
   init(addresses: [String], certificates: [String]? = nil) throws {
     let relay = try certificates.map { (program: try NodeExecutable.path(for: "attach with certificates"), options: $0) }
     connections = try addresses.map { NodeConnection(to: try HostAddress($0), through: relay) }
@@ -33,9 +35,9 @@ struct LiveFeed {
 
   private var now: UInt64 { UInt64((ContinuousClock.now - start) / .microseconds(1)) }
 
-  /// The events since the last call.
+  /// Polls the connections and returns the events that have arrived since the last call.
   ///
-  /// - Throws: ``Failure`` for nodes that cannot be shown together.
+  /// - Throws: ``Failure`` if the nodes cannot be shown as one cluster.
   mutating func events() throws -> [RecordedStep] {
     polledByteCount = 0
     if !session.isBehind { for position in connections.indices { try read(position) } }

@@ -2,10 +2,10 @@ import Platform
 
 /// Locates `fastraft-node`, a separate program that links the networking and TLS libraries so that `fastraft` doesn't have to.
 enum NodeExecutable {
-  /// Looks beside this program, in the package's build directories, and in `PATH`.
+  /// Returns the path of `fastraft-node`. Looks next to this executable, then in the package's build directories, then in `PATH`.
   ///
-  /// - Parameter purpose: the command that needs it, for the error message.
-  /// - Throws: ``Failure`` if it is missing.
+  /// - Parameter purpose: The command that needs the program, for the error message.
+  /// - Throws: ``Failure`` if the program is not found.
   static func path(for purpose: String) throws -> String {
     if let path: String = candidates.first(where: FileManager.default.isExecutableFile) { return path }
     throw Failure.unusable("\(purpose) needs fastraft-node, which was not found; run Packaging/install in the source directory")
@@ -13,11 +13,11 @@ enum NodeExecutable {
 
   private static var candidates: [String] {
     var directories: [String] = []
-    // Without a slash, this program was found in PATH, which is searched below.
+    // If `argv[0]` has no slash, this executable was found through PATH, which is searched below anyway.
     if CommandLine.arguments[0].contains("/"), let path: UnsafeMutablePointer<CChar> = realpath(CommandLine.arguments[0], nil) {
       defer { free(path) }
       let own: URL = URL(filePath: String(cString: path)).deletingLastPathComponent()
-      // Built programs are in .build/SYSTEM/CONFIGURATION.
+      // SwiftPM puts executables in .build/SYSTEM/CONFIGURATION, so the package root is three levels up.
       let package: URL = own.deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
       directories = [own.path] + ["release", "debug"].map { package.appending(path: "RealNodes/.build/\($0)").path }
     }

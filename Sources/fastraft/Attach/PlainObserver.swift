@@ -10,7 +10,7 @@ struct PlainObserver {
 
   let names: MessageNames
 
-  /// Runs until the program is interrupted.
+  /// Prints the cluster's events as they arrive, until the program is interrupted.
   func watch(_ feed: consuming LiveFeed) throws {
     var feed: LiveFeed = feed
     var run: Run = try feed.begin()
@@ -33,7 +33,7 @@ struct PlainObserver {
     }
   }
 
-  /// - Parameter offset: Added to the event numbers, so that they keep rising when old events are discarded.
+  /// Prints the events after `event`. `offset` is added to their numbers, so that these keep increasing when old events are discarded.
   private func printEvents(after event: Int, in run: Run, offset: Int) throws {
     guard event < run.eventCount else { return }
     for var line in names.render({ run.newsLines(of: event + 1...run.eventCount) }) {

@@ -27,14 +27,14 @@ struct ServeCommand: ParsableCommand {
     try Subprogram.replaceThisProcess(with: program, options)
   }
 
-  /// Whether a whole cluster is being started from a terminal.
+  /// Whether to open the screen, which is only done when a whole cluster is started from a terminal without `--no-screen`.
   private var wantsScreen: Bool {
     let isCluster = options.contains { $0 == "--nodes" || $0.hasPrefix("--nodes=") }
     return isCluster && !options.contains { [Self.noScreen, "--help", "-h"].contains($0) }
       && isatty(STDIN_FILENO) + isatty(STDOUT_FILENO) == 2
   }
 
-  /// Shows the cluster on the screen, and stops it afterwards.
+  /// Starts the cluster, shows it on the screen, and stops it when the user quits.
   private func show(_ program: String, _ options: [String]) throws {
     let setting = try ScreenSetting(DisplayOptions.parse([]))
     let cluster = try ServedCluster(program: program, options: options)

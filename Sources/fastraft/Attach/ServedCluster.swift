@@ -1,15 +1,15 @@
 import Platform
 
-/// The supervisor process of `fastraft serve --nodes`. Its input is a pipe from this process, so it exits when this one does.
+/// The supervisor process of `fastraft serve --nodes`. Its standard input is a pipe from this process, so it exits when this one does.
 struct ServedCluster {
-  /// How long to wait for the observer addresses, in steps of 20 ms.
+  /// How many times to check the supervisor's output for the observer addresses, at intervals of 20 ms.
   private static let stepsMax = 500
-  /// The text that precedes the addresses, and the example command, in its output.
+  /// The prefixes that mark the observer addresses and the example client command in the supervisor's output.
   private static let (invitation, example) = ("fastraft attach ", "try: ")
 
   private let process: Subprogram
   private let input: Int32
-  /// Its output, in an unlinked file.
+  /// The descriptor of an unlinked temporary file that collects the supervisor's output.
   private let output: Int32
 
   /// Starts fastraft-node.
@@ -34,9 +34,9 @@ struct ServedCluster {
     return file
   }
 
-  /// Waits until the cluster prints its observer addresses.
+  /// Waits until the supervisor prints the nodes' observer addresses, and returns them.
   ///
-  /// - Throws: ``Failure`` with its first line of output, if it exits instead.
+  /// - Throws: ``Failure`` with the supervisor's first line of output, if it exits instead.
   func addresses() throws -> [String] {
     for _ in 0..<Self.stepsMax {
       let hasEnded = process.hasExited()
@@ -59,10 +59,10 @@ struct ServedCluster {
     return try FaultSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }
 
-  /// Why the cluster or one of its nodes cannot run, or nil.
+  /// The first error that the supervisor has printed about the cluster or one of its nodes, if any.
   var failure: Failure? { printed.split(separator: "\n").first { $0.contains("Error: ") }.map { .unusable("the cluster failed: \($0)") } }
 
-  /// The supervisor's report of the first node that exited by itself.
+  /// The supervisor's message about the first node that exited unexpectedly, if any.
   var unexpectedExit: String? { printed.split(separator: "\n").first { $0.hasSuffix("; restarting it") }.map(String.init) }
 
   /// An example command that writes a value. Call ``addresses()`` first.

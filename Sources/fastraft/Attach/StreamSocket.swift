@@ -14,7 +14,6 @@ struct StreamSocket {
     static let kind = SOCK_STREAM
     private static let flags: Int32 = 0
 
-    /// Suppresses SIGPIPE.
     private static func suppressSIGPIPE(_ descriptor: Int32) {
       var isOn: Int32 = 1
       setsockopt(descriptor, SOL_SOCKET, SO_NOSIGPIPE, &isOn, socklen_t(MemoryLayout<Int32>.size))
@@ -27,12 +26,12 @@ struct StreamSocket {
     #endif
     private static let flags = Int32(MSG_NOSIGNAL)
 
-    /// `MSG_NOSIGNAL` suppresses SIGPIPE here.
+    /// Does nothing: on this platform, sending with `MSG_NOSIGNAL` suppresses SIGPIPE.
     private static func suppressSIGPIPE(_ descriptor: Int32) {}
   #endif
 
   private let descriptor: Int32
-  /// The relay process, if there is one.
+  /// The child process that relays a TLS connection, or nil for a direct connection.
   private let relay: Subprogram?
 
   /// Starts connecting.

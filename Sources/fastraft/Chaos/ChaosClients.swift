@@ -26,10 +26,11 @@ struct ChaosClients {
   }
 
   private static let requestsPerKey: Int = 40
-  /// Kept small, because the checker tries every order of concurrent requests.
+  /// The maximum number of concurrent requests per key. It is small because the linearizability check tries every order of them.
   private static let concurrencyPerKeyMax: Int = 8
   private static let retryCountMax: Int = 2
-  /// Percent-encoded: both spellings of é, combining and prepending marks, the delimiters of commands, a byte order mark, and NUL.
+  /// Percent-encoded strings that are added to keys to test their handling: both Unicode forms of é, combining and prepending characters,
+  /// delimiters of the command language, a byte order mark, and NUL.
   private static let keyAffixes: [String] = [
     "", "%C3%A9", "e%CC%81", "%CC%81", "%D8%80", "%3D", "-", "%25(", "%7B", "%EF%BB%BF", "%00", "%3F/",
   ]
@@ -43,7 +44,7 @@ struct ChaosClients {
   private let concurrencyMax: Int
   private var pending: [Request] = []
   private var requestCount: Int = 0
-  /// A logical clock. One thread sees every start and end, so it reflects their real order.
+  /// A logical clock that ticks when a request starts or ends. All requests run on one thread, so it reflects their real-time order.
   private var clock: Int = 0
 
   init(count: Int, nodes: [HostAddress], seed: UInt64) { (concurrencyMax, self.nodes, randomness) = (count, nodes, Randomness(seed: seed)) }
@@ -72,7 +73,7 @@ struct ChaosClients {
       Request(operation: operation, number: requestCount, node: draw / 4, exchange: send(operation, requestCount, to: draw / 4)))
   }
 
-  /// Every second write has an idempotency key, and is retried.
+  /// Sends an operation to a node. Even-numbered writes carry an idempotency key, so that they can be retried.
   private func send(_ operation: ClientOperation, _ number: Int, to node: Int) -> HTTPExchange {
     guard case .write(let value) = operation.action else {
       return HTTPExchange("GET", nodes[node], "/keys/\(operation.key)", timeout: .seconds(3))

@@ -58,8 +58,8 @@ struct ChaosCommand: ParsableCommand {
 
   /// Runs the nodes under faults, checks their final state, and returns the clients with their histories.
   private func runCluster(_ program: String) throws -> ChaosClients {
-    // Keep the log short, so that nodes that were down need snapshots. Force the fast track, because nodes on one machine would measure it
-    // as slower and avoid it.
+    // Keep the log short, so that nodes that were down need snapshots. Force the fast track, because on a single machine the nodes would
+    // find it slower than the classic track and stop using it.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
     let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
@@ -73,7 +73,7 @@ struct ChaosCommand: ParsableCommand {
       requestsPerSecond: rate,
       seed: seed, clients: ChaosClients(count: 64, nodes: addresses, seed: seed), counter: ChaosCounter(nodes: addresses))
     do {
-      // The token proves that these are our nodes, before anything is written to them.
+      // Check the token before writing any data, to make sure that these ports belong to the nodes we started.
       try faultSender.check()
       _ = try chaos.states()
       try chaos.run(for: .seconds(time))
@@ -100,7 +100,7 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkFinalState(_ chaos: ChaosRun) throws {
-    // A write that timed out may take effect between the reads of two nodes.
+    // Compare up to 11 times, because a write that timed out may still take effect between reading one node and the next.
     guard try (0...10).contains(where: { _ in Set(try chaos.states()).count == 1 }) else {
       throw Failure.failed("the nodes hold different values; see fastraft open \(data)")
     }
@@ -128,7 +128,7 @@ struct ChaosCommand: ParsableCommand {
     try Output.line("linearizable, and no acknowledged write is lost: \(counted(clients.history.count - undecidedCount, "key"))\(rest)")
   }
 
-  /// Every restart leaves a gap in a node's recordings, so the gaps are only counted. `fastraft open --check` lists them.
+  /// Replays the nodes' recordings and checks them. Gaps are expected, because every restart leaves one, so they are only counted.
   private func checkRecordings(_ recordings: [Recording]) throws {
     let report: MergeReport = try MergeReport(checking: recordings)
     if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }

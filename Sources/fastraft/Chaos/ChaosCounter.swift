@@ -28,7 +28,7 @@ struct ChaosCounter {
 
   var isIdle: Bool { clients.allSatisfy { $0.write == nil } }
 
-  /// Advances every client. Without `startsWrites`, they only finish the writes that they have begun.
+  /// Advances every client. If `startsWrites` is false, clients only finish the writes that they have begun.
   ///
   /// - Throws: ``Failure`` if a repeated write is not deduplicated.
   mutating func poll(startsWrites: Bool) throws {

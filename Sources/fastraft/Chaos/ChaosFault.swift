@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
 
-/// A temporary fault of real nodes.
+/// A kind of temporary fault that `fastraft chaos` injects into real nodes.
 enum ChaosFault: String, CaseIterable {
   case crash = "a process is killed"
   case isolation = "a node is cut off"
@@ -18,7 +18,7 @@ enum ChaosFault: String, CaseIterable {
   case damagedLog = "a node starts with a damaged log"
   case unreachableMember = "an unreachable member is added while a node is down"
 
-  /// The commands that start it at a node, and those that end it.
+  /// Returns the commands that inject this fault at `node`, and the commands that heal it.
   func commands(at node: NodeID, of all: [NodeID]) -> (start: [FaultCommand], end: [FaultCommand]) {
     let others = all.filter { $0 != node }
     let outgoing = others.map { FaultCommand.Direction(from: node, to: $0) }
@@ -34,7 +34,8 @@ enum ChaosFault: String, CaseIterable {
     case .loss: ([.links(outgoing + incoming, .loss(percent: 30)), .links(outgoing, .latency(milliseconds: 80))], [.heal])
     case .failure: ([.node(node, .fail)], restart)
     case .hold: ([.links(outgoing, .hold(true))], [.heal])
-    // The leader still commits on the fast track, but no follower learns it, so the next leader must recover those entries.
+    // With appends blocked, the leader still commits on the fast track but cannot tell its followers, so the next leader must recover those
+    // entries.
     case .blockedAppends: ([.links(outgoing, .block(.append, true))], restart + [.heal])
     case .blackout: (all.map { .node($0, .crash) }, all.map { .node($0, .restart) })
     }

@@ -3,7 +3,7 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// Injects one fault after another into real nodes while clients work.
+/// Injects one fault after another into real nodes while clients read and write.
 struct ChaosRun {
   private struct Status: Decodable {
     var leader: UInt64
@@ -13,7 +13,7 @@ struct ChaosRun {
 
   /// The duration of a fault, and of the quiet period after it. Longer than an election timeout.
   private static let phase: Duration = .milliseconds(1500)
-  /// The timeout for anything that must eventually happen.
+  /// How long to wait for something that must eventually happen, such as a response once the faults have stopped.
   private static let timeout: Duration = .seconds(60)
 
   /// The client address of each node.
@@ -30,7 +30,7 @@ struct ChaosRun {
   /// The latest term in which a leader was seen.
   var leaderTerm: UInt64 = 0
 
-  /// Cycles through the kinds of fault. Two out of three target the leader.
+  /// Injects each kind of fault in turn until `duration` has passed. On average, two out of three faults target the leader.
   mutating func run(for duration: Duration) throws {
     let (end, nodes): (ContinuousClock.Instant, [NodeID]) = (.now + duration, Array(1...NodeID(addresses.count)))
     var round: Int = 0
@@ -110,7 +110,7 @@ struct ChaosRun {
     return try? JSONDecoder().decode(Status.self, from: Data(text.utf8))
   }
 
-  /// The bytes of `GET /keys` at each node.
+  /// Returns each node's keys and values, as the body of its response to `GET /keys`.
   func states() throws -> [[UInt8]] { try addresses.map { Array(try get("/keys", at: $0)?.utf8 ?? "".utf8) } }
 
   /// Retries a read until it is answered. Returns nil for 404.
@@ -127,7 +127,7 @@ struct ChaosRun {
   }
 }
 
-/// Unsafe operations that a node or the cluster must reject. Each scenario starts after one node has been killed.
+/// Faults that attempt an unsafe operation, which the node or the cluster must reject. Each starts after one node has been killed.
 extension ChaosRun {
   private mutating func startWithoutDirectory(_ node: NodeID) throws {
     let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
@@ -169,7 +169,7 @@ extension ChaosRun {
   private mutating func addUnreachableMember(besides dead: NodeID) throws {
     let position: Int = Int(dead) % addresses.count
     let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
-    // The request is sent by the poll that finds the connection established.
+    // Polling is what sends the request, once the connection is established, so poll once right away.
     var outcome: HTTPExchange.Outcome? = exchange.poll()
     try work(
       until: {

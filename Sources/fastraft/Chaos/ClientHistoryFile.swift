@@ -9,7 +9,8 @@ import TextFormats
 struct ClientHistoryFile {
   private var lines: [(clock: Int, text: String)] = []
 
-  /// Requests aren't tied to clients, so each is assigned to the first idle client. An unanswered request gets no `return` event.
+  /// Converts operations to trace events. Operations have no client ID, so each is assigned to the first client that is idle at the time.
+  /// An unanswered operation gets no `return` event.
   init(_ history: [String: [ClientOperation]], marks: [ChaosClients.NodeEvent]) {
     let operations: [ClientOperation] = history.keys.sorted().flatMap { history[$0] ?? [] }.sorted { $0.invoked < $1.invoked }
     var idleFrom: [Int] = []
@@ -42,6 +43,6 @@ struct ClientHistoryFile {
 
   var text: String { lines.sorted { $0.clock < $1.clock }.map(\.text).joined() }
 
-  /// The picture of the operations that cannot be linearized.
+  /// A text diagram of the operations that cannot be linearized.
   var picture: [String] { (try? TraceReader.runs(in: text))?.first?.clientHistory.text(width: 100, glyphs: Output.glyphs) ?? [] }
 }

@@ -1,15 +1,15 @@
 import RaftSimulation
 
-/// The results for one mutant.
+/// One row of the results table: what each check found for one mutant.
 struct CatchRow {
   let mutant: Mutant
-  /// What each instrument found, or nil.
+  /// For each check, a short description of the failure that it found, or nil if the mutant survived it.
   let seen: [String?]
 
   var isNoticed: Bool { seen.contains { $0 != nil } }
 }
 
-/// Which instruments caught which mutants.
+/// The table that shows which checks caught which mutants.
 struct CatchTable {
   let rows: [CatchRow]
   let instruments: [MutantInstrument]
@@ -35,7 +35,7 @@ struct CatchTable {
     ([columns, columns.map { _ in "---" }] + rows.map(cells)).map { "| " + $0.joined(separator: " | ") + " |" }
   }
 
-  /// The totals for each class of mutant.
+  /// One line for each expected effect (unsafe, harmless and so on), with the number of mutants that each check caught.
   var summary: [String] {
     Mutant.Verdict.allCases.compactMap { verdict in
       let kind = rows.filter { $0.mutant.verdict == verdict }

@@ -3,11 +3,11 @@ import Platform
 import RaftSimulation
 import RaftVerification
 
-/// A way to catch a mutant.
+/// A kind of check that can catch a mutant.
 enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
   case scenarios, soak, search, tests
 
-  /// Tests a mutant in this process. Returns nil if it survives.
+  /// Runs this check on a mutant. Returns a short description of the failure, or nil if the mutant survives.
   func notice(_ mutant: Mutant, _ limits: Mutants) throws -> String? {
     switch self {
     case .scenarios: MutantTrial.scenarios(mutant)
@@ -17,7 +17,7 @@ enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
     }
   }
 
-  /// The arguments that run this test in a child process.
+  /// Returns the command-line arguments that run this check on a mutant in a child process.
   func arguments(_ mutant: Mutant, _ limits: Mutants) -> [String] {
     var arguments = ["mutants", "--only", mutant.name, "--instrument", rawValue, "--seeds", "\(limits.seeds)"]
     arguments += ["--events", "\(limits.events)", "--states", "\(limits.states)"]
@@ -30,14 +30,14 @@ enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
 struct TestProgram {
   let path: String
 
-  /// The suites whose nodes honour `FASTRAFT_MUTANT`.
+  /// The test suites to run. Their nodes disable the rules named in the `FASTRAFT_MUTANT` environment variable.
   private static let suites = "RaftTests.*"
   /// The suites to skip: those whose nodes ignore `FASTRAFT_MUTANT`, and slow randomized ones that the soak test covers.
   private static let others =
     ["Node", "Guard", "Fuzz", "RandomSchedule", "VoteRepetitionCost", "Documentation", "PagedArray", "Quorum", "NoFastProposal"]
     .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing"]
 
-  /// The number of failing tests, or "trap". Nil if all pass.
+  /// Runs the unit tests with a mutant. Returns the number of failed tests as text, "trap" if they crash, or nil if all pass.
   func notice(_ mutant: Mutant) throws -> String? {
     var arguments = ["--testing-library", "swift-testing", "--filter", Self.suites]
     for suite in Self.others { arguments += ["--skip", suite] }

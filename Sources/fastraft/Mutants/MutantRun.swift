@@ -3,12 +3,12 @@ import Platform
 import RaftSimulation
 import Synchronization
 
-/// Tests mutants with every instrument in parallel, each in a child process.
+/// Runs every check on every mutant in parallel, each in its own child process.
 struct MutantRun {
   let command: Mutants
   let mutants: [Mutant]
 
-  /// One row per mutant, in order.
+  /// Runs the checks and returns one row of results for each mutant, in order.
   func rows() throws -> [CatchRow] {
     let instruments = command.instruments
     let tries = mutants.indices.flatMap { position in instruments.indices.map { (position, $0) } }

@@ -3,7 +3,7 @@ import Platform
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft mutants`
+/// `fastraft mutants`: disables one rule at a time and reports which checks catch it.
 struct Mutants: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "mutants",
@@ -45,7 +45,7 @@ struct Mutants: ParsableCommand {
   @Flag(name: .long, help: "List the mutants and their consequences, without running them.")
   var list = false
 
-  /// Internal: runs one test in this process.
+  /// A hidden option that makes this process run a single check on one mutant. The parent process passes it to its children.
   @Option(name: .long, help: .hidden)
   var instrument: MutantInstrument?
 

@@ -4,7 +4,7 @@ import TextFormats
 
 /// Loads a scenario from a file, or a built-in one by name. Warnings go to standard error.
 enum ScenarioSource {
-  /// - Returns: The scenario, and the name to use for it in messages.
+  /// Loads a scenario and returns it with the name to use for it in messages.
   static func load(_ name: String) throws -> (scenario: Scenario, file: String) {
     let text: String = try BuiltInText(kind: "scenario", listedBy: "run", texts: BuiltInScenario.all.map { ($0.name, $0.text) }).load(name)
     let scenario: Scenario
@@ -16,7 +16,7 @@ enum ScenarioSource {
     return (scenario, name)
   }
 
-  /// - Returns: The scenario, and the number of its `cluster` line, or 1 if it has none.
+  /// Loads a scenario and returns it with the line number of its `cluster` line, or 1 if it has none.
   static func loadWithSettingsLine(_ name: String) throws -> (scenario: Scenario, settingsLine: Int) {
     let scenario: Scenario = try load(name).scenario
     return (scenario, scenario.settingsLine ?? 1)
@@ -25,7 +25,7 @@ enum ScenarioSource {
 
 /// Loads a lesson from a file, or a built-in one by name. Warnings go to standard error.
 enum LessonSource {
-  /// - Returns: The lesson, and the name to use for it in messages.
+  /// Loads a lesson and returns it with the name to use for it in messages.
   static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
     let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.all.map { ($0.name, $0.text) }).load(name)
     let lesson: Lesson
@@ -38,11 +38,11 @@ enum LessonSource {
 /// The built-in scenarios or lessons.
 private struct BuiltInText {
   let kind: String
-  /// The subcommand whose `--list` shows them.
+  /// The subcommand whose `--list` option prints the built-in names.
   let listedBy: String
   let texts: [(name: String, text: String)]
 
-  /// Tries an exact built-in name, then a file, then another spelling of a built-in name.
+  /// Returns the text for `name`. An exact built-in name takes precedence, then a file, then a built-in name spelled differently.
   func load(_ name: String) throws -> String {
     let names: [String] = texts.map(\.name)
     let isFile: Bool = !names.contains(name) && TextFile.exists(name)

@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The initial run: a scenario, a shared state, or a new cluster with a leader.
+/// The run that the program starts with: a scenario, a run decoded from a share token, or a new cluster with a leader.
 struct Start {
   var run: Run
   /// The scenario's title, if there is one.

@@ -8,7 +8,7 @@ import TerminalUI
 import UserFiles
 
 extension OpenCommand {
-  /// How long a file must stay unchanged before its last step counts as finished.
+  /// How long a trace file must stay unchanged before it is treated as complete.
   private static let quietTime: Duration = .seconds(1)
 
   func openTrace(_ files: [String]) throws {
@@ -68,7 +68,7 @@ extension OpenCommand {
         if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
         let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
         guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
-        // The checks look ahead, so they have to be rerun from the start. Throttle them to a fifth of the elapsed time.
+        // The checks look ahead in the trace, so they must be rerun from the start. Schedule them to take at most a fifth of the time.
         let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
         (runs, warnings) = try input.check(isComplete: isQuiet)
         (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)

@@ -5,7 +5,7 @@ import RaftSession
 import TerminalUI
 import UserFiles
 
-/// `fastraft open`
+/// `fastraft open`: shows or checks the recordings of real nodes, or a trace from another Raft implementation.
 struct OpenCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "open",

@@ -9,7 +9,7 @@ struct RecordingCheck {
 
   let recordings: [Recording]
 
-  /// Exits with status 2 if the recordings don't belong together, and 1 for a mismatch or a safety violation.
+  /// Prints the report. Exits with status 1 on a mismatch or safety violation, and 2 if the recordings are not from the same cluster.
   func run(json: Bool) throws {
     let report: MergeReport
     do throws(RecordingLoadError) { report = try MergeReport(checking: recordings) } catch { throw Failure.unusable(error.description) }

@@ -34,7 +34,7 @@ struct RecordingFindings: Encodable {
     (fromUnknown, neverSent) = (report.strangerCount, report.unsentCount)
   }
 
-  /// One line, with sorted keys.
+  /// The findings as a single line of JSON, with sorted keys.
   var json: String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

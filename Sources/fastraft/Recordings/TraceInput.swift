@@ -7,7 +7,7 @@ final class TraceInput {
   private struct Source {
     let name: String
     let descriptor: Int32
-    /// A pipe ends when it is closed. A regular file can always grow.
+    /// Whether the source is a pipe, which ends when it is closed. A regular file has no definite end, because it can still grow.
     let isPipe: Bool
     var offset: Int = 0
     var isClosed: Bool = false
@@ -19,6 +19,8 @@ final class TraceInput {
   private var sources: [Source] = []
   private(set) var reader: TraceReader
 
+  /// Opens the files, where `-` means standard input.
+  ///
   /// - Throws: ``Failure`` if a file cannot be opened.
   init(_ paths: [String]) throws {
     for path in paths {
@@ -54,7 +56,7 @@ final class TraceInput {
   /// - Parameter waits: Whether to wait until the pipes are closed.
   @discardableResult
   func read(waits: Bool) throws -> Bool {
-    // A file that has shrunk is being written again from its start.
+    // If a file has shrunk, it is being rewritten, so read all files again from the start.
     if sources.allSatisfy({ !$0.isPipe }), sources.contains(where: { Self.size(of: $0.descriptor) ?? 0 < $0.offset }) {
       reader = TraceReader(files: sources.map(\.name))
       for file in sources.indices { sources[file].offset = Int(lseek(sources[file].descriptor, 0, SEEK_SET)) }
@@ -106,13 +108,13 @@ final class TraceInput {
 }
 
 extension TraceInput {
-  /// Whether standard input is a pipe or a file with something in it.
+  /// Whether standard input is a pipe or a non-empty file.
   static var hasStandardInput: Bool {
     var entry: stat = stat()
     return fstat(STDIN_FILENO, &entry) == 0 && entry.st_mode & S_IFMT != S_IFCHR && size(of: STDIN_FILENO) != 0
   }
 
-  /// The trace files at the given paths. Nil if the paths are recordings, or are invalid and should be reported as bad recordings.
+  /// Returns the trace files at the given paths. Returns nil if a path is a recording or is invalid, leaving it to the recording loader.
   static func files(in paths: [String]) -> [String]? {
     var files: [String] = paths.isEmpty ? [standardInput] : []
     for path in paths {
@@ -135,7 +137,7 @@ extension TraceInput {
     return stat(path, &entry) == 0 && entry.st_mode & S_IFMT == S_IFREG
   }
 
-  /// Pipes are not inspected, because that would consume their first bytes.
+  /// Whether the file is a node recording, judging by its first bytes. Pipes are judged by name only, because reading would consume data.
   private static func isRecording(_ path: String) -> Bool {
     guard path != standardInput, isRegular(path), let head = SystemFile.bytes(of: path, countMax: RecordingFormat.magic.count) else {
       return path.hasSuffix(".frlog")
@@ -155,7 +157,7 @@ extension TraceInput {
 }
 
 extension SystemFile {
-  /// One `read`, which unlike ``bytes(from:countMax:)`` does not wait for more. Nil on error.
+  /// Calls `read` once and returns the bytes, or nil on error. Unlike ``bytes(from:countMax:)``, it does not wait for more data.
   fileprivate static func piece(from descriptor: Int32, countMax: Int) -> [UInt8]? {
     var bytes: [UInt8] = Array(repeating: 0, count: countMax)
     while true {

@@ -65,7 +65,7 @@ enum CompareReport {
     try writeTable(table)
   }
 
-  /// Prints the results with nodes down.
+  /// Prints the results for clusters in which only a bare majority of nodes is up.
   static func write(_ rows: [DegradedComparison], json: Bool) throws {
     if json {
       return try write(
@@ -109,7 +109,7 @@ enum CompareReport {
     spread.map { "\(number($0.median))/\(number($0.p99))" } ?? "-"
   }
 
-  /// Formats with one decimal below 100, and none from there on.
+  /// Formats a number with one decimal place if it is below 100, and as an integer otherwise.
   private static func number(_ value: Double) -> String {
     abs(value) >= 100 ? "\(Int(value.rounded()))" : "\((value * 10).rounded() / 10)"
   }

@@ -9,7 +9,7 @@ import UserFiles
 
 extension ScreenPart: ExpressibleByArgument {}
 
-/// `fastraft export`
+/// `fastraft export`: writes a run, or a picture of its screen, in another format.
 struct ExportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export",
@@ -40,7 +40,7 @@ struct ExportCommand: ParsableCommand {
       }
     }
 
-    /// Whether it is a picture of one moment.
+    /// Whether the format is a still image of the screen.
     var isStill: Bool { if case .screen(let format) = self { format != .asciicast } else { false } }
     var isPage: Bool { if case .run(.html) = self { true } else { false } }
     /// Whether `--from` and `--to` select a range of events.
@@ -124,12 +124,12 @@ struct ExportCommand: ParsableCommand {
     if let problem = start.problem { throw Failure.failed(problem) }
     var run: Run = start.run
     let event: Int = try lastEvent(default: run.eventCount, count: run.eventCount)
-    // With the cursor at the start, a page opens at the first election.
+    // Leave the cursor at event 0 for a web page without `--at`, which makes the page open at the first election.
     run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
     try write(try export(run, title: start.title ?? file))
   }
 
-  /// Validates `--from` and `--to`.
+  /// Returns the event at which the export ends, after checking that `--from` and `--to` are in range.
   private func lastEvent(default usual: Int, count: Int) throws -> Int {
     let event: Int = at ?? usual
     guard (0...count).contains(event) else {

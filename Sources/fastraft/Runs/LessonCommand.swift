@@ -8,7 +8,7 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft lesson`
+/// `fastraft lesson`: opens, lists, prints or checks lessons.
 struct LessonCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lesson",

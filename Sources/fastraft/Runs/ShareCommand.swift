@@ -2,7 +2,7 @@ import ArgumentParser
 import RaftSession
 import RaftSimulation
 
-/// `fastraft share`
+/// `fastraft share`: encodes a run as a one-line share token, or decodes one.
 struct ShareCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
@@ -41,6 +41,8 @@ struct ShareCommand: ParsableCommand {
     try Output.line(Self.token(of: run))
   }
 
+  /// Encodes a run as a share token.
+  ///
   /// - Throws: ``Failure`` if the run is too long for a token.
   static func token(of run: Run) throws -> String {
     do { return try ShareToken(run).text } catch { throw Failure.unusable(error.description) }

@@ -5,7 +5,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft why`: the command-line form of the keys `w` and `W`.
+/// `fastraft why`: explains why an event happened or why something has not, as the keys `w` and `W` do on the screen.
 struct WhyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "why",
@@ -39,9 +39,9 @@ struct WhyCommand: ParsableCommand {
   var json = false
 
   func run() throws {
-    // A failed expectation is often the reason for asking, so it does not stop the command.
+    // Ignore any failed expectation in the scenario, because that is often what the user wants explained.
     var run = try Start(file: file, settings: ClusterSettings()).run
-    // "Why not" is asked about the end of the run, even if a violation came earlier.
+    // By default, explain the first violation. With `--not`, start at the end of the run even if there was a violation.
     run.seek(to: not == nil ? run.cluster.violations.first?.event ?? run.eventCount : run.eventCount)
     let answer: WhyAnswer
     do throws(CommandFailure) { answer = try self.answer(&run) } catch {

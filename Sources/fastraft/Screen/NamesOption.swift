@@ -3,7 +3,7 @@ import RaftSession
 import TextFormats
 import UserFiles
 
-/// `--names`
+/// The `--names` option, which chooses between the Raft paper's message names and etcd/raft's.
 struct NamesOption: ParsableArguments {
   @Option(
     name: .long,
@@ -22,7 +22,7 @@ struct NamesOption: ParsableArguments {
     Keyword.hint(for: text, in: MessageNames.allCases.map(\.rawValue), otherwise: "expected paper or etcd")
   }
 
-  /// The option, or else the configured value.
+  /// Returns the value given on the command line, or else the one in the configuration file.
   func with(_ configuration: Configuration) throws -> MessageNames? {
     guard names == nil, let word = configuration.names else { return names }
     guard let names = MessageNames(rawValue: word.lowercased()) else {

@@ -42,7 +42,7 @@ struct PlainSession {
     if hasFailed { throw ExitCode(1) }
   }
 
-  /// Runs a line and prints its events. A blank line is one step.
+  /// Runs one line of input and prints the resulting events. A blank line advances the run by one event.
   ///
   /// - Returns: False if the command failed or broke a safety property.
   private mutating func perform(_ line: String, number: Int) throws -> Bool {
@@ -65,7 +65,7 @@ struct PlainSession {
     return holds && !run.view(indexes: 1...1).violations.contains { $0.event > before }
   }
 
-  /// Answers `why` and `why not`.
+  /// Prints the answer to a `why` or `why not` command. Returns false if the command is invalid.
   private func explain(_ words: [String], number: Int) throws -> Bool {
     let answer: WhyAnswer
     do throws(CommandFailure) { answer = run.answer(try WhyQuestion(words: words, in: run)) } catch {

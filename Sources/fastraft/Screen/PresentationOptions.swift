@@ -18,7 +18,7 @@ struct PresentationOptions: ParsableArguments {
 
   @OptionGroup var naming: NamesOption
 
-  /// Whether the screen is being shown to an audience.
+  /// Whether `--present` or `--autoplay` was given.
   var isGiven: Bool { present || autoplay }
 }
 

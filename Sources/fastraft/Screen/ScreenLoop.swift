@@ -15,8 +15,8 @@ struct ScreenLoop<Model: ScreenModel> {
   private var theme: Theme
   private var files = SessionFiles { ProcessInfo.processInfo.environment[$0] }
   private var isOver = false
-  /// The last text that was copied. It is printed on exit, because the terminal may have refused the copy, and the dialog splits it across
-  /// lines.
+  /// The text that the user last copied. It is printed on exit, because the terminal may not allow clipboard access, and the dialog that
+  /// shows the text wraps it across lines.
   private var copied: String?
   /// The result of polling for external events.
   enum PollResult {
@@ -63,7 +63,8 @@ struct ScreenLoop<Model: ScreenModel> {
     return session.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
   }
 
-  /// How long to delay the first frame for the terminal's reply. This is too short to notice, and most terminals reply ten times faster.
+  /// How long to delay the first frame while waiting for the terminal to report its background colour. The delay is too short to notice,
+  /// and most terminals reply in a tenth of it.
   private static var answerMilliseconds: Int { 150 }
 
   /// Offers to resume a session that ended without a chance to save.
@@ -87,7 +88,7 @@ struct ScreenLoop<Model: ScreenModel> {
         painted = ContinuousClock.now
       }
       let event = session.nextEvent(timeoutMilliseconds: wakeAfterMilliseconds)
-      // Consume only whole milliseconds, and carry the remainder over.
+      // Advance the model by whole milliseconds, and carry the remainder over to the next iteration.
       let elapsed = Int((ContinuousClock.now - last) / .milliseconds(1))
       last += .milliseconds(elapsed)
       let hasMoved = application.elapse(milliseconds: elapsed)
@@ -110,7 +111,7 @@ struct ScreenLoop<Model: ScreenModel> {
       performEffects()
       updateAutosave()
     }
-    // Remove the autosave: the user either confirmed quitting or chose to quit without being asked.
+    // Remove the autosave file, because the user quit deliberately.
     files.remove()
     session.close()
     if let copied { try Output.line(copied) }

@@ -31,7 +31,7 @@ struct ScreenOptions: ParsableArguments {
   /// Whether any option for a new cluster was given.
   var describesCluster: Bool { nodes != nil || seed != nil || classic }
 
-  /// Missing options come from the configuration.
+  /// Returns the settings for a new cluster. Options that were not given are taken from the configuration file.
   func settings(_ configuration: Configuration) -> ClusterSettings {
     ClusterSettings(
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)

@@ -11,12 +11,14 @@ struct ScreenSetting {
   var keyMap: KeyMap
   var library: ThemeLibrary
   var theme: Theme
-  /// Whether the theme is `auto`, so that the terminal's background selects it.
+  /// Whether the theme is `auto`, in which case the terminal's background colour decides between light and dark.
   let letsTerminalDecide: Bool
 
   /// The name under which the theme was requested.
   var themeName: String { options.theme ?? theme.name }
 
+  /// Loads the configuration file and the theme, and applies the command-line options on top.
+  ///
   /// - Throws: ``Failure`` if the configuration or the theme is invalid.
   init(_ given: DisplayOptions) throws {
     let environment = ProcessInfo.processInfo.environment

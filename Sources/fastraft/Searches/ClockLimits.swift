@@ -3,7 +3,8 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// The options of `explore` that need clocks. Any of them switches to searching the simulation, as `onward` does.
+/// The options of `fastraft explore` that involve clocks. Its usual model has no clocks, so giving any of them makes it search the full
+/// simulation instead, as `fastraft onward` does.
 struct ClockLimits: ParsableArguments {
   @Option(
     name: .long,
@@ -26,7 +27,7 @@ struct ClockLimits: ParsableArguments {
     return bounds
   }
 
-  /// A cluster in which S1 leads term 1.
+  /// Returns the run that the search starts from, in which S1 leads term 1.
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
     settings.options = limits.fastTrack.options

@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 import TextFormats
 
-/// `fastraft explore`
+/// `fastraft explore`: searches every schedule of a small cluster for a safety violation.
 struct Explore: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explore",
@@ -153,7 +153,7 @@ struct Explore: ParsableCommand {
     try clocks.bounds(limits).validate()
   }
 
-  /// Affects only the running time.
+  /// The number of CPU cores to use. It affects the running time but not the result.
   private var coreCount: Int { depthFirst ? 1 : options.coreCount }
 
   private func chosenProperties() throws -> Set<ExplorationViolation.Property> {

@@ -62,7 +62,7 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "Let a vote request be redelivered to a voter that has already granted it.")
   var repeatedRequests = false
 
-  /// The option that lets a search expose the mutant, followed by a comma. Empty if there is none.
+  /// Returns the option that would let a search expose the mutant, followed by a comma for use in an error message, or an empty string.
   func needed(by mutant: Mutant) -> String {
     var (changing, slow, reading) = (bounds, bounds, bounds)
     (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)

@@ -5,7 +5,7 @@ import RaftVerification
 /// Reports the progress and the result of a search.
 struct ExploreProgress {
   let isQuiet: Bool
-  /// Whether this process runs the whole search, and so knows its rates and coverage.
+  /// Whether the whole search runs in this process's memory. Rates and coverage are only known in that case.
   let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds

@@ -5,15 +5,17 @@ import RaftVerification
 
 /// The start of a search: the end of a scenario, or the state in which the first node leads.
 struct ExploreStart {
-  /// The steps that lead to the start.
+  /// The steps that lead from the initial state to the state at which the search starts.
   var prefix: [ScheduleStep] = []
-  /// The node count comes from the scenario.
+  /// The limits of the search. With a scenario, the node count is taken from the scenario.
   var bounds: ExplorationBounds
-  /// Includes the scenario's own mutants.
+  /// The mutants given on the command line, plus those that the scenario enables.
   var mutants: [Mutant]
   /// A violation in the scenario itself that macro steps can't reproduce.
   var violation: String?
 
+  /// Loads the scenario, if one is given, and converts it to macro steps.
+  ///
   /// - Throws: ``Failure`` if the scenario can't be expressed in macro steps, or conflicts with `--nodes`.
   init(from file: String?, limits: ExploreLimits, mutants: [Mutant]) throws {
     bounds = limits.bounds

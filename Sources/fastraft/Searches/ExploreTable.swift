@@ -6,7 +6,7 @@ import RaftVerification
 struct ExploreTable {
   enum Extent: String, ExpressibleByArgument, CaseIterable {
     case row
-    /// The header and the row.
+    /// Print the table header as well as the row.
     case table
   }
 
@@ -19,7 +19,7 @@ struct ExploreTable {
   /// Whether each step is a single message.
   let isFine: Bool
 
-  /// - Parameter seconds: CPU time.
+  /// Prints the result of a search that took `seconds` of CPU time.
   func print(_ report: ExplorationReport, seconds: Double, extent: Extent) throws {
     if extent == .table {
       try Self.printRow(Self.columns)
@@ -67,7 +67,7 @@ extension ExplorationBounds {
 }
 
 enum Grouped {
-  /// With thousands separators, such as `17,700,053`.
+  /// Formats a number with thousands separators, such as `17,700,053`.
   static func text(_ number: Int) -> String {
     let digits = Array("\(number)")
     return digits.indices.map { ($0 > 0 && (digits.count - $0) % 3 == 0 ? "," : "") + String(digits[$0]) }.joined()

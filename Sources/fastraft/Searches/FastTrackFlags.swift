@@ -19,7 +19,7 @@ struct FastTrackFlags: ParsableArguments {
     FastTrackOptions(appendsEagerly: eager, avoidsStalls: avoidStalls, votesByContentID: votesByID, mergesMessages: mergeMessages)
   }
 
-  /// Rejects the flags if `conflict` holds, naming the `other` option.
+  /// Throws a validation error if `conflict` is true and any of these flags is set. `other` names the conflicting option.
   func reject(if conflict: Bool, with other: String) throws {
     let flags: [(isSet: Bool, name: String)] = [
       (eager, "--eager"), (avoidStalls, "--avoid-stalls"), (votesByID, "--votes-by-id"), (mergeMessages, "--merge-messages"),

@@ -8,7 +8,7 @@ import UserFiles
 /// A counterexample as a run, with the cursor at the violation.
 struct FoundViolation {
   let run: Run
-  /// The scenario that reproduces it.
+  /// The text of a scenario file that reproduces the violation.
   let text: String
 
   /// Saves the scenario if requested, and explains the violation.
@@ -19,7 +19,7 @@ struct FoundViolation {
     if let path { try Output.line("written to \(path); see it with: fastraft \(path)") }
   }
 
-  /// Opens the screen with the explanation showing.
+  /// Opens the counterexample on the screen and shows the explanation of the violation.
   func open() throws {
     let setting = try ScreenSetting(DisplayOptions.parse([]))
     var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)

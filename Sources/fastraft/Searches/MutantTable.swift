@@ -7,9 +7,9 @@ import RaftVerification
 struct MutantTable {
   let statesMax: Int?
   let secondsMax: Int?
-  /// Where to write the counterexamples.
+  /// The directory in which to save counterexamples, or nil not to save them.
   let directory: String?
-  /// Empty for all mutants.
+  /// The mutants to test. If empty, all mutants are tested.
   let mutants: [Mutant]
   let coreCount: Int
 
@@ -74,7 +74,7 @@ struct MutantTable {
 }
 
 enum Tenths {
-  /// Truncated to one decimal.
+  /// Formats a number truncated to one decimal place.
   static func text(_ number: Double) -> String {
     let tenths = Int(number * 10)
     return "\(tenths / 10).\(tenths % 10)"

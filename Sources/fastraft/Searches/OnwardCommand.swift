@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft onward`: the command-line form of `:explore`.
+/// `fastraft onward`: searches for a safety violation starting from an event of a scenario, as `:explore` does on the screen.
 struct OnwardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "onward",

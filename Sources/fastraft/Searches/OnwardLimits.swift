@@ -55,7 +55,7 @@ struct OnwardLimits: ParsableArguments {
 }
 
 extension OnwardBounds {
-  /// Reports an invalid bound under the name of its option.
+  /// Throws a validation error that names the command-line option if a bound is out of range.
   func validate() throws {
     if let validationError { throw ValidationError("--\(validationError.split(separator: "=", maxSplits: 1).joined(separator: " "))") }
   }

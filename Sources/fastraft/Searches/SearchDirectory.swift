@@ -3,7 +3,7 @@ import RaftVerification
 
 /// The directory that the shards of a search share.
 struct SearchDirectory: SearchFiles {
-  /// A marker file, which keeps a search from writing into one of the user's directories.
+  /// The name of the file that marks a directory as belonging to a search. A non-empty directory without it is never written to.
   private static let mark = "fastraft-search"
 
   let path: String

@@ -10,11 +10,13 @@ struct ShardedSearch<Counterexample: Sendable> {
   private let directory: SearchDirectory
   private var shards: [(shard: any SearchShard<Counterexample>, status: Result<ShardStatus, any Error>)]
 
-  /// - Parameter title: Identifies the search. It must include everything that the states depend on.
+  /// Opens the checkpoint directory and locks this process's shards.
+  ///
+  /// - Parameter title: Identifies the search. It must include every setting that affects which states are reached.
   init(in path: String, title: String, options: SearchOptions, shard: (ShardPlace) -> any SearchShard<Counterexample>) throws {
     let directory = try SearchDirectory(path)
     (self.options, self.directory) = (options, directory)
-    // `--time 0` only reports progress, so it may run beside the workers.
+    // With `--time 0` this process only reports progress. It takes no locks, so that it can run alongside the workers.
     for part in options.shards where options.time != 0 { try directory.claim(part) }
     shards = options.shards.map {
       (shard(ShardPlace($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
@@ -40,7 +42,7 @@ struct ShardedSearch<Counterexample: Sendable> {
 
   private mutating func advance() throws -> ShardStatus {
     shards.withUnsafeMutableBufferPointer { buffer in
-      // Each iteration touches only its own element.
+      // Sharing the buffer between threads is safe, because each iteration accesses only its own element.
       nonisolated(unsafe) let shards = buffer
       DispatchQueue.concurrentPerform(iterations: shards.count) { core in shards[core].status = Result { try shards[core].shard.advance() }
       }

@@ -6,7 +6,7 @@ import RaftSimulation
 import RaftVerification
 import TextFormats
 
-/// `fastraft soak`
+/// `fastraft soak`: runs seeded random schedules with faults and checks the safety properties.
 struct Soak: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "soak",

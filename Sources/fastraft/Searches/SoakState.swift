@@ -11,7 +11,7 @@ struct SoakTotals {
   var comparedCount: Int = 0
   var seconds = 0.0
   var coverage = Coverage()
-  /// The lowest failing seed.
+  /// The result of the lowest-numbered seed that failed, if any.
   var failed: SoakSeed?
 
   /// The summary: the amount of work, the coverage counts and the verdict.
@@ -30,7 +30,7 @@ struct SoakTotals {
     return compared + [failed == nil ? "no violation" : "FAILED"]
   }
 
-  /// Right-aligns the counts.
+  /// Formats one line per count and name, with the counts right-aligned.
   private static func list(_ counts: [(Int, String)]) -> [String] {
     let width = String(counts.map(\.0).max() ?? 0).count
     return counts.map { count, name in "  " + String(repeating: " ", count: width - String(count).count) + "\(count)  \(name)" }
@@ -38,7 +38,7 @@ struct SoakTotals {
 
   func perSecond(_ count: Int) -> Int { Int(Double(count) / max(seconds, 0.001)) }
 
-  /// A progress bar with the rates and the least covered situation.
+  /// A progress bar, followed by the throughput and the coverage counter with the fewest hits.
   var bar: String {
     let width = 20
     let rarest = Sometimes.allCases.min { coverage[$0] < coverage[$1] }
@@ -79,7 +79,7 @@ final class SoakState: Sendable {
     }
   }
 
-  /// The position of the next seed. Nil when none is left, one has failed, or time is up.
+  /// Claims the next seed and returns its position in this shard. Returns nil if no seeds are left, a seed has failed, or time is up.
   func takeNext() -> Int? {
     if let secondsMax, seconds >= secondsMax { return nil }
     return shared.withLock { shared in

@@ -22,7 +22,7 @@ extension Mutant {
 }
 
 extension Keyword {
-  /// The choice that an option's value names, in any spelling.
+  /// Returns the element of `choices` that matches an option's value, ignoring case, or throws a validation error.
   static func choice(_ value: String, in choices: [String], option: String) throws -> String {
     if let choice: String = match(value, in: choices) { return choice }
     throw ValidationError(

@@ -1,8 +1,8 @@
 /// An error that ends the program.
 struct Failure: Error, CustomStringConvertible {
-  /// One line, without the program's name.
+  /// The error message, as a single line without the program's name.
   var message: String
-  /// 1: an expectation or a safety property failed. 2: a file or the environment is unusable. 64: a bad argument.
+  /// The exit status: 1 if an expectation or safety property failed, 2 if a file or the environment is unusable, 64 for a bad argument.
   var status: Int32
 
   var description: String { message }

@@ -4,7 +4,7 @@ import TerminalUI
 
 /// All output outside the screen. It neutralizes control characters, so that a user's text can't send commands to the terminal.
 enum Output {
-  /// ASCII if requested, or if the locale requires it.
+  /// The characters that output may use: ASCII only if `--ascii` was given or the locale requires it, and Unicode otherwise.
   static let glyphs = hasASCIIOnly ? GlyphSet.ascii : .unicode
 
   /// Writes a line to standard output, and throws if that fails.
@@ -12,9 +12,9 @@ enum Output {
 
   static func write(_ text: String) throws { try send(glyphs.plain(text)) }
 
-  /// Writes output for another program, in UTF-8 regardless of the locale.
+  /// Writes output meant for another program, in UTF-8 regardless of the locale.
   ///
-  /// - Parameter isExact: Whether a file or pipe gets control characters unchanged. A terminal never does.
+  /// - Parameter isExact: Whether to keep control characters when writing to a file or pipe. They are never sent to a terminal.
   static func document(_ text: String, isExact: Bool = false) throws {
     try send(isExact && isatty(STDOUT_FILENO) == 0 ? text : PlainText.sanitized(text, isDocument: true))
   }
@@ -27,12 +27,12 @@ enum Output {
 
   /// Writes one line to standard error. Failures are ignored, since there is nowhere to report them.
   static func error(_ text: String) {
-    // A file name may contain line breaks.
+    // Keep the message on one line, even if it quotes a file name that contains line breaks.
     let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
     _ = SystemFile.write(glyphs.plain(line) + "\n", to: STDERR_FILENO)
   }
 
-  /// Reads `--ascii` directly, because some errors are written before the arguments are parsed.
+  /// Whether output is limited to ASCII. Looks for `--ascii` in the raw arguments, because some errors are printed before they are parsed.
   private static var hasASCIIOnly: Bool {
     let options = CommandLine.arguments.prefix { $0 != "--" }
     return options.contains("--ascii") || !localeHasMore

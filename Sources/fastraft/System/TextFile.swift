@@ -43,7 +43,7 @@ enum TextFile {
     do { try file.create(text) } catch { throw failure(name, error) }
   }
 
-  /// Replaces a file. The user must have agreed to that.
+  /// Overwrites a file. Call this only if the user has agreed to it.
   static func replace(_ name: String, _ text: String) throws {
     let file = try output(name)
     do { try file.replace(with: text) } catch { throw failure(name, error) }
@@ -53,14 +53,14 @@ enum TextFile {
   static func write(_ name: String, _ text: String, overAny isPredecessor: (String) -> Bool) throws {
     let file = try output(name)
     guard file.obstacle == .exists else { return try writeNew(name, text) }
-    // The head may end inside a character, so it is decoded leniently.
+    // The first 256 bytes may end in the middle of a character, so decode them leniently.
     guard let head = SystemFile.bytes(of: file.path, countMax: 256),
       head.isEmpty || isPredecessor(String(decoding: head, as: UTF8.self))
     else { throw failure(name, .exists) }
     try replace(name, text)
   }
 
-  /// Fails early if the result of a long search could not be written.
+  /// Throws if the file could not be created. Call this before a long search, so that its result is not lost.
   static func checkNew(_ name: String?) throws {
     guard let name, let obstacle = try output(name).obstacle else { return }
     throw failure(name, obstacle)

@@ -16,7 +16,8 @@ extension FullTrace {
         throw Failure.unusable("\(error)")
       }
       if case .failed(let failure) = runner.runToEnd() {
-        // The scenario stopped early, so a verdict would be misleading. Continue only after a violation, which TLC should explain.
+        // A scenario that stopped early would give a misleading verdict, so fail. The exception is a safety violation, which TLC can
+        // explain.
         if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
       }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }

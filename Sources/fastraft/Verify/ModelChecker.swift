@@ -5,7 +5,7 @@ import RaftVerification
 struct ModelChecker {
   enum Verdict: Equatable {
     case accepted
-    /// The specification doesn't allow the event on this line. A line past the end refers to a property of the whole trace.
+    /// The specification doesn't allow the event on this line. If `line` is past the end, the trace as a whole breaks the rule.
     case refused(line: Int, rule: String)
     /// A field is missing or has the wrong type.
     case unreadable(line: Int)
@@ -13,6 +13,8 @@ struct ModelChecker {
 
   private let jar: String
 
+  /// Locates the TLC model checker.
+  ///
   /// - Throws: ``Failure`` if TLC or Java is missing.
   init() throws {
     jar = ProcessInfo.processInfo.environment["FASTRAFT_TLC"] ?? ".build/tla2tools.jar"
@@ -22,7 +24,7 @@ struct ModelChecker {
     _ = try Subprogram.run("java", ["-version"])
   }
 
-  /// One verdict per trace.
+  /// Runs TLC on the traces and returns a verdict for each, in order.
   func verdicts(of traces: [FullTrace]) throws -> [Verdict] {
     if traces.isEmpty { return [] }
     let lines = try output(for: traces).split(separator: "\n")

@@ -9,7 +9,7 @@ struct TraceTotals {
   /// How often each event occurs in the accepted traces, which shows what they cover.
   private var eventCounts: [String: Int] = [:]
 
-  /// - Returns: The refused line and the reason, or nil if the trace was accepted.
+  /// Counts a verdict. Returns a message with the rejected line and the reason, or nil if the trace was accepted.
   mutating func add(_ trace: FullTrace, _ verdict: ModelChecker.Verdict) -> String? {
     if verdict == .accepted { acceptedCount += 1 } else { refusedCount += 1 }
     switch verdict {

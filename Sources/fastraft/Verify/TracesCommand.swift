@@ -2,7 +2,7 @@ import ArgumentParser
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft traces`
+/// `fastraft traces`: validates traces against the TLA+ specification.
 struct TracesCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "traces",
@@ -36,7 +36,7 @@ struct TracesCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("Switch a rule off in the random schedules.", valueName: "rule"))
   var `break`: String?
 
-  /// TLC starts slowly but keeps every line in memory, so traces are batched.
+  /// The number of trace lines to check in one run of TLC. Batching amortizes TLC's slow startup, and the limit bounds its memory use.
   private static let batchLineCount = 30_000
 
   func validate() throws {

@@ -9,13 +9,13 @@ struct VerifyCheck {
   }
 
   var claim: String
-  /// Without the program's name.
+  /// The command-line arguments of the subcommand to run, without the program's name.
   var arguments: [String]
   /// The expected exit status. It is 1 for a check that must find a planted bug.
   var status: Int32 = 0
-  /// Why the check can't run on this machine.
+  /// The reason why the check can't run on this machine, or nil if it can.
   var obstacle: String?
-  /// Summarizes the command's output.
+  /// Extracts a one-line summary from the command's output. By default this is its last line.
   var evidence: ([Substring]) -> String = { String($0.last ?? "") }
 
   /// Runs the command in a child process, so that a trap is reported as a failure.

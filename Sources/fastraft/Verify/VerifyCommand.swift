@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// `fastraft verify`
+/// `fastraft verify`: runs a sample of every check and summarizes the results.
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify",

@@ -14,7 +14,7 @@ extension InteractionEnvironment {
     for _ in 0..<max(0, number) { try addNode(options, directive) }
   }
 
-  /// Far more nodes than any readable transcript needs, but few enough to bound memory use.
+  /// The maximum number of nodes. It is far more than any readable transcript needs, but bounds memory use.
   private static let nodesMax = 1_000
 
   private mutating func addNode(_ options: NewNodeOptions, _ directive: Directive) throws(DirectiveFailure) {

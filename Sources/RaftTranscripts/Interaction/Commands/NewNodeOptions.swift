@@ -7,7 +7,7 @@ struct NewNodeOptions {
   /// The initial application state, which is empty unless specified.
   private(set) var snapshot = Snapshot()
 
-  /// Far beyond any real log, and safely below the indexes that the Raft core rejects in messages.
+  /// The limit on a node's initial log index. It is far beyond any real log, and safely below the indexes that the Raft core rejects.
   private static let indexMax: LogIndex = 1 << 62 - 1 << 32
 
   init() {

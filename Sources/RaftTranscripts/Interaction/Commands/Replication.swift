@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `propose 1 foo`: proposes the word at the node.
+  /// `propose 1 foo`: proposes the value `foo` at node 1.
   mutating func propose(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {

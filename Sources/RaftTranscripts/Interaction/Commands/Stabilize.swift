@@ -27,8 +27,8 @@ extension InteractionEnvironment {
     }
   }
 
-  /// Far more rounds than any test needs. The limit exists because `send-snapshot` can make two nodes follow each other and forward a
-  /// proposal back and forth forever.
+  /// The maximum number of rounds of `stabilize`, far more than any test needs. A limit is needed because `send-snapshot` can make two
+  /// nodes follow each other and forward a proposal back and forth forever.
   private static let roundsMax = 5_000
 
   private mutating func handleReadies(_ positions: [Int]) throws(DirectiveFailure) -> Bool {

@@ -9,7 +9,7 @@ extension InteractionEnvironment {
     }
   }
 
-  /// `read-index 1 word`: requests a read index with the word as its context. The result appears in a later Ready.
+  /// `read-index 1 foo`: requests a read index at node 1, with `foo` as the request context. The result appears in a later Ready.
   mutating func readIndex(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {

@@ -1,8 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `fast-status 1`: prints the commit index and fast frontier, why the fast track is closed, the votes at each uncommitted index and the
-  /// node's pending proposals.
+  /// `fast-status 1`: prints the node's classic and fast commit indexes, why the fast track is closed if it is, the votes at each
+  /// uncommitted index, and the node's pending proposals.
   func fastStatus(_ directive: Directive) throws(DirectiveFailure) {
     let node = nodes[try firstPosition(directive)].raft
     let status = node.fastStatus
