@@ -3,11 +3,11 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// The arguments of `why`: `41`, `41.2`, `not commit 3`, `not elect 2`, `not read`, `not lag 3`, `not fast`.
+/// The parsed arguments of the `why` command, such as `41`, `41.2`, `not commit 3` or `not elect 2`.
 public enum WhyQuestion: Hashable, Sendable {
-  /// Why an event happened. A nil part means all of its lines.
+  /// Asks why an event happened. `part` selects one of the event's lines, and nil selects all of them.
   case event(Int, part: Int?)
-  /// Why something has not happened.
+  /// Asks why something has not happened yet.
   case notYet(WhyNot.Subject)
 
   public static let usage =
@@ -16,7 +16,7 @@ public enum WhyQuestion: Hashable, Sendable {
   /// Parses the arguments. An omitted number defaults to the event at the cursor, the lowest uncommitted index, a node that is not the
   /// leader, the oldest read, or the node that lags most.
   ///
-  /// - Throws: ``CommandFailure`` if they are not a valid question.
+  /// - Throws: ``CommandFailure`` if the words are not a valid question.
   public init(words: [String], in run: Run) throws(CommandFailure) {
     guard words.first.map(Keyword.folded) == "not" else {
       self = try Self.event(words, in: run)
@@ -77,7 +77,7 @@ public enum WhyQuestion: Hashable, Sendable {
 }
 
 public enum WhyAnswer: Hashable, Sendable {
-  /// One explanation for each line, in order.
+  /// One explanation for each requested line of the event, in order.
   case reasons([Why])
   case missing(WhyNot)
 

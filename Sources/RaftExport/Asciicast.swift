@@ -35,7 +35,7 @@ public struct Asciicast: Hashable, Sendable {
     events.append(Event(atMilliseconds: max(event.atMilliseconds, events.last?.atMilliseconds ?? 0), event.kind))
   }
 
-  /// The file. It has no timestamp, so the same run gives the same bytes.
+  /// The contents of the file. The header has no timestamp, so the same run always produces the same bytes.
   public var text: String {
     let header: String = JSONText.object([
       ("version", "2"), ("width", "\(width)"), ("height", "\(height)"), ("title", JSONText.string(title)),

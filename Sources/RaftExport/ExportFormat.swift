@@ -1,7 +1,7 @@
 import RaftSession
 import RaftTraces
 
-/// A format for a whole run. The raw value is its name in `fastraft export` and `:export`.
+/// A file format in which a whole run can be exported. The raw value is the format's name in `fastraft export` and `:export`.
 public enum ExportFormat: String, CaseIterable, Sendable {
   case jsonl
   case shiviz
@@ -19,7 +19,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// - Parameter title: Used by the formats that have one.
+  /// - Parameter title: The document's title. Formats without a title ignore it.
   public func export(_ run: Run, title: String? = nil, names: MessageNames = .etcd) -> ExportedText {
     switch self {
     case .jsonl: ExportedText(JSONLinesExport.text(of: run, names: names))
@@ -30,7 +30,8 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// Exports another program's run. Formats with a size limit cover the events that lead up to `step`, unless `first` is given.
+  /// Exports a trace from another Raft implementation. Formats with a size limit cover the events that lead up to `step`, unless `first` is
+  /// given.
   public func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
     switch self {
     case .jsonl: ExportedText(ForeignRunExport(run).jsonLines)

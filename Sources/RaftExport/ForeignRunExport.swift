@@ -3,7 +3,7 @@ import Raft
 import RaftTraces
 import TextFormats
 
-/// Writes another program's run in the text formats. Node names come from its file, so they are escaped like any other text.
+/// Exports a trace from another Raft implementation in the text formats. Node names come from the trace file, so they must be escaped.
 struct ForeignRunExport {
   private static let mermaidBytesMax: Int = 48_000
   private static let mermaidStepCount: Int = 400
@@ -17,7 +17,7 @@ struct ForeignRunExport {
 
   private func name(_ node: NodeID) -> String { names[Int(node) - 1] }
 
-  /// The run's lines as they were read, merged into one file.
+  /// The trace's original lines, merged into one file.
   var sourceLines: String {
     let distinct: [Int] = steps.filter { $0 == 1 || run.location(of: $0) != run.location(of: $0 - 1) }
     return distinct.map { Self.printable(run.sourceText(of: $0, length: TraceLimits.lineBytes)) + "\n" }.joined()

@@ -4,7 +4,7 @@ import RaftSession
 import RaftTraces
 import TextFormats
 
-/// Writes another program's run as the same web page as a simulated run.
+/// Exports a trace from another Raft implementation as a web page, in the same format as a simulated run.
 enum ForeignRunPage {
   private static let stepCountMax: Int = 5000
   private static let indexCount: LogIndex = 1000
@@ -36,7 +36,8 @@ enum ForeignRunPage {
       if let milestone = milestones[current], milestone.kind != .commit { members.append(("milestone", milestone.text.json)) }
       return JSONText.object(members)
     }
-    // The diagram numbers events from the start of the run, and the page from its own first event.
+    // The diagram counts events from the start of the run, but the page counts from the first event that it includes. So the diagram is
+    // drawn only if the page starts at the beginning.
     let diagram: TimeDiagram = diagram(of: run, first: 1, last: last, times: first == 0 ? times : nil)
     let members: [(String, String)] = [
       ("events", JSONText.array(events)), ("parts", JSONText.array(encoder.parts)), ("axis", diagram.axis.json), ("diagram", diagram.json),
@@ -60,7 +61,7 @@ enum ForeignRunPage {
     return times
   }
 
-  /// Without times there is nothing to draw to scale, so the diagram is empty.
+  /// Builds the time diagram of a trace. The diagram is empty if `times` is nil, because it is drawn to scale.
   static func diagram(of run: TraceRun, first: Int, last: Int, times: [UInt64]?) -> TimeDiagram {
     let view: ClusterView = run.view(at: last, indexes: 1...1, messagesFrom: times == nil ? last + 1 : first)
     let source: DiagramSource = DiagramSource(foreign: view, firstEvent: first, times: times ?? [])
@@ -69,7 +70,7 @@ enum ForeignRunPage {
 }
 
 extension TimeDiagram {
-  /// The messages of another program's run. Nil if its file has no usable times.
+  /// Lays out the messages in a trace from another Raft implementation. Returns nil if the trace has no usable timestamps.
   public init?(_ run: TraceRun, from first: Int, to last: Int) {
     guard first <= last, let times = ForeignRunPage.times(of: run, steps: first..<last + 1) else { return nil }
     self = ForeignRunPage.diagram(of: run, first: first, last: last, times: times)

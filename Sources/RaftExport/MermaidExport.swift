@@ -6,12 +6,13 @@ import TextFormats
 
 /// Writes a run as a Mermaid sequence diagram.
 ///
-/// A delivery is an arrow, a lost message ends in a cross, and significant events are notes. Heartbeats are left out.
+/// Delivered messages are drawn as arrows, lost messages as arrows that end in a cross, and significant events as notes. Heartbeats are
+/// left out.
 public enum MermaidExport {
   /// By default Mermaid refuses a diagram of more than 50,000 characters.
   private static let byteCountMax: Int = 48_000
 
-  /// - Parameter events: The events to draw, or nil for all. Those that exceed the limit are left out.
+  /// - Parameter events: The events to draw, or nil for all. Events beyond Mermaid's size limit are left out.
   public static func export(_ run: Run, events: ClosedRange<Int>? = nil, names: MessageNames = .etcd) -> ExportedText {
     let last: Int = min(events?.upperBound ?? .max, run.eventCount)
     var replay: RunReplay = RunReplay(run, from: events?.lowerBound ?? 1)

@@ -4,13 +4,13 @@ import RaftSimulation
 
 /// Replays the events of a run's current branch in order.
 struct RunReplay {
-  /// It does not hold the cluster, because a second reference would make every step copy the logs.
+  /// A replayed event. It deliberately omits the cluster, because a second reference would make every step copy the logs (copy-on-write).
   struct Event {
     var record: EventRecord
     var lines: [EventLine]
   }
 
-  /// The run after the last event that was returned.
+  /// The run, with its cursor at the event that ``next()`` returned last.
   private(set) var run: Run
 
   init(_ run: Run, from first: Int = 1) {

@@ -7,7 +7,7 @@ import TextFormats
 /// Writes a run as a log that can be uploaded to ShiViz. Two lines of settings are followed by two lines per event:
 ///
 /// ```
-/// gets MsgFastVote 17 from S3: holds 2 x, term 1
+/// receives MsgFastVote 17 from S3: ‘x’ at index 2, term 1
 /// S1 {"S1":12, "S3":4}
 /// ```
 ///
@@ -22,7 +22,7 @@ public enum ShiVizExport {
 }
 
 private struct ShiVizWriter {
-  /// Keyed by host: 0 is the network, and any other host is the node with that ID.
+  /// A vector clock, keyed by host. Host 0 is the network, and any other host is the node with that ID.
   private typealias Clock = [Int: Int]
 
   private(set) var text: String = ShiVizText.header
@@ -41,7 +41,7 @@ private struct ShiVizWriter {
     }
   }
 
-  /// Everything that a node did in one event is a single ShiViz event.
+  /// Merges an event's lines by host, so that everything a node did in the event becomes a single ShiViz event.
   private static func groupedByHost(_ lines: [EventLine]) -> [(host: Int, text: String)] {
     var groups: [(host: Int, text: String)] = []
     for line in lines {

@@ -11,7 +11,7 @@ public struct TraceExport {
     var startCount: Int
     var state: String = ""
     var config: String = ""
-    /// Nil until the log has been written.
+    /// The first index of the node's log. Nil until the log has been written to the trace.
     var firstIndex: LogIndex?
     var entries: [Entry] = []
     var slots: [LogIndex: String] = [:]
@@ -72,7 +72,8 @@ public struct TraceExport {
   private mutating func addInput(_ fact: Fact) {
     switch fact {
     case .delivered(let item):
-      // Report the snapshot even if the node ignores it. Otherwise a reader assumes that the node may have installed it.
+      // Write the node's current snapshot index, in case it ignores this snapshot. Otherwise the trace reader has to assume that the node
+      // may have installed it.
       if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
         write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
       }
@@ -99,7 +100,7 @@ public struct TraceExport {
       else { return }
       write(node, "return", Self.identify("w\(request.client).\(request.number)", node))
     case .readAnswered(let answer):
-      // A read under an expired lease promises nothing, so its result is left out.
+      // A read served under an expired lease is not guaranteed to be linearizable, so leave out its result.
       let result: [(String, String)] = answer.request.isBeyondLease ? [] : [("value", answer.value.jsonOrNull(\.json))]
       write(answer.request.node, "return", Self.identify("r\(answer.request.number)", answer.request.node) + result)
     default: break

@@ -6,14 +6,14 @@ import TextFormats
 
 /// Exports explanations as JSON Lines.
 ///
-/// An event line has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text` and `message`),
-/// `claims`, `rule` and `citation`.
+/// The explanation of an event-log line has the keys `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with
+/// `event`, `text` and `message`), `claims`, `rule` and `citation`.
 ///
-/// An answer to "why not" has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`, `opening`,
-/// `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text` and fields
-/// that depend on its kind. Fields that do not apply are null.
+/// An answer to "why not" has the keys `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`,
+/// `opening`, `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text`
+/// and fields that depend on its kind. Fields that do not apply are null.
 public enum WhyExport {
-  /// One object per line.
+  /// Returns the answer as one JSON object per line.
   public static func json(of answer: WhyAnswer) -> String {
     switch answer {
     case .reasons(let whys): whys.map { json(of: $0) + "\n" }.joined()

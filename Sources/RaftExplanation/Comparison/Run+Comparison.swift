@@ -3,15 +3,15 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Compares the states after two events of the current branch. Events past the end are clamped to it.
+  /// Compares the states after two events of the current branch. Event numbers beyond the end of the branch are clamped.
   public func compare(_ event: Int, _ other: Int) -> StateComparison { compare((branch, event), (branch, other)) }
 
   /// Compares the current branch with another and finds where they diverge. Nil if there is no such branch.
   ///
-  /// They are compared at the cursor. If they have not diverged by then, or one has ended, they are compared at the last event that both
-  /// have.
+  /// The branches are compared at the cursor. If they have not diverged by then, or one of them has ended, they are compared at the last
+  /// event that both have.
   ///
-  /// - Complexity: compares state by state from the fork until they differ, which is almost always at the first event.
+  /// - Complexity: Replays both branches from the fork until their states differ, which almost always takes one event.
   public func compare(branch other: Branch.ID) -> StateComparison? {
     guard branches.indices.contains(other) else { return nil }
     let lastOfBoth = min(eventCount, branches[other].eventCount)

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Lists the differences between two cluster states: each node in the order of the screen's columns, then the network, then the time, which
+/// Lists the differences between two cluster states. The nodes come first, then the network. The simulated time comes last, because it
 /// almost always differs.
 struct StateComparer {
   private(set) var differences: [StateDifference] = []
@@ -20,7 +20,8 @@ struct StateComparer {
     note(nil, "cut links", one, other) { Explainer.words(for: $0.network.cutLinks) }
     note(nil, "new proposals", one, other) { $0.fastProposalsOn ? "fast" : "classic" }
     note(nil, "time", one, other) { milliseconds($0.time) }
-    // Catch differences that have no field, such as future latencies, so that an empty list really means identical.
+    // The digest also covers state that is not compared above, such as future latencies. Check it, so that an empty list of differences
+    // means that the states are identical.
     if differences.isEmpty && one.digest != other.digest {
       note(nil, "future events", "one schedule", "another schedule (links, delays or counters differ)") { $0 }
     }
@@ -35,7 +36,7 @@ struct StateComparer {
   private mutating func compare(_ one: SimulatedNode, _ other: SimulatedNode) {
     let count: Int = differences.count
     func field(_ name: String, _ text: (SimulatedNode) -> String) { note(one.id, name, one, other, text) }
-    // Volatile state is not comparable if one of the two is down.
+    // Compares a field of the in-memory state, which exists only if the node is up in both clusters.
     func memory(_ name: String, _ text: (Replica) -> String) {
       if let left = one.raft, let right = other.raft { note(one.id, name, left.replica, right.replica, text) }
     }
@@ -73,7 +74,7 @@ struct StateComparer {
     if differences.count == count { field("internal state") { $0.fingerprint() == one.fingerprint() ? "one" : "another" } }
   }
 
-  /// An entry in the notation of the log matrix.
+  /// Formats a node's entry as its value and term: `[x2]` if it is in the log, or `(x2)` if it is in a slot.
   private static func text(at index: LogIndex, of node: SimulatedNode) -> String {
     guard let entry = node.entry(at: index) else { return "nothing" }
     return index > node.lastLogIndex ? "(\(EntryValue(entry).tag)\(entry.term))" : "[\(EntryValue(entry).tag)\(entry.term)]"

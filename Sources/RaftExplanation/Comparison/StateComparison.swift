@@ -1,19 +1,19 @@
 import RaftSession
 import RaftSimulation
 
-/// The differences between two states of a run and, if they are on different branches, where those diverge.
+/// The differences between two states of a run. If the states are on different branches, this includes where the branches diverge.
 public struct StateComparison: Hashable, Sendable {
   public struct Place: Hashable, Sendable {
     public var branch: Branch.ID
     public var branchName: String
-    /// The state is the one after this event.
+    /// The number of the event that produced the state.
     public var event: Int
 
-    /// `event 41 of main`.
+    /// A description such as `event 41 of main`.
     public var text: String { "event \(event) of \(branchName)" }
   }
 
-  /// The moment at which two branches are compared.
+  /// The event at which two branches are compared.
   public enum Moment: Hashable, Sendable {
     case cursor
     /// The last event that both branches have.
@@ -23,11 +23,11 @@ public struct StateComparison: Hashable, Sendable {
   /// The first event after which two branches have different states.
   public struct Divergence: Hashable, Sendable {
     public var event: Int
-    /// That event's command on the first branch. Nil if the branch has ended.
+    /// The command that the first branch runs at the diverging event. Nil if that branch has already ended.
     public var one: String?
-    /// That event's command on the second branch. Nil if the branch has ended.
+    /// The command that the second branch runs at the diverging event. Nil if that branch has already ended.
     public var other: String?
-    /// The differences right after that event.
+    /// The differences between the branches right after the diverging event.
     public var differences: [StateDifference]
 
     public func text(_ comparison: StateComparison) -> String {
@@ -40,11 +40,11 @@ public struct StateComparison: Hashable, Sendable {
 
   public var one: Place
   public var other: Place
-  /// The most significant difference first. Empty if the states are identical.
+  /// The differences, most significant first. Empty if the states are identical.
   public var differences: [StateDifference]
-  /// Nil unless two branches are compared and they diverge.
+  /// Where the branches diverge. Nil if they don't, or if both states are on the same branch.
   public var parting: Divergence?
-  /// Nil if two events of one branch are compared.
+  /// The event at which the branches were compared. Nil if both states are on the same branch.
   public var moment: Moment?
 
   public var momentText: String? {
@@ -55,7 +55,7 @@ public struct StateComparison: Hashable, Sendable {
     }
   }
 
-  /// One line that names the first difference.
+  /// A one-line summary that names the first difference.
   public var headline: String {
     guard let first = differences.first else { return "\(one.text) and \(other.text) are identical" }
     let others = differences.count == 1 ? "" : ", and \(counted(differences.count - 1, "other difference"))"

@@ -2,16 +2,16 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// The lines of an event on the current branch: the input, then its effects.
+  /// Returns the event-log lines for an event on the current branch: first the input, then its effects.
   public func lines(of event: Int) -> [EventLine] { record(of: event).map(lines) ?? [] }
 
-  /// The lines of a range of events, in order. Old events are replayed once for the whole range.
+  /// Returns the event-log lines for a range of events. This replays past events once for the whole range, not once per event.
   public func lines(of events: ClosedRange<Int>) -> [EventLine] {
     let range = max(events.lowerBound, 1)...max(min(events.upperBound, eventCount), 1)
     return records(range).flatMap(lines)
   }
 
-  /// The last `countMax` lines up to an event, oldest first.
+  /// Returns the last `countMax` lines of the event log up to and including an event, oldest first.
   public func lines(endingAt event: Int, countMax: Int) -> [EventLine] {
     var lines: [EventLine] = []
     var number = min(event, eventCount)
@@ -23,10 +23,10 @@ extension Run {
     return Array(lines.suffix(countMax))
   }
 
-  /// The lines of a range of events, without plain ticks and heartbeats.
+  /// Returns the event-log lines for a range of events, skipping events that are only a tick or a heartbeat.
   package func newsLines(of events: ClosedRange<Int>) -> [EventLine] { records(events).filter { !$0.isRoutine }.flatMap(lines) }
 
-  /// Completions for a command line, with messages described by their contents.
+  /// Returns the completions for a partly typed command. A completion that names a message also describes its contents.
   public func suggestions(for line: String) -> [Suggestion] { suggestions(for: line, describing: Explainer(cluster).text) }
 }
 

@@ -5,8 +5,8 @@ extension Run {
   /// Explains a line of the event log. Nil if the event or the part does not exist.
   ///
   /// - Parameters:
-  ///   - event: an event of the current branch.
-  ///   - part: a line of it; 0 is the input itself.
+  ///   - event: The number of an event on the current branch.
+  ///   - part: The position of the line within the event. Line 0 describes the input.
   /// - Complexity: searches at most ``CauseFinder/eventCountMax`` earlier events for causes.
   public func explainWhy(event: Int, part: Int = 0) -> Why? {
     guard let record = record(of: event) else { return nil }
@@ -26,7 +26,7 @@ extension Run {
     return explainWhy(event: record.number, part: lines(of: record).count - record.violations.count)
   }
 
-  /// The lines of an event with their explanations, without causes and violations.
+  /// Returns each line of an event with its explanation. Safety violations and earlier causes are left out.
   package func sentences(of event: Int) -> [(line: String, reason: String?)] {
     guard let record = record(of: event) else { return [] }
     let analysis: EventAnalysis = EventAnalysis(run: self, record: record)

@@ -1,9 +1,10 @@
 import Raft
 import RaftSimulation
 
-/// Why something happened: the rule, the numbers that were compared, and the causes. All of its text is rendered from claims.
+/// The explanation of a line in the event log: the rule that applied, the numbers that were compared, and the earlier events that caused
+/// it.
 public struct Why: Hashable, Sendable {
-  /// An earlier event that the user can jump to.
+  /// An earlier event that caused the explained one. The user can jump to it.
   public struct Cause: Hashable, Sendable {
     public var text: String
     public var event: Int
@@ -12,16 +13,16 @@ public struct Why: Hashable, Sendable {
   }
 
   public var event: Int
-  /// The line within the event.
+  /// The position of the explained line within its event.
   public var part: Int
-  /// Nil if the line is about the cluster as a whole.
+  /// The node that the line is about. Nil if it is about the whole cluster.
   public var node: NodeID?
-  /// The text of the line.
+  /// The text of the explained line.
   public var headline: String
   public var paragraph: String
-  /// The comparisons on their own: `4 ≥ 4`.
+  /// The comparisons behind the decision, such as `4 ≥ 4`.
   public var arithmetic: [String]
-  /// Oldest first.
+  /// The earlier events that led to this one, oldest first.
   public var causes: [Cause]
   public var rule: Rule?
   /// Everything that the line and its explanation assert.
@@ -31,7 +32,7 @@ public struct Why: Hashable, Sendable {
 
   public var citation: String? { rule?.citation }
 
-  /// The line's number: `41` or `41.2`.
+  /// The line's number in the event log, such as `41` or `41.2`.
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
   /// The whole explanation as plain text.

@@ -1,12 +1,12 @@
 import Raft
 import RaftSimulation
 
-/// The assumptions of a general statement about Raft: that some rules are in force, and that some disks are reliable.
+/// What a general statement about Raft in an explanation depends on: that certain rules are enabled, and that certain disks are reliable.
 struct Assumptions: Hashable, Sendable {
   enum Disks: Hashable, Sendable {
     case none
     case of(NodeID)
-    /// The votes in a term, of one node or of all.
+    /// Assumes that the vote cast in this term was not lost by the given node's disk or, if the node is nil, by any disk.
     case votes(NodeID?, Term)
     /// Assumes that every disk is reliable and every safety rule is enabled.
     case all

@@ -4,19 +4,19 @@ import RaftSimulation
 /// One line of the event log.
 public struct EventLine: Hashable, Sendable {
   public var event: Int
-  /// 0 for the input itself, then one number for each of its effects.
+  /// The line's position within its event. Line 0 describes the input, and later lines describe its effects.
   public var part: Int
-  /// Nil if the line is about the cluster as a whole.
+  /// The node that the line is about. Nil if it is about the whole cluster.
   public var node: NodeID?
   /// What happened, without the node's name.
   public var text: String
   public var kind: LineKind
   public var rule: Rule?
 
-  /// The number of the line: `41` or `41.2`.
+  /// The line's number in the event log, such as `41` or `41.2`.
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
-  /// The text with the node's name.
+  /// The line's text, preceded by the node's name.
   var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
 
   /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
@@ -26,9 +26,9 @@ public struct EventLine: Hashable, Sendable {
 /// The category of an event line, which determines its color.
 public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case neutral
-  /// Something self-approved: a slot, a vote.
+  /// A step on the fast track, such as storing a proposal in a slot or voting for it.
   case selfApproved
-  /// Something leader-approved: an entry appended or accepted.
+  /// A leader appended an entry, or a follower accepted entries from the leader.
   case leaderApproved
   /// A leader chose the value of an index.
   case decision
@@ -38,9 +38,9 @@ public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case election
   /// A new leader recovers entries from earlier terms.
   case recovery
-  /// Something was refused or ignored.
+  /// A request or message was rejected or ignored.
   case refused
-  /// A node went down, a link was cut, a message was lost.
+  /// A fault occurred, such as a crash, a cut link or a lost message.
   case fault
   /// A node restarted or a link was restored.
   case heal

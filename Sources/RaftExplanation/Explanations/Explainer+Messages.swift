@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Explainer {
-  /// The contents of a message, without its kind and link.
+  /// Summarizes a message's contents, without its kind, sender or receiver.
   func text(of message: Message) -> String {
     switch message.kind {
     case .append: "\(valuesAt(message.entries)), \(frontiers(message))"
@@ -26,7 +26,7 @@ extension Explainer {
     }
   }
 
-  /// Both frontiers, in the notation of the screen: `commit 6+1` is classic 6 and fast 7.
+  /// Formats the message's commit indexes. For example, `commit 6+1` means that the classic commit index is 6 and the fast one is 7.
   private func frontiers(_ message: Message) -> String {
     "commit \(message.commit)" + (message.fastCommit > message.commit ? "+\(message.fastCommit - message.commit)" : "")
   }

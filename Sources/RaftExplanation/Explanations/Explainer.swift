@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// The vocabulary of one cluster: the names of its values, its log and its rules. The core records only content identifiers.
+/// Supplies the names that explanations use for a cluster's values, logs and rules. The Raft core records only content IDs, so values have
+/// to be looked up.
 struct Explainer: Sendable {
   let settings: ClusterSettings
   private let values: ValueRegistry
@@ -9,13 +10,13 @@ struct Explainer: Sendable {
 
   init(_ cluster: Cluster) { (settings, values, commits) = (cluster.settings, cluster.values, cluster.commits) }
 
-  /// The short form of a value.
+  /// Returns a short label for the value with this content ID.
   func tag(_ content: ContentID) -> String { values.value(of: content)?.tag ?? content.description }
 
-  /// A value as a noun phrase.
+  /// Returns the value with this content ID as a noun phrase, such as `‘x’`.
   func quoted(_ content: ContentID) -> String { values.value(of: content)?.phrase ?? (content.isNone ? "an entry" : "‘\(content)’") }
 
-  /// The same for an entry that may have no content identifier.
+  /// Returns an entry's value as a noun phrase. If the entry has no content ID, the value is looked up by log position.
   func quoted(_ content: ContentID, at position: EntryPosition) -> String {
     content.isNone ? (values.value(at: position) ?? commits[position.index]?.value)?.phrase ?? "an entry" : quoted(content)
   }
@@ -38,22 +39,22 @@ struct Explainer: Sendable {
 
   func isOff(_ rule: BrokenRule) -> Bool { settings.mutants.broken.contains(rule) }
 
-  /// The rule to cite. In a classic cluster that is the equivalent Raft rule, if there is one.
+  /// Returns the rule to cite in an explanation. Without the fast track, this is the equivalent rule of classic Raft, if there is one.
   func cited(_ rule: Rule?) -> Rule? { settings.fastPath ? rule : rule?.ofRaft }
 
-  /// The name of the log that voters compare.
+  /// What explanations call the log that voters compare in an election.
   var log: String { !settings.fastPath ? "log" : isOff(.slotsCountAsLog) ? "log, including its slots," : "leader-approved log" }
 
-  /// Names the track, unless the cluster has only one.
+  /// Returns a phrase such as ` on the fast track`, or an empty string if the cluster runs classic Raft only.
   func onTrack(_ track: CommitTrack) -> String { settings.fastPath ? " on the \(track == .fast ? "fast" : "classic") track" : "" }
 
-  /// `the rule “one vote a term” is switched off here: a restart forgets the vote`.
+  /// Describes a disabled rule, as in `the rule “one vote a term” is switched off here: a restart forgets the vote`.
   func switchedOff(_ mutant: Mutant, rule: Rule? = nil) -> String {
     let name: String? = (rule ?? mutant.switchedOff.compactMap(cited).first).map { $0.isOfRaft ? "the rule “\($0.name)”" : $0.name }
     return "\(name ?? "a safety check") is switched off here: \(mutant.title)"
   }
 
-  /// Lists links, merging the two directions of each: `S1-S2, S3>S4`.
+  /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.
   static func words(for links: [Link]) -> String {
     links.compactMap { link -> String? in
       guard links.contains(link.reversed) else { return "\(link)" }

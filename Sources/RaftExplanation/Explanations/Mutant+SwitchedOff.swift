@@ -2,13 +2,14 @@ import Raft
 import RaftSimulation
 
 extension Mutant {
-  /// The rules that it disables.
+  /// The rules that this mutant disables.
   var switchedOff: [Rule] {
     let numbered = rule.split(separator: ", ").compactMap { Rule(name: String($0.prefix { $0 != "." })) }
     return numbered + rules.compactMap(Self.ofRaft)
   }
 
-  /// The Raft rule that a guard belongs to. Nil for guards of the fast track and guards against faulty peers.
+  /// Returns the rule of classic Raft that a disabled check enforces. Nil for checks that belong to the fast track or that protect against
+  /// faulty peers.
   private static func ofRaft(_ broken: BrokenRule) -> Rule? {
     switch broken {
     case .halfIsClassicQuorum, .refusalCountsAsGrant: .majority
@@ -36,7 +37,7 @@ extension Mutant {
     }
   }
 
-  /// Whether it disables this rule, under either its number or its Raft name.
+  /// Returns whether this mutant disables the rule. A numbered Fast Raft rule and its classic Raft equivalent count as the same rule.
   func bears(on rule: Rule?) -> Bool {
     guard let rule else { return false }
     return switchedOff.contains { $0 == rule || $0.ofRaft == rule || rule.ofRaft == $0 }

@@ -2,31 +2,32 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// `a`, `a and b`, `a, b and c`.
+/// Joins strings into an English list, such as `a, b and c`.
 func list(_ items: [String]) -> String {
   items.count < 2 ? items.first ?? "" : "\(items.dropLast().joined(separator: ", ")) and \(items[items.count - 1])"
 }
 
-/// `index 6` or `indexes 6–8`.
+/// Formats a range of log indexes as `index 6` or `indexes 6–8`.
 func indexRange(_ first: LogIndex, _ last: LogIndex) -> String { (first >= last ? "index " : "indexes ") + indexes(first, last) }
 
-/// `S1 has` or `S1 and S2 have`.
+/// Joins node names and the verb form that agrees with them, as in `S1 has` or `S1 and S2 have`.
 func subject(_ nodes: [NodeID], _ singular: String, _ plural: String) -> String {
   "\(nodeNames(nodes)) \(nodes.count == 1 ? singular : plural)"
 }
 
-/// `3 ≥ 2` or `1 < 2`.
+/// Formats the result of comparing two numbers, such as `3 ≥ 2` or `1 < 2`.
 func comparison<Number: Comparable>(_ one: Number, _ other: Number) -> String { "\(one) \(one >= other ? "≥" : "<") \(other)" }
 
-/// `index 5 (term 2)`, or `the start of the log`.
+/// Formats a log position as `index 5 (term 2)`, or as `the start of the log` for index 0.
 func logPosition(_ position: EntryPosition) -> String {
   position.index == 0 ? "the start of the log" : "index \(position.index) (term \(position.term))"
 }
 
-/// `ends at index 5 (term 2)`, or `is empty`.
+/// Describes where a log ends, as in `ends at index 5 (term 2)` or `is empty`.
 func logEnd(_ position: EntryPosition) -> String { position.index == 0 ? "is empty" : "ends at \(logPosition(position))" }
 
-/// `‘a’ and ‘b’ at indexes 2–3`. A long run is abbreviated, and values at scattered indexes are listed one by one.
+/// Describes values and their indexes, as in `‘a’ and ‘b’ at indexes 2–3`. More than four values are abbreviated. If the indexes are not
+/// consecutive, each value is listed with its own index.
 func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
   guard let first = values.first, let last = values.last else { return "no entries" }
   if values.count > 4 { return "\(values.count) entries (\(first.name) … \(last.name)) at \(indexRange(first.index, last.index))" }
@@ -39,7 +40,7 @@ func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
 
 func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }
 
-/// Inputs as commands, with repetitions folded: `` `campaign 2` and `persist 2` twice ``.
+/// Formats inputs as the commands that a user would type. Repeated commands are merged, as in `` `persist 2` twice ``.
 func commands(_ inputs: [Input]) -> String {
   var runs: [(input: Input, count: Int)] = []
   for input in inputs {
@@ -103,7 +104,7 @@ extension FastTrackClosedReason {
 }
 
 extension StorageWrite {
-  /// What the write makes durable: `‘a’ at index 2`, `its vote for S1 in term 2`.
+  /// Describes what the write persists, such as `‘a’ at index 2` or `its vote for S1 in term 2`.
   var phrase: String {
     var parts: [String] = snapshot.map { ["the snapshot at index \($0.index)"] } ?? []
     if !entries.isEmpty { parts.append(valuesAt(entries)) }
@@ -115,7 +116,8 @@ extension StorageWrite {
     return state.incarnation > 0 ? "its incarnation number (\(state.incarnation))" : "its commit index"
   }
 
-  /// Whether other nodes rely on the write once they hear of it. Nothing depends on a stored commit index.
+  /// Whether the write contains state that other nodes depend on: entries, slots, a snapshot, a term or a vote. The commit index is not
+  /// such state.
   var isReliedOn: Bool { snapshot != nil || !entries.isEmpty || !slotWrites.isEmpty || hardState?.term ?? 0 > 0 }
 }
 
@@ -130,17 +132,20 @@ extension String {
 }
 
 extension QuorumCount {
-  /// Describes each half, the incoming one first. The closure gets the half and the name of its members: `voter`, `new voter`.
+  /// Describes each half of the configuration, starting with the incoming voters. The closure receives the half and a noun for its members,
+  /// such as `voter` or `new voter`.
   func words(joinedBy separator: String = " and ", _ half: (Half, String) -> String) -> String {
     zip(halves, outgoing == nil ? ["voter"] : ["new voter", "old voter"]).map { half($0, $1) }.joined(separator: separator)
   }
 
-  /// Each half's count against its quorum: `2 ≥ 2`, or `3 ≥ 3 (new voters)` and `1 < 2 (old voters)`.
+  /// Compares the count with the quorum size, as in `2 ≥ 2`. A joint configuration has one comparison per half, such as
+  /// `1 < 2 (old voters)`.
   var comparisons: [String] {
     zip(halves, outgoing == nil ? [""] : [" (new voters)", " (old voters)"]).map { comparison($0.agreeing.count, $0.needed) + $1 }
   }
 
-  /// What is missing for a true majority, whatever a mutant accepts: `1 more vote from the old voters`. Nil if nothing is.
+  /// Describes what a majority still needs, such as `1 more vote from the old voters`, or returns nil if it is reached. This uses the
+  /// correct quorum size even if a disabled rule accepts fewer.
   func missing(_ noun: String) -> String? {
     let names = outgoing == nil ? [""] : [" from the new voters", " from the old voters"]
     let parts = zip(halves, names).compactMap { half, name -> String? in

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension RejectionReason {
-  /// What the node does, the rule behind it, and the general reason.
+  /// Returns the event-log text for the rejection, the rule that requires it, and a sentence that explains that rule.
   func words(at node: NodeID, event: Int = 0) -> (text: String, rule: Rule?, principle: String) {
     func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.deed(in: event) }) }
     let unapplied: String = "A node uses its old configuration until it has applied the change, and the old voters may not be a quorum."
@@ -79,7 +79,7 @@ extension RejectionReason {
 }
 
 extension TransferRefusal {
-  /// The equivalent reason of the simulation, if there is one.
+  /// Converts the Raft core's reason for refusing a transfer to the simulator's `RejectionReason`, if there is an equivalent.
   func rejection(of successor: NodeID) -> RejectionReason? {
     switch self {
     case .learner: .learner(successor)

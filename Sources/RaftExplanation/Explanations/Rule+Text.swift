@@ -10,8 +10,8 @@ extension Rule {
     }
   }
 
-  /// The sources are the paper (Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm), the thesis (Ongaro: Consensus:
-  /// Bridging Theory and Practice), and files of etcd/raft.
+  /// The rule's name, title, description and sources. "Paper" means In Search of an Understandable Consensus Algorithm (Ongaro and
+  /// Ousterhout), and "thesis" means Consensus: Bridging Theory and Practice (Ongaro).
   var text: Text {
     switch self {
     case .r1:

@@ -1,5 +1,6 @@
-/// The rules that explanations cite. Fast Raft's are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity, and E1 for
-/// eager append. Classic Raft's are named as in its paper, its thesis and etcd/raft. A classic cluster cites only those.
+/// The protocol rules that explanations cite. Fast Raft's rules are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity, and
+/// E1 for eager append. Classic Raft's rules are named as in the Raft paper, the thesis and etcd/raft. A cluster without the fast track
+/// cites only the named rules.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The numbered rules of Fast Raft.
   // swift-format-ignore
@@ -35,7 +36,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The rule as it is cited on the screen.
   public var citation: String { "\(name), \(title): \(sentence)" }
 
-  /// Whether it is a rule of classic Raft.
+  /// Whether this is a rule of classic Raft.
   public var isOfRaft: Bool { sources != nil }
 
   /// The equivalent rule of classic Raft. Nil if only the fast track needs it.

@@ -9,7 +9,7 @@ public struct Glossary: Hashable, Sendable {
     public var related: [String]
     public var rules: [Rule]
 
-    /// The rules to cite. A classic cluster gets only Raft's own.
+    /// Returns the rules to cite for this term. Without the fast track, only rules of classic Raft are cited.
     public func rules(fastPath: Bool) -> [Rule] {
       var cited: [Rule] = []
       for rule in rules.compactMap({ fastPath ? $0 : $0.ofRaft }) where !cited.contains(rule) { cited.append(rule) }
@@ -31,7 +31,7 @@ public struct Glossary: Hashable, Sendable {
 
   /// Looks up a term or a rule, ignoring case, spaces and hyphens.
   public static func entry(for asked: String) -> Entry? {
-    // Entries use etcd/raft's message names, but users may type the paper's.
+    // The glossary uses etcd/raft's message names (MsgApp), but the user may type the Raft paper's (AppendEntries).
     let wanted = folded(asked)
     if let found = named(wanted) ?? MessageNames.kind(asked).flatMap({ named(folded("\($0)")) }) { return found }
     if wanted.hasSuffix("s"), let found = entry(for: String(wanted.dropLast())) { return found }
@@ -44,7 +44,8 @@ public struct Glossary: Hashable, Sendable {
     entries.first { entry in ([entry.word] + entry.aliases).contains { folded($0) == wanted } }
   }
 
-  /// Terms that start with the text, or else contain it. Used for completion and for "did you mean".
+  /// Returns the glossary terms that start with the typed text, followed by those that contain it. Used for completion and for "did you
+  /// mean" hints.
   public static func suggestions(for typed: String) -> [String] {
     let wanted = folded(typed)
     let beginning = entries.filter { folded($0.word).hasPrefix(wanted) }

@@ -1,25 +1,25 @@
 import Raft
 import RaftSimulation
 
-/// An election as the screen shows it: who replied, what each voter reported at each index, and what was recovered (R9 and R10). All
-/// numbers come from the core.
+/// A summary of an election for display: which voters replied, what each reported at each index, and what the winner recovered (rules R9
+/// and R10). All numbers come from the Raft core.
 public struct RecoveryReport: Hashable, Sendable {
   public struct Grant: Hashable, Sendable {
     public var voter: NodeID
-    /// The messages that carried the grant. Empty for the candidate's own.
+    /// The messages that carried the vote. Empty for the candidate's own vote.
     public var messages: [MessageNumber]
-    /// The event in which it was counted.
+    /// The event in which the vote was counted.
     public var event: Int
-    /// How many entries it reported above the candidate's log.
+    /// The number of entries that the voter reported beyond the end of the candidate's log.
     public var reportedCount: Int
-    /// Whether it arrived after the election was decided, in which case its report is ignored.
+    /// Whether the vote arrived after the election was decided, in which case the entries that it reports are ignored.
     public var isLate: Bool
   }
 
   public struct Refusal: Hashable, Sendable {
     public var voter: NodeID
     public var message: MessageNumber?
-    /// The event in which it was counted.
+    /// The event in which the refusal was counted.
     public var event: Int
   }
 
@@ -37,35 +37,35 @@ public struct RecoveryReport: Hashable, Sendable {
     public var index: LogIndex
     public var voter: NodeID
     public var holding: Holding
-    /// The short form of the value. Nil if the voter has nothing.
+    /// A short label for the value. Nil if the voter has no entry at the index.
     public var tag: String?
-    /// ``ContentID/none`` if the voter has nothing.
+    /// The entry's content ID, or ``ContentID/none`` if the voter has no entry at the index.
     public var content: ContentID
     public var term: Term
-    /// The message that carried the report. Nil for the candidate's own.
+    /// The message that carried the report. Nil for the candidate's own report.
     public var message: MessageNumber?
-    /// The event in which it arrived.
+    /// The event in which the report arrived.
     public var event: Int?
   }
 
-  /// The supporters of one value at one index.
+  /// A value that was reported at an index, and the voters that reported it.
   public struct Candidate: Hashable, Sendable {
     public var tag: String
     public var content: ContentID
-    /// The voters that reported it, ascending.
+    /// The voters that reported the value, sorted by ID.
     public var voters: [NodeID]
   }
 
-  /// One index above the candidate's log.
+  /// The reports for one index beyond the end of the candidate's log, and the value chosen from them.
   public struct Slot: Hashable, Sendable {
     public var index: LogIndex
-    /// One for each voter whose grant counts, ascending.
+    /// One report from each voter whose vote was counted, sorted by ID.
     public var reports: [Report]
-    /// The value that was recovered or, during the election, that would be recovered if it were won now.
+    /// The recovered value. While the election is running, this is the value that would be recovered if the candidate won now.
     public var choice: Candidate
-    /// Whether a majority reported it, so that it must be kept.
+    /// Whether a majority of the counted voters reported the chosen value, which obliges the new leader to keep it.
     public var isByMajority: Bool
-    /// The term that the entry gets.
+    /// The term that the new leader gives the recovered entry.
     public var newTerm: Term
   }
 
@@ -74,18 +74,18 @@ public struct RecoveryReport: Hashable, Sendable {
   /// The event in which the campaign began.
   public var event: Int
   public var outcome: Election.Outcome
-  /// Voters report entries only if the cluster has the fast track.
+  /// Whether the cluster has the fast track. Without it, voters report no entries.
   public var isFastPath: Bool
   /// Where the candidate's leader-approved log ended.
   public var logEnd: EntryPosition
-  /// In order of arrival.
+  /// The granted votes, in order of arrival.
   public var grants: [Grant]
   public var refusals: [Refusal]
   /// How many votes are needed to win.
   public var quorum: Int
-  /// How many of the reports are a strict majority.
+  /// The number of matching reports that form a majority of the counted votes.
   public var majority: Int
-  /// The indexes at which something was reported, ascending.
+  /// The indexes at which at least one voter reported an entry, in ascending order.
   public var slots: [Slot]
   /// Entries that were reported after the election was decided and did not count (R10), ordered by index and voter.
   public var lateReports: [Report]

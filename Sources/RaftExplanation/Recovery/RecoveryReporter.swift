@@ -24,7 +24,7 @@ struct RecoveryReporter {
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
 
-  /// What the core would recover if it won with the replies received so far.
+  /// Returns what the candidate would recover if it won with the replies received so far, and the index at which recovery would end.
   private func preview(of election: Election) -> ([Election.Recovery], LogIndex?) {
     guard let replica = cluster.running(election.candidate)?.replica, replica.role == .candidate, replica.term == election.term,
       cluster.settings.fastPath
@@ -50,7 +50,8 @@ struct RecoveryReporter {
     }
   }
 
-  /// How many entries a voter reported. The candidate's own slots arrive in no message, so they come from the core's records.
+  /// Returns how many entries a voter reported. The candidate sends itself no message, so its own entries are counted from its state or
+  /// from the election's record.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
@@ -65,7 +66,7 @@ struct RecoveryReporter {
       index: recovery.index, reports: reports, choice: choice, isByMajority: recovery.isByMajority, newTerm: election.term)
   }
 
-  /// The entries in late grants, without duplicates.
+  /// Returns the entries reported by votes that arrived after the election was decided, without duplicates.
   private func lateReports(of election: Election) -> [RecoveryReport.Report] {
     var reports: [RecoveryReport.Report] = []
     for answer in lateGrants(in: election) {
@@ -117,7 +118,7 @@ extension Run {
   /// The elections up to the cursor, in the order in which they started.
   public var recoveries: [RecoveryReport] { cluster.elections.elections.map(RecoveryReporter(cluster: cluster).report) }
 
-  /// The latest election that started at or before an event, as it was right after that event. The default is the cursor.
+  /// Returns the most recent election as of the given event, which defaults to the event at the cursor.
   public func recovery(at event: Int? = nil) -> RecoveryReport? {
     let state: Cluster = at(event ?? cursor).cluster
     return state.elections.elections.last.map(RecoveryReporter(cluster: state).report)

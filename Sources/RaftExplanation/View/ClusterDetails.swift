@@ -9,11 +9,11 @@ public struct ClusterDetails: Sendable {
   public var fastProposalsOn: Bool
   /// The running leader with the highest term.
   public var leader: NodeID?
-  /// The state of the fast track at that leader.
+  /// Whether the current leader has the fast track open.
   public var fastTrack: FastTrackView
   /// The nodes, sorted by ID.
   public var rows: [NodeRow]
-  /// The log indexes that the rows' cells cover, or nil if no node has an entry.
+  /// The range of log indexes that each ``NodeRow`` covers, or nil if no node has an entry.
   public var indexes: ClosedRange<LogIndex>?
   /// The highest index at which any node has an entry.
   public var indexLast: LogIndex
@@ -21,7 +21,7 @@ public struct ClusterDetails: Sendable {
   public var flow: [FlowItem]
   /// The state of the network, and which nodes are down.
   public var links: LinkView
-  /// The violations up to this event.
+  /// The safety violations up to this event.
   public var violations: [Violation]
   /// The leader's configuration or, if there is no leader, that of the node with the highest applied index.
   public var members: MembershipView

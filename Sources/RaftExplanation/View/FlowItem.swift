@@ -6,18 +6,18 @@ public struct FlowItem: Hashable, Sendable {
   public var item: InFlightMessage
   /// A summary of the message's contents.
   public var text: String
-  /// Whether it can be delivered.
+  /// Whether the message can be delivered.
   public var status: MessageStatus
-  /// The status that the message would have if it weren't held.
+  /// The status that the message would have if the user weren't holding it back.
   public var passage: MessageStatus
 
   public var number: MessageNumber { item.number }
   public var from: NodeID { item.sender }
   public var to: NodeID { item.message.to }
   public var kind: MessageKind { item.message.kind }
-  /// Whether the message is heartbeat traffic, which lists collapse.
+  /// Whether the message is a heartbeat or a reply to one. Lists of messages collapse these.
   public var isHeartbeat: Bool { item.isHeartbeat }
-  /// The message's position in its chain of message delays, such as `2nd delay`.
+  /// How many network hops led up to and include this message, formatted as `2nd delay`.
   public var delayText: String { "\(ordinal(item.delay)) delay" }
 
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.

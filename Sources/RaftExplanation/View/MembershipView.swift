@@ -26,8 +26,8 @@ public struct MembershipView: Hashable, Sendable {
   public var classicQuorumOutgoing: Int
   /// The change that the leader has yet to apply, if any.
   public var pending: Pending?
-  /// The index of the no-op after the last change, until it is committed on the classic track. The fast track is closed until then (rule
-  /// R14).
+  /// The index of the no-op that follows the last membership change, or nil once it is committed on the classic track. The fast track is
+  /// closed until then (rule R14).
   public var barrier: LogIndex?
 
   /// Whether this is a joint configuration.

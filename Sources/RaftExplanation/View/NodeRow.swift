@@ -16,7 +16,7 @@ public struct NodeRow: Sendable {
   public var term: Term
   /// The candidate that the node voted for in its current term.
   public var vote: NodeID
-  /// The node that it believes to be the leader.
+  /// The node that this node believes to be the leader.
   public var leader: NodeID
   /// The commit index on the classic track.
   public var commit: LogIndex
@@ -28,7 +28,7 @@ public struct NodeRow: Sendable {
   public var logFirst: LogIndex
   /// The last leader-approved index.
   public var logLast: LogIndex
-  /// The index of its latest snapshot.
+  /// The index of the node's latest snapshot.
   public var snapshotIndex: LogIndex
   /// Why the fast track is closed. Set only on a leader.
   public var fastClosure: String?
@@ -40,11 +40,11 @@ public struct NodeRow: Sendable {
   public var progress: ProgressView?
   /// The writes waiting for the node's slow disk, oldest first.
   public var waitingWrites: [WriteView]
-  /// The point in its next write at which the node is set to crash, if any.
+  /// Whether the node is set to crash before or after its next write. Nil if no crash is scheduled.
   public var crashPoint: CrashPoint?
   /// Why the node halted, if it did.
   public var haltReason: String?
-  /// One cell for each index in the view's window.
+  /// The contents of the node's log at each index in ``ClusterDetails/indexes``.
   public var cells: [CellView]
   /// The application's key-value pairs, sorted by key.
   public var keyValues: [KeyValue]
@@ -69,9 +69,9 @@ public enum CellView: Hashable, Sendable {
   case entry(EntryView)
 }
 
-/// An entry in a node's row.
+/// A log or slot entry of one node, prepared for display.
 public struct EntryView: Hashable, Sendable {
-  /// Who approved an entry.
+  /// Whether an entry came directly from a proposer or from a leader.
   public enum Approval: Hashable, Sendable {
     /// The node approved the entry itself, and stores it in a slot.
     case selfApproved

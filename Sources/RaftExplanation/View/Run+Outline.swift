@@ -13,7 +13,7 @@ extension Run {
   /// The highest index at which any node has an entry.
   public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }
 
-  /// The same configuration as ``ClusterDetails/members``.
+  /// The cluster's configuration, as in ``ClusterDetails/members``.
   public var membership: MembershipView { ViewBuilder(cluster: cluster, touched: [], window: nil).members }
 
   /// The messages in flight, in the order of delivery.

@@ -6,7 +6,7 @@ struct ViewBuilder {
   let cluster: Cluster
   let leader: SimulatedNode?
   let indexLast: LogIndex
-  /// The log indexes to build cells for.
+  /// The range of log indexes to include in each node's row.
   let window: ClosedRange<LogIndex>?
   private let touched: Set<TouchedEntry>
   private let explainer: Explainer
@@ -129,7 +129,7 @@ extension ViewBuilder {
   /// The leader's tallies, including the votes in flight.
   var tallies: [TallyView] { lazyTallies.map { $0.view() } }
 
-  /// The same, built on demand, because each tally scans every vote in flight.
+  /// The leader's tallies as closures that build them on demand, because building a tally scans every vote in flight.
   var lazyTallies: [(index: LogIndex, view: () -> TallyView)] {
     guard let leader, let raft = leader.raft else { return [] }
     let votes = cluster.network.messages.filter {

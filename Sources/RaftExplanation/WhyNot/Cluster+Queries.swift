@@ -30,24 +30,26 @@ extension Cluster {
 
   func tally(at index: LogIndex, of leader: NodeID) -> FastTally? { running(leader)?.fastStatus.tallies.first { $0.index == index } }
 
-  /// The leader, unless it has lost its quorum to a higher term. Its successor may be down, so it may not know yet.
+  /// The leader, or nil if so many voters are in a higher term that it can't reach a quorum. The leader itself may not know that yet, for
+  /// example if its successor is down.
   var actingLeader: NodeID? { leader.flatMap { votersInHigherTerm(of: $0).isEmpty ? $0 : nil } }
 
-  /// The voters that are in a higher term than the leader. Empty as long as the others still form a quorum.
+  /// Returns the voters that are in a higher term than the leader, or an empty array if the remaining voters still form a quorum.
   func votersInHigherTerm(of leader: NodeID) -> [NodeID] {
     guard let replica = replica(of: leader) else { return [] }
     let count: QuorumCount = replica.count { voter in (node(voter)?.currentHardState.term ?? 0) > replica.term ? false : nil }
     return count.isOutOfReach ? count.opposing : []
   }
 
-  /// The node whose view of the membership counts: the leader, or else the live node with the newest log.
+  /// The node whose configuration the answers treat as current: the leader, or else the running node with the most up-to-date log.
   var referenceNode: NodeID? {
     actingLeader ?? nodes.filter(\.isAlive).max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
   }
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
 
-  /// The voters that can no longer vote for the candidate in its term. Empty as long as the others could still elect it.
+  /// Returns the voters that can no longer vote for the candidate in its term, or an empty array if the remaining voters could still elect
+  /// it.
   func opponents(of id: NodeID) -> [NodeID] {
     guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
     let count: QuorumCount = candidate.count { voter in
@@ -131,7 +133,7 @@ extension Cluster {
   /// Whether writes are queued for the node's disk, stalled or not.
   func hasWaitingWrites(_ id: NodeID) -> Bool { settings.hasSlowDisks && node(id)?.waitingWrites.isEmpty == false }
 
-  /// What would happen at once if a client proposed a value at the node.
+  /// Returns the immediate effects of proposing a value at the node, by trying it on a copy of the cluster.
   func facts(proposingAt id: NodeID) -> [Fact] {
     var next: Cluster = self
     return next.apply(.propose(node: id, value: "new")).facts

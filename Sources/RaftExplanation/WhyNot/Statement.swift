@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// A claim in the form in which it is exported.
+/// One claim of an explanation, in the form that `why --json` exports.
 public struct Statement: Hashable, Sendable {
   public enum Value: Hashable, Sendable {
     case number(UInt64)
@@ -14,14 +14,15 @@ public struct Statement: Hashable, Sendable {
   public var fields: [String: Value] = [:]
   public var text: String
 
-  /// Takes the kind from the name of an enum case and the fields from its labels. Compound values appear in the text only.
+  /// Creates a statement by reflecting on an enum value. The case name becomes `kind`, and its simple associated values become `fields`.
+  /// Compound values appear only in `text`.
   init(reflecting claim: Any, text: String) {
     let payload: Mirror.Child? = Mirror(reflecting: claim).children.first
     (kind, self.text) = (payload?.label ?? "\(claim)", text)
     guard let payload else { return }
     let tuple: Mirror = Mirror(reflecting: payload.value)
     for (label, value) in tuple.displayStyle == .tuple ? Array(tuple.children) : [(nil, payload.value)] {
-      // The first value of each type that has no label is named after its type.
+      // An unlabeled value gets a default field name for its type, unless an earlier value already has that name.
       func add(_ value: Value, or name: String) {
         if let label, !label.hasPrefix(".") { fields[label] = value } else if fields[name] == nil { fields[name] = value }
       }

@@ -17,38 +17,39 @@ public struct WhyNot: Hashable, Sendable {
 
   /// The delivery of a message, or the completion of writes on a slow disk.
   public struct Step: Hashable, Sendable {
-    /// Nil for writes.
+    /// The message to deliver. Nil if the step completes writes.
     public var message: MessageNumber?
     public var kind: MessageKind?
     /// For writes, the link from the writing node to the node that waits for it.
     public var link: Link
-    /// Set if the reply to this node has to be delivered too.
+    /// If set, the step also delivers the resulting reply to this node.
     public var answerTo: NodeID?
-    /// How many queued writes complete. Zero for messages.
+    /// The number of queued writes to complete. Zero if the step delivers a message.
     public var writeCount: Int = 0
     /// Whether every message that the step triggers is delivered too, recursively.
     public var isFollowed: Bool = false
-    /// Whether the step delivers everything in flight and all that follows from it.
+    /// Whether the step delivers every message in flight and all the messages that those trigger.
     public var isEverything: Bool = false
-    /// What is written, if it is a single write.
+    /// The contents of the write, if the step completes exactly one.
     var write: StorageWrite?
-    /// How many writes the receiver must complete before its reply leaves.
+    /// How many writes the receiver must complete before it can send its reply.
     var receiverWriteCount: Int = 0
-    /// False if the message will only be sent by ``WhyNot/opening``.
+    /// Whether the message is already in flight. False if it is sent only once the ``WhyNot/opening`` inputs are applied.
     var isSent: Bool = true
   }
 
-  /// A minimal set of steps: in this order they are enough, and none can be left out. It is empty if ``WhyNot/opening`` is enough.
+  /// A solution: a sequence of steps that reaches the goal, none of which can be left out. It is empty if the ``WhyNot/opening`` inputs are
+  /// enough.
   public struct Way: Hashable, Sendable {
     public var steps: [Step]
     var result: Outcome
 
-    /// What happens then: `‘x’ commits at index 2 on the fast track`.
+    /// Describes the result of taking the steps, such as `‘x’ commits at index 2 on the fast track`.
     public var outcome: String { result.text }
     public var text: String { steps.isEmpty ? outcome : steps.map(\.text).joined(separator: " + ") + ": " + outcome }
   }
 
-  /// What happens if all clocks tick and every message arrives between two ticks.
+  /// What happens if the user just lets time pass, with all messages delivered between one tick and the next.
   public struct Wait: Hashable, Sendable {
     public var ticks: Int
     var result: Outcome
@@ -60,52 +61,52 @@ public struct WhyNot: Hashable, Sendable {
     public var condition: String { "every deliverable message arrives" + (hasSlowDisks ? " and working disks keep up" : "") }
   }
 
-  /// A count that has to be reached, or another condition.
+  /// A condition that is not met yet, usually a quorum that has to be reached.
   public struct Need: Hashable, Sendable {
-    /// What is counted: `fast votes for ‘x’`.
+    /// What is being counted, such as `fast votes for ‘x’`.
     public var what: String
     /// The nodes counted so far.
     public var nodes: [NodeID] = []
     public var needed: Int = 1
     public var text: String
 
-    /// How many are missing.
+    /// The number of additional nodes that are needed.
     public var short: Int { max(0, needed - nodes.count) }
   }
 
-  /// The row of a node that does not count yet.
+  /// The reason why one node has not been counted toward the quorum yet.
   public struct Obstacle: Hashable, Sendable {
     public var node: NodeID
     public var text: String
   }
 
   public var subject: Subject
-  /// The entry that a question about an index refers to. Nil if any value will do.
+  /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
   public var expected: Entry?
   public var hasHappened: Bool
-  /// Whether no delivery and no amount of waiting can make it happen. ``headline`` says why.
+  /// Whether the goal is impossible, no matter which messages are delivered or how much time passes. ``headline`` says why.
   public var isOutOfQuestion: Bool
   /// The conclusion, followed by its main causes.
   public var headline: String
-  /// What the user has to do before any of the ways applies, such as starting a campaign.
+  /// The inputs to apply before any of the solutions in ``ways``, such as starting a campaign.
   public var opening: [Input]
   public var needs: [Need]
   public var obstacles: [Obstacle]
-  /// The smallest sets first, and among those the oldest messages first.
+  /// The solutions, shortest first. Among solutions of equal length, those with older messages come first.
   public var ways: [Way]
-  /// Only set if there is no way. Nil if a few election timeouts change nothing.
+  /// What waiting would achieve. Nil if ``ways`` is not empty, or if a few election timeouts change nothing.
   public var wait: Wait?
   /// False if the search ran out of budget before it had tried every set.
   public var isComplete: Bool
   public var rule: Rule?
-  /// What to show instead of the ways if there are none: what waiting does, and what would unblock it.
+  /// The text to show if ``ways`` is empty. It says what waiting would achieve and what would unblock the cluster.
   public var noWay: String
   /// Everything that the answer asserts.
   public var statements: [Statement]
   var claims: [Claim]
   var remedy: Remedy?
 
-  /// After how many ticks it happens by itself.
+  /// The number of ticks after which the goal is reached without intervention, or nil if waiting is not enough.
   public var ticks: Int? { wait.flatMap { $0.isEnough ? $0.ticks : nil } }
 }
 
@@ -134,10 +135,11 @@ extension WhyNot {
     return (Wording.after(opening) + (title ?? (ways.count == 1 ? "this is enough:" : "any one of these is enough:"))).asSentence
   }
 
-  /// One line for each way. If the ways amount to "any n of these steps", one line for each group of interchangeable steps.
+  /// One line of text per solution. If the solutions amount to "any n of these steps", there is instead one line per group of
+  /// interchangeable steps.
   public var wayTexts: [String] { choice.map { $0.groups.map { $0.map(\.text).joined(separator: ", or ") } } ?? ways.map(\.text) }
 
-  /// Set if the ways are exactly the sets of `count` steps that take at most one step from each group, and all end alike.
+  /// The solutions summarized as "one step from each of any `count` groups". Nil if they don't fit that pattern or have different outcomes.
   private var choice: (count: Int, groups: [[Step]])? {
     guard ways.count > 2, let size = ways.first?.steps.count, size > 1,
       ways.allSatisfy({ $0.steps.count == size && $0.result == ways[0].result })

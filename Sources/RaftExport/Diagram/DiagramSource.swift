@@ -29,14 +29,14 @@ struct DiagramSource {
 
   var messages: [MessageView] { rows.compactMap(\.group).flatMap(\.messages) }
 
-  /// How long each received message took.
+  /// The latency of each delivered message, in microseconds.
   var durations: [UInt64] {
     messages.filter { $0.status == .received }.map { time(of: $0.endedIn ?? $0.sentIn) - time(of: $0.sentIn) }
   }
 
   var labelTimes: [UInt64] { rows.map { time(of: $0.firstEvent) } }
 
-  /// Every time at which something is drawn.
+  /// The simulated times of all labels, sends and arrivals in the diagram.
   var drawnTimes: [UInt64] {
     let messages: [MessageView] = messages
     let arrivals: [Int] = messages.filter { $0.status == .received }.compactMap(\.endedIn)

@@ -29,12 +29,12 @@ public enum Ink: String, Hashable, Sendable, CaseIterable {
 extension MessageView.Content {
   var ink: Ink { Ink(purpose, isRival: isRival) }
 
-  /// `append x, index 2`
+  /// The message's summary followed by its detail, such as `append x, index 2`.
   var fullText: String { detail.isEmpty ? summary : "\(summary), \(detail)" }
 }
 
 extension SequenceNote.Kind {
-  /// The same marks as in the terminal.
+  /// The symbol and colour for this kind of note. The symbols match those in the terminal's sequence diagram.
   var look: (mark: String, ink: Ink) {
     switch self {
     case .request: ("+", .text)

@@ -3,7 +3,7 @@
 /// The scale is uniform except at breaks, which shorten a long pause or make room for a burst of labels.
 public struct TimeAxis: Hashable, Sendable {
   public struct Point: Hashable, Sendable {
-    /// Microseconds.
+    /// The simulated time, in microseconds.
     public var time: UInt64
     public var y: Int
     /// Whether the stretch between the previous point and this one is not to scale.
@@ -12,15 +12,15 @@ public struct TimeAxis: Hashable, Sendable {
     public var label: String?
   }
 
-  /// The height of a typical message.
+  /// The vertical distance, in pixels, that represents a typical message latency.
   static let delayHeight: Int = 72
   static let lineHeight: Int = 17
   private static let top: Int = 16
   private static let breakHeight: Int = 44
-  /// How far below its time a label may be pushed before the axis is stretched.
+  /// How many pixels a label may be pushed below its position on the axis before the axis is stretched to make room.
   private static let driftMax: Int = 102
 
-  /// In ascending order.
+  /// The points on the axis, in ascending order of time.
   public private(set) var points: [Point] = []
   public private(set) var height: Int = 0
   private var positions: [UInt64: Int] = [:]
@@ -28,7 +28,7 @@ public struct TimeAxis: Hashable, Sendable {
   /// - Parameters:
   ///   - times: The times that need a position.
   ///   - labelTimes: For each diagram on this axis, the times of its labels.
-  ///   - delay: The duration of a typical message.
+  ///   - delay: The latency of a typical message.
   ///   - origin: The time that is labelled 0 ms.
   init(times: Set<UInt64>, labelTimes: [[UInt64]], delay: UInt64, origin: UInt64) {
     let labelCounts: [[UInt64: Int]] = labelTimes.map { Dictionary($0.map { ($0, 1) }, uniquingKeysWith: +) }
@@ -59,6 +59,6 @@ public struct TimeAxis: Hashable, Sendable {
     height = max((points.last?.y ?? 0) + Self.delayHeight * 2 / 3, labelBottoms.max() ?? 0) + Self.top
   }
 
-  /// The position of one of the times that the axis was made for.
+  /// Returns the vertical position of a time, which must be one of the times passed to the initializer.
   func y(at time: UInt64) -> Int { positions[time] ?? Self.top }
 }

@@ -12,7 +12,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var isLeader: Bool
   }
 
-  /// One message. If it never arrives, the line ends halfway.
+  /// The arrow for one message. If the message never arrives, the arrow stops short of the receiver.
   public struct Arrow: Hashable, Sendable {
     public var x1: Int
     public var y1: Int
@@ -33,7 +33,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var event: Int
   }
 
-  /// The full description of a row of the terminal's diagram, to the right of the lanes.
+  /// The text that describes a note or a group of messages. It is drawn to the right of the nodes' vertical lines.
   public struct Label: Hashable, Sendable {
     /// The vertical position of the label's time. `textY` is further down if earlier labels are in the way.
     public var y: Int
@@ -41,28 +41,28 @@ public struct TimeDiagram: Hashable, Sendable {
     public var ink: Ink
     public var text: String
     public var event: Int
-    /// This and the next three fields describe messages: the delay (`delay 2`), the senders and receivers, the name of the message kind,
-    /// and the event that sent the last message.
+    /// For a group of messages, the number of message delays so far, such as `delay 2`. The next three fields hold the senders and
+    /// receivers, the message kind, and the event that sent the last message.
     public var delay: String = ""
     public var route: String = ""
     public var kind: String = ""
     public var lastEvent: Int = 0
-    /// For a note at a node, the note's symbol. `markX` is the position of the node's lane.
+    /// The symbol for a note about a node. It is drawn on that node's vertical line, at `markX`.
     public var mark: String = ""
     public var markX: Int = 0
   }
 
-  /// A stretch of a lane in which the node is down or has not joined.
+  /// A section of a node's vertical line during which the node is down or has not joined yet.
   public struct Outage: Hashable, Sendable {
     public var x: Int
     public var y1: Int
     public var y2: Int
   }
 
-  /// The width of the time labels.
+  /// The width of the left margin that holds the time labels, in pixels.
   public static let gutter: Int = 76
   private static let laneWidth: Int = 66
-  /// The advance of a character at the labels' font size.
+  /// The width of one character in the labels' font, in pixels.
   private static let characterWidth: Double = 7.3
 
   public let axis: TimeAxis
@@ -79,13 +79,13 @@ public struct TimeDiagram: Hashable, Sendable {
     return labelX + Int(Double(max(lengths.max() ?? 0, 40)) * Self.characterWidth) + 8
   }
 
-  /// The messages that were sent from event `first` up to the cursor.
+  /// Lays out the messages that were sent from event `first` up to the cursor.
   public init(_ run: Run, from first: Int, names: MessageNames) {
     let source: DiagramSource = DiagramSource(run, from: first)
     self.init(source, axis: Self.axis(for: [source], origin: 0), names: names)
   }
 
-  /// An axis on which several diagrams can be compared.
+  /// Builds one time axis for several diagrams, so that they can be compared side by side.
   static func axis(for sources: [DiagramSource], origin: UInt64) -> TimeAxis {
     let durations: [UInt64] = sources.flatMap(\.durations).filter { $0 > 0 }.sorted()
     return TimeAxis(

@@ -3,9 +3,9 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// Finds the log indexes whose cells may have changed, so that a page can show whole logs without rebuilding them at every event.
+/// Tracks the log indexes whose appearance may have changed, so that the web page export doesn't have to rebuild whole logs at every event.
 struct LogChanges {
-  /// What determines the cells of a node, apart from the contents of its log.
+  /// The parts of a node's state, other than its entries, that affect how its log is drawn.
   private struct NodeSummary {
     struct Slot: Hashable {
       let index: LogIndex
@@ -38,12 +38,13 @@ struct LogChanges {
     }
   }
 
-  /// After a violation, this many of the most recent indexes always count as changed, because a violation can mark several cells.
+  /// After a safety violation, this many of the most recent indexes always count as changed, because a violation can highlight several
+  /// entries.
   private static let violationIndexCount: LogIndex = 24
 
   private var nodes: [NodeSummary] = []
   private var lastCommitted: LogIndex = 0
-  /// A recording can start at a very high index. Whatever every node had compacted by then is left out.
+  /// The lowest index to export. A recording can start at a very high index, so indexes that every node had already compacted are skipped.
   private var firstIndex: LogIndex = .max
   private var faultCount: Int = 0
   private var changed: ClosedRange<LogIndex>?
@@ -51,13 +52,13 @@ struct LogChanges {
   /// Whether any node had a self-approved entry at the last call of ``take(from:)``.
   var hasSlots: Bool { nodes.contains { !$0.slots.isEmpty } }
 
-  /// Call this for every event.
+  /// Records the indexes that an event modified. It must be called for every event.
   mutating func add(_ record: EventRecord) {
     for entry in record.touched { include(entry.index) }
     if case .recorded(let step) = record.input, case .begins = step.event { include(between: 0, .max) }
   }
 
-  /// A range that covers every change since the last call. It may extend beyond the end of the logs.
+  /// Returns a range of indexes that covers every change since the last call. It may extend beyond the end of the logs.
   mutating func take(from run: Run) -> ClosedRange<LogIndex>? {
     let cluster: Cluster = run.cluster
     let current: [NodeSummary] = cluster.nodes.map(NodeSummary.init)
@@ -66,7 +67,8 @@ struct LogChanges {
     include(between: lastCommitted, cluster.commits.lastIndex)
     for (old, new) in zip(nodes, current) {
       compare(old, new)
-      // Uncommitted cells are compared with the leader's log. Committed ones matter too once safety is broken.
+      // Conflicts are drawn relative to the leader's log, so a new leader affects all uncommitted indexes. After a safety violation, it
+      // affects committed ones too.
       if old.leaderTerm != new.leaderTerm { include(between: cluster.violations.isEmpty ? lastCommitted : 0, .max) }
     }
     if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }
@@ -97,7 +99,7 @@ struct LogChanges {
     changed = min(changed?.lowerBound ?? index, index)...max(changed?.upperBound ?? index, index)
   }
 
-  /// Marks the indexes in `(min, max]` of the two boundaries as changed.
+  /// Marks the indexes between two bounds as changed, excluding the lower bound and including the higher one.
   private mutating func include(between one: LogIndex, _ other: LogIndex) {
     guard one != other else { return }
     include(min(one, other) + 1)

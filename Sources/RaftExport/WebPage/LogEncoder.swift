@@ -10,11 +10,11 @@ struct LogEncoder {
   private struct Version {
     let event: Int
     let column: LogColumn
-    /// For each node, a position in ``cells``.
+    /// Each node's log cell at this index, as a position in ``cells``.
     let cells: [Int]
   }
 
-  /// The number of indexes at the start whose entries are unknown.
+  /// The number of leading log indexes whose entries are not included in the page.
   private let base: LogIndex
   /// The versions of each index, oldest first.
   private var versions: [LogIndex: [Version]] = [:]
@@ -23,7 +23,7 @@ struct LogEncoder {
 
   init(base: LogIndex = 0) { self.base = base }
 
-  /// Records those of the view's indexes that have changed.
+  /// Records a new version of each log index in the view that has changed.
   mutating func add(_ view: ClusterView, event: Int) {
     for (offset, column) in view.columns.enumerated() {
       let latest: Version? = versions[column.index]?.last
@@ -32,9 +32,10 @@ struct LogEncoder {
     }
   }
 
-  /// `logs` has a list of `[event, track, delays, cells]` for each index from `firstIndex` on, and `cells` has the distinct cells.
+  /// The JSON members that describe the logs. For each index from `firstIndex` on, `logs` has a list of `[event, track, delays, cells]`
+  /// versions. `cells` lists each distinct log cell once.
   var members: [(String, String)] {
-    // Values are shortened together, so that each has one label throughout the run.
+    // Abbreviate all values at once, so that each value keeps the same label throughout the run.
     let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)
     let first: LogIndex = versions.keys.min() ?? 1
     let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }

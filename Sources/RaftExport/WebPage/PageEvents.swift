@@ -9,8 +9,8 @@ import TextFormats
 struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// A view costs more with every message in flight. Above this many, only some events get one. The others keep their own
-  /// lines, and the page says which event its pictures show.
+  /// Building a view of the cluster gets slower with every message in flight. Above this many messages, only some events get a view. The
+  /// others show their text with the latest view, and the page says which event that view is from.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
@@ -19,10 +19,11 @@ struct PageEvents {
   private var logChanges: LogChanges = LogChanges()
   private var history: MessageHistory = MessageHistory()
   private var lastShown: Int = 0
-  /// The rows of the last view, if it had nothing in flight but heartbeats and no undecided value.
+  /// The sequence diagram rows of the last view, cached for reuse. Nil unless only heartbeats were in flight and no fast vote was
+  /// undecided.
   private var restingRows: [SequenceRow]?
 
-  /// The members of the page's data that describe the run.
+  /// Returns the JSON members that describe the run in the page's data.
   ///
   /// - Parameter required: Events that get a view however busy the network is.
   static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
@@ -63,7 +64,8 @@ struct PageEvents {
     if isRoutine { members.append(("routine", "true")) }
     if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
-    // The interval grows faster than the cost of a view, so the cost per event stays bounded.
+    // Under load, build a view only every few events. The interval grows quadratically with the load, so the average cost per event stays
+    // bounded.
     let load: Int = run.cluster.waitingCount / Self.busyMessageCount
     let distance: Int = record.number - lastShown
     if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
@@ -73,7 +75,7 @@ struct PageEvents {
   private mutating func view(isRoutine: Bool) -> String {
     lastShown = run.cursor
     let isIdle: Bool = run.cluster.network.messages.allSatisfy(\.isHeartbeat)
-    // Most events of a long run are heartbeats, which leave the finished rows as they are.
+    // Most events of a long run are heartbeats, which don't change the sequence diagram, so reuse its rows.
     let kept: [SequenceRow]? = isRoutine && isIdle ? restingRows : nil
     let last: LogIndex = max(run.indexLast, 1)
     let changed: ClosedRange<LogIndex>? = logChanges.take(from: run)
@@ -82,7 +84,7 @@ struct PageEvents {
     if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
-    // The history is needed to distinguish competing values.
+    // Don't cache the rows while a fast vote is undecided, because the message history is needed to tell competing values apart.
     let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
     let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
@@ -91,7 +93,7 @@ struct PageEvents {
     return encoder.changes(in: view, headline: headline)
   }
 
-  /// Drops the history that has scrolled out of view, because every later view would pay for it.
+  /// Drops the history that has scrolled out of view, because it would slow down every later view.
   private mutating func forgetMessages(before rows: [SequenceRow]) {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
     guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
@@ -100,7 +102,7 @@ struct PageEvents {
     history.trim(toMessageCount: max(count + 1, Self.rowCount))
   }
 
-  /// The latest rows, and earlier ones that are still pending.
+  /// Returns the most recent rows of the sequence diagram, plus earlier rows whose messages are still in flight.
   private static func visible(_ rows: [SequenceRow]) -> [SequenceRow] {
     let earlier: [SequenceRow] = rows.dropLast(rowCount).filter(\.isPending)
     return Array(earlier.prefix(pendingRowCountMax - rowCount)) + Array(rows.suffix(rowCount))

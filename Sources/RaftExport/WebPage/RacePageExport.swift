@@ -6,9 +6,10 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// Writes a race as a self-contained web page: a pair of bars per proposal, and the messages of both lanes on one time axis.
+/// Exports a race between the fast track and classic Raft as a self-contained web page. It shows two latency bars per proposal, and the
+/// messages of both clusters on one time axis.
 public enum RacePageExport {
-  /// The page starts at the first proposal.
+  /// Returns the page's HTML. Its time axis starts at the first proposal.
   public static func text(of race: Race, title: String, names: MessageNames = .etcd) -> String {
     let rows: [RaceRow] = race.rows
     let start: UInt64 = rows.first?.proposedAt ?? 0

@@ -22,7 +22,7 @@ struct ViewEncoder {
 
   init(names: MessageNames) { self.names = names }
 
-  /// An object with the members that differ from those of the previous view.
+  /// Encodes a view as a JSON object that has only the members that changed since the previous view.
   mutating func changes(in view: ClusterView, headline: Headline) -> String {
     let pending: [Int] = [MessageView.Status.inFlight, .held, .blocked].map { status in view.messages.count { $0.status == status } }
     var members: [(String, String)] = [
@@ -37,7 +37,7 @@ struct ViewEncoder {
     return JSONText.object(members.filter { previousMembers.updateValue($0.1, forKey: $0.0) != $0.1 })
   }
 
-  /// The position of a part as a JSON number.
+  /// Adds a JSON value to ``parts`` unless it is already there, and returns its position as a JSON number.
   private mutating func part(_ json: String) -> String {
     let key: [UInt8] = Array(json.utf8)
     if let position = positions[key] { return String(position) }
@@ -63,7 +63,7 @@ struct ViewEncoder {
   }
 
   private mutating func rows(of view: ClusterView) -> String {
-    // A row's route depends on the number of nodes.
+    // Discard the cached rows if the number of nodes changed, because that affects how a row names its senders and receivers.
     let known: [SequenceRow: String] = view.nodes.count == previous?.nodes.count ? recentRows : [:]
     let references: [String] = view.sequence.map { known[$0] ?? part(json(of: $0, in: view)) }
     recentRows = Dictionary(zip(view.sequence, references)) { first, _ in first }

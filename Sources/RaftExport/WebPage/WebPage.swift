@@ -1,6 +1,6 @@
 import TextFormats
 
-/// A kind of page. All pages share the outer document, the style sheet and the script that draws the pictures.
+/// A template for an exported web page. All pages share the outer HTML, the style sheet and the drawing code in pictures.js.
 struct WebPage: Sendable {
   static let run: WebPage = WebPage(body: PackageResources.run_page_html, script: PackageResources.run_page_js)
   static let race: WebPage = WebPage(body: PackageResources.race_page_html, script: PackageResources.race_page_js)

@@ -4,9 +4,9 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// Writes a run or a lesson as a self-contained web page that steps through the same pictures as the terminal.
+/// Writes a run or a lesson as a self-contained web page that steps through the events and shows the same panes as the terminal.
 public enum WebPageExport {
-  /// The page opens at the run's cursor, or at the first election if the cursor is at the start.
+  /// Exports a run. The page opens at the run's cursor, or at the first election if the cursor is at the start.
   ///
   /// - Parameter title: Defaults to the cluster's settings.
   /// - Complexity: Linear in the number of events.
@@ -16,7 +16,7 @@ public enum WebPageExport {
     return WebPage.run.text(title: title ?? run.settings.line, data: JSONText.object(members + [("start", "\(start)")]))
   }
 
-  /// The page shows the lesson's text and questions next to its run.
+  /// Exports a lesson. The page shows the lesson's text and questions next to the cluster.
   public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
     let members: [(String, String)] = PageEvents.members(of: lesson.run, showing: Set(lesson.stops.map(\.event)), names: names)
     let stops: String = names.render { lesson.stops.jsonArray(json(of:)) }

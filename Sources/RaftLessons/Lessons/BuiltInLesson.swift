@@ -4,7 +4,7 @@ import RaftSession
 public struct BuiltInLesson: Hashable, Sendable {
   /// The name on the command line, such as `leader-election`.
   public var name: String
-  /// The contents of its file.
+  /// The contents of the lesson file.
   public var text: String
 
   private init(_ name: String, _ bytes: [UInt8]) {

@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A scenario with pages of text, questions, and claims that are checked by running it.
+/// An interactive lesson: a scenario with pages of text and questions. Statements in the text are checked by running the scenario.
 public struct Lesson: Hashable, Sendable {
   public struct Page: Hashable, Sendable {
     public var line: Int
@@ -34,11 +34,11 @@ public struct Lesson: Hashable, Sendable {
   public struct Span: Hashable, Sendable {
     public var line: Int
     public var text: String
-    /// If set, `text` must be the answer to this query.
+    /// A query about the cluster whose answer must match `text`. Nil for plain text.
     public var claim: LessonQuery?
   }
 
-  /// The first comment.
+  /// The title, taken from the first comment in the lesson file.
   public var title: String
   /// A one-line summary of what the reader learns.
   public var teaches: String
@@ -47,7 +47,7 @@ public struct Lesson: Hashable, Sendable {
   /// Likely mistakes that the parser found.
   public var warnings: [FileWarning] = []
 
-  /// The number of claims in text, expectations and questions.
+  /// The number of statements that running the lesson checks, in its text, expectations and questions.
   public var claimCount: Int {
     pages.flatMap(\.items).reduce(0) { count, item in
       switch item {
@@ -64,18 +64,18 @@ public struct Lesson: Hashable, Sendable {
 public struct LessonQuestion: Hashable, Sendable {
   public struct Option: Hashable, Sendable {
     public var text: String
-    /// Verified by running the lesson.
+    /// Whether this is the correct answer. Running the lesson verifies it.
     public var isRight: Bool
   }
 
   public var line: Int
   public var text: String
-  /// Evaluated at the next paragraph or question, to verify the options.
+  /// The query that determines the correct option. It is evaluated when the lesson reaches its next paragraph or question.
   public var query: LessonQuery
-  /// In file order.
+  /// The possible answers, in the order of the lesson file.
   public var options: [Option]
   /// Whether the reader answers by selecting a node. The options are then the nodes, and the run determines the right one.
   public var isPointedAt = false
-  /// The claims inside ``text``. They are checked where the question is asked.
+  /// The checked statements inside ``text``. They are evaluated at the point where the question is asked.
   public var claims: [Lesson.Span] = []
 }

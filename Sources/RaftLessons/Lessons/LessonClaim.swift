@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import TextFormats
 
-/// Compares what a lesson claims with the answer from its run.
+/// Compares a statement in a lesson's text with the value that running the lesson produced.
 ///
 /// Letter case and quotes do not matter. Small numbers may be words, nodes may be listed in any style, and logs and no-ops may be written
 /// as the screen shows them.
@@ -20,7 +20,7 @@ enum LessonClaim {
     return normal(claimed) == normal(answer) || isQuoted && normal(String(scalars.dropFirst().dropLast())) == normal(answer)
   }
 
-  /// The nodes of a list such as `S1, S2, and S4` or `S2-S5`. Nil if the text is anything else.
+  /// Parses a list of nodes such as `S1, S2, and S4` or `S2-S5`. Returns nil if the text is anything else.
   static func nodes(in text: String, acceptingNumbers: Bool = false) -> Set<NodeID>? {
     let words: [String] = Keyword.folded(text).unicodeScalars.split { $0 == "," || SourceText.isSpace($0) }.map { String($0) }
     let nodes: [NodeID?] = words.filter { $0 != "and" && $0 != "&" }.flatMap { (word: String) -> [NodeID?] in

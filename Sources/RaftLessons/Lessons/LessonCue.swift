@@ -10,12 +10,12 @@ public enum LessonPaneChoice: String, Hashable, Sendable, CaseIterable {
   case messages, votes, events
 }
 
-/// A `show` or `point` line. It applies to the text or question that follows it.
+/// A `show` or `point` line in a lesson, which selects a pane or highlights something for the text or question that follows.
 public struct LessonCue: Hashable, Sendable {
   enum Target: Hashable, Sendable {
     case pane(LessonPaneChoice)
     case node(NodeSelector)
-    /// The entry at an index, on one node or on all that have one.
+    /// The entry at an index on the given node or, if the node is nil, on every node that has one.
     case entry(NodeSelector?, LogIndex)
     case messages(MessagePattern)
   }
@@ -23,7 +23,7 @@ public struct LessonCue: Hashable, Sendable {
   var line: Int
   var target: Target
 
-  /// Parses the rest of `show votes`.
+  /// Parses the arguments of a `show` line, such as `show votes`.
   static func show(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
     var reader: TokenReader = TokenReader(try Token.words(of: text))
     guard let pane = LessonPaneChoice.allCases.first(where: { reader.take($0.rawValue) }) else {
@@ -33,7 +33,7 @@ public struct LessonCue: Hashable, Sendable {
     return LessonCue(line: line, target: .pane(pane))
   }
 
-  /// Parses the rest of `point S2`, `point S2 index 3`, `point index 3` or `point messages MsgVote from 2`.
+  /// Parses the arguments of a `point` line, such as `point S2`, `point S2 index 3` or `point messages MsgVote from 2`.
   static func point(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
     var reader: TokenReader = TokenReader(try Token.words(of: text))
     _ = reader.take("at")

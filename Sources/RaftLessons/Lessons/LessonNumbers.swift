@@ -2,7 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// A heuristic check of a lesson's prose outside its claims. Its findings are only warnings.
+/// Heuristically checks the numbers and names in a lesson's prose that no `{TEXT|QUERY}` claim covers. It produces only warnings.
 ///
 /// It understands node names, indexes, terms, values at indexes, group sizes (`two of five`) and sums. Any other number must appear in a
 /// nearby command or claim. Text may describe the past, so every value that an index has held counts.
@@ -13,7 +13,8 @@ struct LessonNumbers {
   private var nodeNames: Set<String> = []
   private var groupSizes: Set<Int> = []
   private var lastIndex: LogIndex = 0
-  /// For each node, the committed prefix that was already read. Skipping it keeps a long lesson linear.
+  /// For each node, the end of the committed prefix that has already been scanned. Skipping that prefix keeps the check linear in the
+  /// lesson's length.
   private var scanned: [NodeID: LogIndex] = [:]
 
   /// - Parameter commands: All commands of the lesson, because text may mention nodes that join later.
@@ -41,7 +42,7 @@ struct LessonNumbers {
     }
   }
 
-  /// The first statement that doesn't fit the run, or nil.
+  /// Describes the first statement in the text that doesn't match the run, or returns nil if there is none.
   ///
   /// - Parameter sources: The commands and claims near the text.
   func problem(in text: String, beside sources: [String]) -> String? {
@@ -79,7 +80,7 @@ struct LessonNumbers {
     return "the text has ‘\(value)’ at index \(index), but that index only held \(seen.sorted().joined(separator: ", "))"
   }
 
-  /// Flags `two of six` if no group has six members.
+  /// Reports a phrase such as `two of six` if no group of nodes (voters, live nodes, a quorum) has that size.
   private func groupProblem(at position: Int, in words: [LessonWord], _ known: Set<Int>) -> String? {
     guard words[position].text == "of", position > 0, !words[position - 1].endsClause, position + 1 < words.count,
       let part = words[position - 1].number,
@@ -90,7 +91,7 @@ struct LessonNumbers {
   }
 }
 
-/// Sums in a lesson's sentences: `4 + 5 − 6 = 3`.
+/// Checks arithmetic in a lesson's text, such as `4 + 5 − 6 = 3`.
 enum LessonSum {
   /// Whether the word is part of a correct sum.
   static func holds(at position: Int, in words: [LessonWord]) -> Bool {

@@ -36,7 +36,7 @@ struct LessonParser {
 
   private var lesson: Lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
   private var commands: CommandReader = CommandReader()
-  /// Whether the previous line was text, which the next line of text continues.
+  /// Whether the previous line was paragraph text, so that another text line continues the same paragraph.
   private var isInParagraph: Bool = false
   /// The line being read or checked.
   private(set) var lineNumber: Int = 0
@@ -47,7 +47,8 @@ struct LessonParser {
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
-    // Editors turn the hyphen of an option into a dash or a bullet. Elsewhere, `*` may precede a command.
+    // Editors may replace the `-` that starts a wrong answer with a dash or a bullet, so accept those too. `*` counts as a bullet only
+    // after a question, because it can also precede a command.
     var isAfterQuestion: Bool { if case .question? = lesson.pages.last?.items.last { true } else { false } }
     let isBullet: Bool = line.first == "•" || line.first == "*" && isAfterQuestion && (try? Command.parse(rawLine)) == nil
     let marker: Unicode.Scalar? = isBullet ? "-" : keyword.unicodeScalars.first
@@ -98,7 +99,7 @@ extension LessonParser {
     guard isInParagraph, case .paragraph(var paragraph)? = lesson.pages.last?.items.last else {
       return try add(.paragraph(Lesson.Paragraph(spans: spans)))
     }
-    // Removed first, so that appending does not copy the paragraph.
+    // Remove the paragraph from the page first, so that appending to it does not trigger a copy-on-write.
     lesson.pages[lesson.pages.count - 1].items.removeLast()
     paragraph.spans += [Lesson.Span(line: lineNumber, text: " ", claim: nil)] + spans
     try add(.paragraph(paragraph))
@@ -106,7 +107,8 @@ extension LessonParser {
 
   /// Splits `after {two|delays} message delays` into plain text and claims. `{{` and `}}`, or `\{` and `\}`, are literal braces.
   ///
-  /// - Parameter allowsBareBraces: Whether a brace that is not part of a claim is literal, as it has always been in questions.
+  /// - Parameter allowsBareBraces: Whether a brace that is not part of a claim is taken literally. Questions allow this for compatibility
+  ///   with existing lessons.
   private mutating func spans(of text: String, allowsBareBraces: Bool) throws(CommandSyntaxError) -> [Lesson.Span] {
     var spans: [Lesson.Span] = []
     var plain: String = ""
@@ -130,7 +132,7 @@ extension LessonParser {
     return plain.isEmpty ? spans : spans + [Lesson.Span(line: lineNumber, text: plain, claim: nil)]
   }
 
-  /// The positions of the bar and the closing brace, if the text after an opening brace is a claim.
+  /// Returns the positions of `|` and `}` if the text after an opening brace has the form `TEXT|QUERY}`.
   private static func claim(_ text: Scalars) -> (bar: Int, close: Int)? {
     guard let bar: Int = text.firstIndex(where: { $0 == "|" || $0 == "{" || $0 == "}" }), text[bar] == "|",
       let close: Int = firstUnquoted("}", in: text[bar...]), text[close - 1] != "\\"
@@ -138,7 +140,7 @@ extension LessonParser {
     return (bar, close)
   }
 
-  /// Finds a delimiter after a query, whose values may contain it in quotes.
+  /// Finds the delimiter that ends a query, skipping any occurrences inside quoted values.
   private static func firstUnquoted(_ delimiter: Unicode.Scalar, in text: Scalars) -> Int? {
     let closers: [Unicode.Scalar: Unicode.Scalar] = ["\"": "\"", "“": "”", "‘": "’"]
     var (index, closer): (Int, Unicode.Scalar?) = (text.startIndex, nil)
@@ -164,7 +166,8 @@ extension LessonParser {
     return query
   }
 
-  /// Text in which claims are not supported. Warns if it seems to contain one, since it would silently go unchecked.
+  /// Returns text from a place that doesn't support `{TEXT|QUERY}` claims. Warns if the text seems to contain one, since it would go
+  /// unchecked.
   private mutating func plainText(_ text: String) -> String {
     if (try? spans(of: text, allowsBareBraces: true))?.contains(where: { $0.claim != nil }) == true {
       warn("this claim is not checked; claims work only in text and in questions")

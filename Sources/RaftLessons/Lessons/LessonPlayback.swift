@@ -5,10 +5,10 @@ import RaftSimulation
 
 /// A lesson that has been run and checked, with the stops at which the reader pauses.
 ///
-/// The lesson is recorded on the run's first branch. Free play forks a new branch, so it never changes the lesson.
+/// The lesson is recorded on the run's first branch. The reader's own commands fork a new branch, so they never change the lesson.
 public struct LessonPlayback: Sendable {
   public let lesson: Lesson
-  /// The cursor is at the first stop.
+  /// The recorded run, with its cursor at the lesson's first pause.
   public private(set) var run: Run
   public private(set) var stops: [LessonStop] = []
   /// The number of claims that were checked.
@@ -16,7 +16,7 @@ public struct LessonPlayback: Sendable {
 
   private let file: String
   private var pending: LessonQuestion?
-  /// Statements outside any claim that do not fit the run. Empty unless `checksProse` was set.
+  /// Warnings about unchecked prose that seems to contradict the run. Empty unless `checksProse` was set.
   public private(set) var proseWarnings: [FileWarning] = []
   private var numbers: LessonNumbers?
   private let expectedViolations: Set<String>
@@ -35,7 +35,7 @@ public struct LessonPlayback: Sendable {
     run.seek(to: stops.first?.event ?? 0)
   }
 
-  /// The last stop at or before an event of the lesson's branch.
+  /// Returns the position in ``stops`` of the last pause at or before an event of the lesson's branch.
   public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
 }
 
@@ -120,7 +120,7 @@ extension LessonPlayback {
 
   private func agrees(_ text: String, with answer: String, to query: LessonQuery) -> Bool {
     if LessonClaim.agrees(text, with: answer) { return true }
-    // A log may also be in the screen's notation.
+    // The lesson may also write a log in the notation that the screen uses.
     guard case .log(let node) = query, case .holds = run.check(.log(node, text)) else { return false }
     return true
   }
@@ -147,7 +147,7 @@ extension LessonPlayback {
     claimCount += 1
   }
 
-  /// Marks the node that answers the question.
+  /// For a question that is answered by selecting a node, marks that node's option as correct.
   private mutating func takeAnswer(_ answer: String, to question: LessonQuestion) throws(ScenarioFailure) {
     guard let right = question.options.firstIndex(where: { $0.text == answer }), let stop = stops.indices.last else {
       throw failure(

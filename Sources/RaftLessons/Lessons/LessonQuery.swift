@@ -5,72 +5,72 @@ import RaftSimulation
 
 /// A query about the cluster. Its short answer is compared with a lesson's text.
 public enum LessonQuery: Hashable, Sendable {
-  /// `leader`: `S1` or `nobody`
+  /// `leader`: the leader's name, such as `S1`, or `nobody`
   case leader
-  /// `term NODE`
+  /// `term NODE`: the node's current term
   case term(NodeSelector)
   /// `role NODE`: `leader`, `candidate`, `follower` …
   case role(NodeSelector)
   /// `state NODE`: `up` or `down`
   case state(NodeSelector)
-  /// `log NODE`, in the form of a log matrix
+  /// `log NODE`: the node's log, such as `[·1]= [x1]`
   case log(NodeSelector)
-  /// `slot NODE INDEX`: the self-approved value there, or `nothing`
+  /// `slot NODE INDEX`: the self-approved value in the node's slot at that index, or `nothing`
   case slot(NodeSelector, LogIndex)
-  /// `held NODE INDEX`: the value there, self-approved or leader-approved, or `nothing`
+  /// `held NODE INDEX`: the value in the node's log or slot at that index, or `nothing`
   case held(NodeSelector, LogIndex)
-  /// `holders INDEX VALUE`: the live nodes that hold the value there: `S1, S2 and S4`, or `nobody`
+  /// `holders INDEX VALUE`: the live nodes that have the value at that index, such as `S1, S2 and S4`, or `nobody`
   case holders(LogIndex, String)
-  /// `committed INDEX`: the value, or `nothing`
+  /// `committed INDEX`: the value committed at that index, or `nothing`
   case committed(LogIndex)
-  /// `track INDEX`: `fast`, `classic`, or `none`
+  /// `track INDEX`: the track that committed the index (`fast` or `classic`), or `none`
   case track(LogIndex)
   /// `aware INDEX`: the live nodes that know that the index is committed
   case aware(LogIndex)
-  /// `index VALUE`: where the value is committed, or `nowhere`
+  /// `index VALUE`: the index at which the value is committed, or `nowhere`
   case index(String)
   /// `commit NODE`: the highest index that the node knows to be committed, on either track
   case commit(NodeSelector)
-  /// `applied NODE`
+  /// `applied NODE`: the node's applied index
   case applied(NodeSelector)
-  /// `frontiers NODE`: the commit index as in the log matrix: `6`, or `6+1` when one more index is committed on the fast track only
+  /// `frontiers NODE`: the node's classic commit index, such as `6`, or `6+1` if one more index is committed on the fast track only
   case frontiers(NodeSelector)
   /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
   /// `timer NODE`: the ticks until the node's election timeout, or `none` if it leads or is down
   case timer(NodeSelector)
-  /// `delays` and `delays everywhere`, of the newest proposal
+  /// `delays [everywhere]`: the message delays until the leader (or every live node) knew that the newest proposal was committed
   case delays(isEverywhere: Bool)
-  /// `messages [KIND] [INDEX] [from NODE] [to NODE]`: how many are in flight
+  /// `messages [KIND] [INDEX] [from NODE] [to NODE]`: the number of matching messages in flight
   case messages(MessagePattern)
-  /// `quorum classic|fast [of COUNT]`
+  /// `quorum classic|fast [of COUNT]`: the quorum size for the current voters, or for `COUNT` voters
   case quorum(CommitTrack, voters: Int?)
   /// `voters`: the number of voters
   case voters
   /// `members voters|learners|outgoing`: a list such as `S1, S2 and S4`, or `nobody`
   case members(MemberKind)
-  /// `votes INDEX [VALUE]`: how many the leader has counted
+  /// `votes INDEX [VALUE]`: the number of fast votes that the leader has counted at that index
   case votes(LogIndex, String?)
-  /// `grants`: the votes that the latest candidate has received
+  /// `grants`: the number of votes that the latest candidate has received
   case grants
-  /// `reports INDEX VALUE`: how many of those voters reported the value
+  /// `reports INDEX VALUE`: how many of the latest candidate's voters reported the value at that index
   case reports(LogIndex, String)
-  /// `majority`: a strict majority of those votes
+  /// `majority`: the size of a majority of the votes that the latest candidate has received
   case majority
-  /// `recovered INDEX`: the value that the new leader chose, or `nothing`
+  /// `recovered INDEX`: the value that the new leader recovered at that index, or `nothing`
   case recovered(LogIndex)
   /// `fast-track`: `open` or `closed`
   case fastTrack
   /// `broken`: the safety properties that were broken, or `none`
   case broken
-  /// `value NODE KEY`: what the application stores, or `nothing`
+  /// `value NODE KEY`: the key's value in the node's store, or `nothing`
   case value(NodeSelector, String)
-  /// `read NODE KEY`: what the node last answered, or `nothing`
+  /// `read NODE KEY`: the result of the node's last read of the key, or `nothing`
   case read(NodeSelector, String)
 }
 
 extension LessonQuery {
-  /// Whether the answer is a node, or several.
+  /// Whether the query's answer is a node or a list of nodes.
   var namesNodes: Bool {
     switch self {
     case .leader, .holders, .aware, .members: true

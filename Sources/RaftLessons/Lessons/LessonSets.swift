@@ -7,13 +7,13 @@ import TextFormats
 public struct LessonSets: Hashable, Sendable {
   public struct Group: Hashable, Sendable {
     public var name: String
-    /// Determines the nodes. Nil if the lesson lists them.
+    /// The query that determines the group's nodes. Nil if the lesson lists the nodes explicitly.
     var query: LessonQuery?
     public var nodes: Set<NodeID>
   }
 
   public var groups: [Group]
-  /// One column each.
+  /// All nodes of the cluster. The diagram has one column per node.
   public var nodes: [NodeID] = []
 
   private static let columnWidth = 4
@@ -21,7 +21,7 @@ public struct LessonSets: Hashable, Sendable {
   /// The nodes that are in every group.
   public var shared: Set<NodeID> { groups.dropFirst().reduce(groups.first?.nodes ?? []) { $0.intersection($1.nodes) } }
 
-  /// A header, a row per group, and a row for the intersection.
+  /// The diagram as lines of text: a header, one row per group, and a row for the intersection.
   public var lines: [String] {
     let last = groups.count == 2 ? "in both" : "in all"
     let width = (groups.map(\.name.count) + [last.count]).max() ?? 0
@@ -30,7 +30,7 @@ public struct LessonSets: Hashable, Sendable {
     return [Self.padded("", to: width + 2) + names] + rows + [Self.padded(last, to: width + 2) + (shared.isEmpty ? "nobody" : bar(shared))]
   }
 
-  /// A block per member. Adjacent blocks join.
+  /// Draws one row of the diagram, with a solid block under each member. The blocks of adjacent members are joined.
   private func bar(_ members: Set<NodeID>) -> String {
     nodes.enumerated().map { position, node in
       guard members.contains(node) else { return Self.padded("", to: Self.columnWidth) }

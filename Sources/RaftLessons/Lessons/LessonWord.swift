@@ -5,11 +5,11 @@ struct LessonWord {
     case index, indexes, term, figure
   }
 
-  /// Lowercased, without surrounding punctuation.
+  /// The word in lower case, without surrounding punctuation.
   let text: String
-  /// `x` for `‘x’`.
+  /// If the word is a quoted value such as `‘x’`, the value without its quotes.
   let value: String?
-  /// `S3` for `S3` or `S3's`.
+  /// If the word names a node, as in `S3` or `S3's`, the node's name.
   let nodeName: String?
   let endsSentence: Bool
   let endsClause: Bool
@@ -34,12 +34,12 @@ struct LessonWord {
     endsClause = endsSentence || raw.hasSuffix(",")
   }
 
-  /// Its value, if it is in digits or a word up to twelve.
+  /// The word's numeric value, if it is written in digits or is a number word up to twelve.
   var number: Int? { Int(text) ?? Self.smallNumbers.firstIndex(of: text) }
   var isInDigits: Bool { text.first?.isNumber == true && Int(text) != nil }
-  /// Every number in it: 2 and 4 in `2>4`.
+  /// All numbers in the word. For example, `2>4` contains 2 and 4.
   var numbers: [Int] { number.map { [$0] } ?? text.split(whereSeparator: { !$0.isNumber }).compactMap { Int($0) } }
-  /// Whether it can come between a subject and its number: `indexes 3 and 4`, `the next index is 5`.
+  /// Whether the word can link a noun to a number, like `and` in `indexes 3 and 4` or `is` in `the next index is 5`.
   var joins: Bool { ["and", "or", "to", "is", "was"].contains(text) }
 
   var subject: Subject? {

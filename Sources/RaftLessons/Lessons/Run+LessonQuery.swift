@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// The answer at the cursor.
+  /// Evaluates a lesson's query against the cluster at the cursor.
   ///
   /// - Throws: ``CommandFailure`` if the query names a node that does not exist, or the leader when there is none.
   public func answer(_ query: LessonQuery) throws(CommandFailure) -> String {
@@ -140,7 +140,7 @@ extension MembershipView {
 }
 
 extension Run {
-  /// Writes the logs in a paragraph as the screen draws them. Authors type `[x1]`, and readers see `[x t1]`.
+  /// Rewrites the logs quoted in a paragraph in the notation that the screen uses. For example, an author's `[x1]` becomes `[x t1]`.
   func typeset(_ paragraph: Lesson.Paragraph) -> Lesson.Paragraph {
     var paragraph = paragraph
     for (position, span) in paragraph.spans.enumerated() {

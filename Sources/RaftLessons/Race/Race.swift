@@ -4,12 +4,13 @@ import RaftSimulation
 
 /// Runs the same seed, network and proposals with and without the fast track, side by side.
 ///
-/// Events happen in order of simulated time across both lanes, and user actions apply to both. Random draws are keyed by link and
-/// position, so both lanes see the same network even though they send different messages.
+/// Each of the two clusters is called a lane. Their events are interleaved in order of simulated time, and user actions apply to both.
+/// Random choices depend only on the link and on how many messages it has carried, so both lanes see the same network even though they send
+/// different messages.
 public struct Race: Sendable {
   private var fastLane: RaceLane
   private var classicLane: RaceLane
-  /// The number of user actions so far. It pairs proposals across lanes, whose request IDs diverge after a retry.
+  /// The number of user actions so far. It identifies a proposal in both clusters, whose request IDs differ after a retry.
   private var actionCount: Int = 0
   /// Descriptions of the events that could not be copied from the original run.
   public private(set) var omissions: [String] = []
@@ -20,7 +21,8 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    // Use the library's default. Scenarios default to the paper's rule, which backs off for much longer.
+    // Use the library's default behavior under contention. Scenarios default to the Fast Raft paper's rule, which backs off for much
+    // longer.
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
@@ -33,12 +35,12 @@ public struct Race: Sendable {
   public var fast: Run { fastLane.run }
   /// The run without the fast track.
   public var classic: Run { classicLane.run }
-  /// The time that both lanes have reached, in microseconds.
+  /// The race's current simulated time, in microseconds.
   public var time: UInt64 { max(fast.cluster.time, classic.cluster.time) }
 }
 
 extension Race {
-  /// Applies the next event in whichever lane is due first, and returns that lane.
+  /// Applies the next event in whichever of the two clusters is due first, and returns that cluster's track.
   @discardableResult
   public mutating func playForward() -> CommitTrack {
     if fastLane.nextDue <= classicLane.nextDue {
@@ -49,12 +51,12 @@ extension Race {
     return .classic
   }
 
-  /// Plays both lanes up to a time in microseconds.
+  /// Runs both clusters up to a simulated time in microseconds.
   public mutating func play(until time: UInt64) {
     while min(fastLane.nextDue, classicLane.nextDue) <= time { playForward() }
   }
 
-  /// Plays until both lanes are idle, for at most `timeoutsMax` election timeouts.
+  /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
   public mutating func settle(timeoutsMax: Int = 40) {
     let end = time + UInt64(timeoutsMax * fast.settings.electionTicks) * fast.settings.tickMicroseconds
     while !isAtRest && min(fastLane.nextDue, classicLane.nextDue) <= end {
@@ -62,19 +64,20 @@ extension Race {
     }
   }
 
-  /// Whether both lanes are idle, so that only ticks remain.
+  /// Whether both clusters are idle, so that only clock ticks remain.
   public var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
 
-  /// Runs a command line in both lanes.
+  /// Parses a command and runs it in both clusters.
   ///
-  /// - Throws: ``CommandFailure`` if the command is invalid, is impossible in a lane, or names a message (the lanes send different ones).
+  /// - Throws: ``CommandFailure`` if the command is invalid, is impossible in either cluster, or names a message (the clusters send
+  ///   different messages).
   public mutating func perform(line: String) throws(CommandFailure) {
     let command: Command?
     do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
     if let command { try perform(command) }
   }
 
-  /// Advances both lanes to the same time and runs a command in both.
+  /// Advances both clusters to the same time and runs a command in both.
   ///
   /// - Throws: ``CommandFailure``, in which case the command has no effect.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
@@ -104,12 +107,12 @@ extension Race {
 }
 
 extension Race {
-  /// Starts a race that repeats a run's proposals, faults, elections and membership changes in both lanes at their original times.
-  /// Messages are delivered automatically. Where the run dropped one, both lanes lose the messages on that link.
+  /// Starts a race that repeats a run's proposals, faults, elections and membership changes in both clusters at their original times.
+  /// Messages are delivered automatically. Where the run dropped a message, both clusters lose the messages in flight on that link.
   public init(replaying run: Run, options: RaceOptions? = nil) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
-    // How far the lanes have fallen behind the original run, which happens on a slower network.
+    // How far the race has fallen behind the original run's clock, which happens on a slower network.
     var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)
@@ -136,7 +139,7 @@ extension Race {
     case _ where Command(for: input).verb.isForOneRun:
       omissions.append("event \(state.eventCount + 1) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
-      // These inputs need a leader, and a lane may not have one at this moment.
+      // These inputs need a leader, and either cluster may be without one right now.
       apply(input) { $0.leader != nil }
     default: apply(input) { _ in true }
     }
@@ -159,7 +162,7 @@ extension Race {
 }
 
 extension Race {
-  /// The proposals, oldest first, with their results in both lanes.
+  /// The proposals, oldest first, with their results in both clusters.
   public var rows: [RaceRow] {
     fastLane.submissions.compactMap { submission -> RaceRow? in
       guard let other = classicLane.submissions.first(where: { $0.action == submission.action }) else { return nil }
@@ -185,10 +188,10 @@ extension Race {
   /// The shortest range, which covers a commit on a healthy network.
   private static let storyMicroseconds: UInt64 = 60_000
 
-  /// Each lane's traffic so far.
+  /// The network traffic of each cluster so far.
   public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 
-  /// The totals so far.
+  /// The overall score of the race so far.
   public var standing: RaceStanding {
     let rows = rows
     let compared = rows.compactMap(\.delaysAhead)

@@ -2,21 +2,21 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// One lane of a race: a run and its retrying client. Both lanes use the same client.
+/// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
 ///
-/// The client retries when its node learns of a new leader, or after as many ticks as a fast proposer waits before retransmitting. A retry
-/// is a new request, because only inputs are journaled. Nothing would deduplicate it, so the client holds off while an earlier attempt is
-/// still making progress.
+/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The journal records only
+/// inputs, so a retry is a new request that nothing deduplicates. The client therefore doesn't retry while an earlier attempt is still
+/// making progress.
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {
-    /// The number of the user's action, which identifies the proposal in both lanes.
+    /// The number of the user's action, which identifies the proposal in both clusters.
     let action: Int
     let input: Input
     let node: NodeID
     /// The leader's term at the first attempt.
     let firstTerm: Term?
-    /// The position of each attempt in the lane's proposals. Never empty.
+    /// The position of each attempt in `lane.proposals`. Never empty.
     var attempts: [Int]
     /// The term of the leader that the node knew at the latest attempt.
     var attemptTerm: Term?
@@ -169,7 +169,7 @@ extension RaceLane {
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
     if submission.sawElection { return .election }
     if submission.attempts.count > 1 { return .retry }
-    // Backing off and waiting for votes are costs of the fast track, so they count against it.
+    // Backing off and waiting for votes are inherent costs of the fast track, so don't excuse them as bad luck.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
     // Otherwise, if the commit took at least a tick and has no unbroken chain of messages, it must have needed a retransmission.

@@ -1,12 +1,12 @@
 import RaftSimulation
 
-/// The conditions of a race. They are the same in both lanes.
+/// The conditions of a race. They apply to both clusters.
 public struct RaceOptions: Hashable, Sendable {
-  /// Nil keeps the latencies of the cluster that the race started from.
+  /// The network to simulate. Nil keeps the latencies of the run that the race started from.
   public var network: NetworkPlan?
   /// The number of messages lost per thousand on each link.
   public var lossPermille: Int = 0
-  /// Whether the fast lane's leader appends a proposal as soon as it arrives.
+  /// Whether the leader of the fast-track cluster appends a proposal as soon as it arrives, without waiting for votes.
   public var appendsEagerly: Bool
 
   public init(for settings: ClusterSettings) { appendsEagerly = settings.appendsEagerly }
@@ -15,7 +15,7 @@ public struct RaceOptions: Hashable, Sendable {
     var settings: ClusterSettings = settings
     settings.appendsEagerly = appendsEagerly
     guard let network else { return settings }
-    // The last node goes to the plan's last site, which is the remote one. The others share the remaining sites.
+    // Place the last node at the network plan's last location, which is the remote one. The other nodes share the remaining locations.
     let last: Int = network.microseconds.count - 1
     let sites: [Int] = (0..<settings.nodeCount).map { $0 == settings.nodeCount - 1 ? last : $0 % last }
     let withinSite: UInt64 = NetworkPlan.datacenter.microseconds[0][1]

@@ -1,9 +1,10 @@
-/// The progress of a proposal in one lane of a race.
+/// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
   public var isCommitted: Bool
-  /// The message delays until the commit, or so far. Nil if no unbroken chain of messages led to the commit.
+  /// The number of message delays until the commit, or until now if the proposal is uncommitted. Nil if the commit was not the result of
+  /// one unbroken chain of messages.
   public var delays: Int?
-  /// The time until the commit, or so far.
+  /// The time from the proposal until its commit, or until now if it is uncommitted.
   public var microseconds: UInt64
   /// The number of times the client has retried.
   public var retryCount: Int
@@ -11,7 +12,7 @@ public struct RaceProgress: Hashable, Sendable {
   public var wait: RaceWait?
 }
 
-/// A delay that depends on timers and luck rather than on the track.
+/// A reason for a slow commit that depends on timers and chance, and not on which track was used.
 public enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.
@@ -20,16 +21,16 @@ public enum RaceWait: Hashable, Sendable {
   var text: String { self == .election ? "an election" : "a retry" }
 }
 
-/// The network traffic of one lane.
+/// The network traffic of one cluster in a race.
 public struct RaceTraffic: Hashable, Sendable {
   /// The number of messages sent, excluding heartbeats.
   public var messageCount: Int
-  /// The total size of those messages.
+  /// The total size of the messages sent, excluding heartbeats.
   public var byteCount: Int
   /// The number of messages lost.
   public var lostCount: Int
 
-  /// For example `41 messages, 2.1 KB, 3 lost`.
+  /// A summary such as `41 messages, 2.1 KB, 3 lost`.
   public var text: String {
     let kilobytes = (byteCount + 50) / 100
     let size = byteCount < 1000 ? "\(byteCount) bytes" : "\(kilobytes / 10).\(kilobytes % 10) KB"

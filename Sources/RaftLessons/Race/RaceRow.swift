@@ -2,9 +2,9 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// One proposal in both lanes of a race.
+/// The results of one proposal in both clusters of a race: the fast lane, which has the fast track, and the classic lane.
 public struct RaceRow: Hashable, Sendable {
-  /// The first request in the fast lane.
+  /// The ID of the proposal's first attempt in the fast-track cluster.
   public var request: RequestID
   /// A short form of the proposed value.
   public var tag: String
@@ -17,10 +17,10 @@ public struct RaceRow: Hashable, Sendable {
   /// The most that jitter can add to one message's latency.
   public var jitterMicroseconds: UInt64
 
-  /// Whether either lane waited for an election or a retry. Such a proposal has no winner.
+  /// Whether the proposal waited for an election or a retry in either cluster. Such a proposal has no winner.
   public var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
 
-  /// Describes the waiting, for example `both lanes waited for an election`. Nil if there was none.
+  /// Describes what the proposal waited for, as in `both lanes waited for an election`. Nil if it did not wait.
   public var waitText: String? {
     if let wait = fastProgress.wait, wait == classicProgress.wait, fast.isCommitted == classic.isCommitted {
       return "both lanes \(fast.isCommitted ? "waited" : "are waiting") for \(wait.text)"
@@ -33,8 +33,8 @@ public struct RaceRow: Hashable, Sendable {
     return parts.isEmpty ? nil : parts.joined(separator: " and ")
   }
 
-  /// The fast lane's winning margin: negative if it lost, and 0 if jitter can explain the difference. Nil if either lane waited or has not
-  /// committed.
+  /// How many milliseconds sooner the fast-track cluster committed: negative if it was slower, and 0 if jitter can explain the difference.
+  /// Nil if either cluster waited for an election or a retry, or has not committed.
   public var marginMilliseconds: Int? {
     guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
     // Paths of equal length can differ by the jitter of every message on them.
@@ -42,7 +42,7 @@ public struct RaceRow: Hashable, Sendable {
     return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
   }
 
-  /// The outcome as a sentence, or nil until both lanes have committed.
+  /// The outcome as a sentence, or nil until both clusters have committed the proposal.
   public var verdict: String? {
     guard fast.isCommitted && classic.isCommitted else { return nil }
     if let waitText { return "No winner: \(waitText)." }
@@ -50,25 +50,27 @@ public struct RaceRow: Hashable, Sendable {
     return "\(margin > 0 ? "The fast track" : "Classic Raft") wins by \(abs(margin)) ms."
   }
 
-  /// How much earlier the fast lane committed. Negative if it was later, and nil until both lanes have committed.
+  /// How much sooner the fast-track cluster committed. Negative if it was slower, and nil until both clusters have committed.
   public var microsecondsAhead: Int64? {
     guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
     return Int64(other) - Int64(one)
   }
 
-  /// The same difference in whole milliseconds, rounded so that the numbers on the screen add up.
+  /// ``microsecondsAhead`` in whole milliseconds. Each time is rounded down before subtracting, so that the numbers on the screen add up.
   public var millisecondsAhead: Int? {
     guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
     return Int(other / 1000) - Int(one / 1000)
   }
 
-  /// The message delays that the fast lane saved, or negative if it needed more. Nil if either lane waited or has no delay count.
+  /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a
+  /// retry, or has no delay count.
   public var delaysAhead: Int? {
     guard !hasWaited, let one = fast.delaysToCommit, let other = classic.delaysToCommit else { return nil }
     return other - one
   }
 
-  /// The leading lane, by message delays if both have a count and otherwise by time. Nil for a tie or if either lane waited.
+  /// The track that is ahead, judged by message delays if both clusters have a count, and otherwise by time. Nil for a tie, or if either
+  /// cluster waited for an election or a retry.
   public var leader: CommitTrack? {
     if hasWaited { return nil }
     switch (fast.isCommitted, classic.isCommitted) {
@@ -93,21 +95,21 @@ public struct RaceRow: Hashable, Sendable {
   }
 }
 
-/// The totals of a race.
+/// The overall score of a race, summed over its proposals.
 public struct RaceStanding: Hashable, Sendable {
   public var proposalCount: Int
   public var fastCommitCount: Int
   public var classicCommitCount: Int
   /// The number of proposals whose message delays can be compared.
   public var comparedCount: Int
-  /// The message delays that the fast lane saved on those proposals.
+  /// The total number of message delays that the fast track saved on the comparable proposals.
   public var delaysAhead: Int
-  /// The time that the fast lane saved on the proposals that both lanes committed. Negative if it was slower.
+  /// The total time that the fast track saved on the proposals that both clusters committed. Negative if it was slower.
   public var microsecondsAhead: Int64
   /// The number of proposals that fell back to the classic track.
   public var fallBackCount: Int
 
-  /// The leading lane, by commits and then by message delays. Nil for a tie.
+  /// The track that is ahead, judged first by the number of commits and then by message delays. Nil for a tie.
   public var leader: CommitTrack? {
     if fastCommitCount != classicCommitCount { return fastCommitCount > classicCommitCount ? .fast : .classic }
     return delaysAhead == 0 ? nil : delaysAhead > 0 ? .fast : .classic

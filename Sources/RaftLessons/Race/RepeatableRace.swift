@@ -7,7 +7,8 @@ public struct RepeatableRace: Sendable {
     var command: Command
     /// The time since the previous command, in microseconds.
     var gap: UInt64
-    /// Whether the user waited for both lanes to become idle. That takes longer on another network.
+    /// Whether both clusters were idle when the user gave the command. A replay waits for that again, because it may take longer on another
+    /// network.
     var followedIdle: Bool
   }
 
@@ -15,7 +16,7 @@ public struct RepeatableRace: Sendable {
   public private(set) var options: RaceOptions
   private let origin: Run
   private var steps: [Step] = []
-  /// The steps that a rerun has not reached yet.
+  /// The recorded commands that the current replay has not reached yet.
   private var pending: ArraySlice<Step> = []
   private var lastStepTime: UInt64
 
@@ -28,10 +29,10 @@ public struct RepeatableRace: Sendable {
 
   /// Whether the race has no proposals, including any that are still to be repeated.
   public var isEmpty: Bool { pending.isEmpty && race.rows.isEmpty }
-  /// Whether only ticks remain.
+  /// Whether all commands have been replayed and both clusters are idle.
   public var isFinished: Bool { pending.isEmpty && race.isAtRest }
 
-  /// Runs a command in both lanes, after the steps that are still to be repeated.
+  /// Replays any remaining recorded commands, and then runs a new command in both clusters.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
     while !pending.isEmpty { skipToNextStep() }
     let step: Step = Step(command: command, gap: race.time - lastStepTime, followedIdle: race.isAtRest)
@@ -52,7 +53,7 @@ public struct RepeatableRace: Sendable {
     return step.command
   }
 
-  /// Repeats the next command, if any, and plays until both lanes are idle.
+  /// Repeats the next command, if any, and plays until both clusters are idle.
   public mutating func settle() {
     skipToNextStep()
     race.settle()

@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 
 extension ShownText {
-  /// The events of a run and their explanations. Sentences that differ only in numbers appear once.
+  /// Returns the event-log lines of a run and their explanations. Sentences that differ only in their numbers appear once.
   ///
   /// - Parameter known: The sentence patterns seen so far, which are skipped.
   public static func told(in run: Run, file: String, known: inout Set<String>) -> [ShownText] {
@@ -18,6 +18,6 @@ extension ShownText {
     return texts
   }
 
-  /// A sentence without its numbers.
+  /// Replaces every digit with 0, so that sentences that differ only in their numbers compare equal.
   private static func form(of text: String) -> String { String(text.map { $0.isNumber ? "0" : $0 }) }
 }

@@ -7,9 +7,9 @@ public struct ShownText: Hashable, Sendable {
   /// The source, such as `key l`, `glossary: quorum` or `the-fast-track.lesson:12`.
   public var place: String
   public var text: String
-  /// The values proposed in that context. A sentence must quote them.
+  /// The values that were proposed in the text's run. The text must put them in quotes.
   public var values: Set<String>
-  /// Whether it is a line of the event list rather than a full sentence.
+  /// Whether the text is a line of the event log rather than a full sentence.
   public var isNote: Bool
 
   public init(_ place: String, _ text: String, values: Set<String> = [], isNote: Bool = false) {
@@ -19,14 +19,14 @@ public struct ShownText: Hashable, Sendable {
     self.isNote = isNote
   }
 
-  /// The readability problems, one per line.
+  /// The readability problems that ``PlainEnglish`` finds in the text.
   public var problems: [String] { PlainEnglish.problems(in: text, values: values, isNote: isNote) }
 }
 
 extension ShownText {
   /// Every sentence, question and answer of a lesson.
   ///
-  /// - Throws: ``ScenarioFailure`` if the lesson fails its checks. It is run to learn its values.
+  /// - Throws: ``ScenarioFailure`` if the lesson fails its checks. The lesson has to be run to collect the values that it proposes.
   public static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
     var run = try LessonPlayback(lesson, file: file).run
     run.seek(to: run.eventCount)
@@ -46,7 +46,7 @@ extension ShownText {
       }
   }
 
-  /// A scenario's comments. Adjacent lines form one text.
+  /// Returns the comments in a scenario file. Adjacent comment lines are joined into one text.
   public static func comments(ofScenario text: String, file: String) -> [ShownText] {
     var texts: [ShownText] = []
     var isOpen = false
@@ -62,6 +62,6 @@ extension ShownText {
     return texts.filter { !$0.text.isEmpty }
   }
 
-  /// Every word of the glossary.
+  /// Every definition in the glossary.
   public static let glossary = Glossary.entries.map { ShownText("glossary: \($0.word)", $0.text) }
 }

@@ -1,11 +1,11 @@
-/// Why a proposal did not commit on the fast track at its first index.
+/// Why a proposal did not commit on the fast track at the first index that it was proposed for.
 public struct FallBack: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
-    /// The leader proposed: its append is already a broadcast.
+    /// The leader itself was the proposer. It doesn't use the fast track, because its append already goes to every node.
     case leaderProposed
     /// The proposer's fast track was closed.
     case notOpenToProposer
-    /// Another value won its index, so it was proposed again.
+    /// Another value won the index, so the proposal was retried at a later one.
     case lostIndex
     /// Votes went to several values, so that none had a fast quorum.
     case splitVote
@@ -13,9 +13,9 @@ public struct FallBack: Hashable, Sendable {
     case missingVotes
     /// A classic quorum acknowledged the entry before the last vote arrived.
     case acknowledgedFirst
-    /// The leader decided without a quorum of votes.
+    /// The leader chose the value without waiting for a quorum of votes.
     case decidedAlone
-    /// A new leader recovered it.
+    /// A new leader recovered the value from the voters' reports.
     case recovered
   }
 

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Why proposals fell back to the classic track.
+/// Records why proposals fell back to the classic track.
 extension Lane {
   mutating func note(_ fact: Fact, _ record: EventRecord) {
     guard cluster.settings.fastPath, case .decision(let node, let decision) = fact else { return }
@@ -29,7 +29,7 @@ extension Lane {
     }
   }
 
-  /// The proposal that was made at the node in this event.
+  /// Returns the position of the proposal that was made at the node in this event, if any.
   private func latest(of node: NodeID, in record: EventRecord) -> Int? {
     meter.proposals.lastIndex { $0.request.client == node && $0.result.proposedByEvent == record.number }
   }
@@ -66,7 +66,7 @@ extension Lane {
   ) {
     guard let position = position(of: content) else { return }
     switch cause {
-    // An eager decision does not prevent a fast commit.
+    // Choosing a value eagerly, without waiting for votes, is not a fallback, because the value can still commit on the fast track.
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Drives a series of proposals for measurement.
+/// Runs a series of proposals in order to measure their latency.
 extension Lane where Backend == Cluster {
   /// Creates a cluster and elects S1. No messages are lost during the election.
   init(ledByFirst settings: ClusterSettings, lossPermille: Int) {
@@ -11,7 +11,7 @@ extension Lane where Backend == Cluster {
     meter.forgetTraffic()
   }
 
-  /// Crashes nodes and lets the cluster adjust.
+  /// Crashes the nodes, runs for three ticks and resets the traffic counters.
   mutating func crash(_ nodes: [NodeID]) {
     for node in nodes { apply(.crash(node, .now)) }
     run(ticksMax: 3) { _ in false }

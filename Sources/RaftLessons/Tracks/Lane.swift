@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// One side of a race or comparison: a cluster on a lossy network, with the result of each proposal.
+/// One of the clusters in a race or comparison. It runs on a lossy network and records the result of each proposal.
 struct Lane<Backend: LaneBackend>: Sendable {
   struct Vote: Hashable, Sendable {
     let voter: NodeID
@@ -11,7 +11,7 @@ struct Lane<Backend: LaneBackend>: Sendable {
   var backend: Backend
   var meter = ProposalMeter()
   var losses: MessageLosses
-  /// The content ID of each proposal, by position.
+  /// The content ID of each proposal, keyed by its position in ``proposals``.
   var contents: [Int: ContentID] = [:]
   var votes: [LogIndex: [Vote]] = [:]
   /// The number of messages lost so far.

@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Chooses the messages that a lossy network drops. Draws are keyed by link and position, so two clusters with the same seed see similar
-/// losses even though they send different messages.
+/// Chooses the messages that a lossy network drops. Each choice depends only on the link and on how many messages it has carried, so two
+/// clusters with the same seed see similar losses even though they send different messages.
 struct MessageLosses: Sendable {
   private let permille: UInt64
   private var lost: Set<MessageNumber> = []
@@ -15,7 +15,7 @@ struct MessageLosses: Sendable {
   /// Whether the message will be dropped.
   func contains(_ message: MessageNumber) -> Bool { lost.contains(message) }
 
-  /// Decides the fate of the messages sent since the last call.
+  /// Decides which of the messages sent since the last call will be dropped.
   mutating func draw(_ cluster: Cluster) {
     guard cluster.network.sentCount > lastSeen else { return }
     defer { lastSeen = cluster.network.sentCount }

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// The latencies between the nodes of a comparison.
+/// A network topology on which the tracks are compared, given as the latencies between its nodes.
 public struct NetworkPlan: Hashable, Sendable {
   /// The name used on the command line.
   public let name: String

@@ -17,7 +17,7 @@ struct ProposalMeter: Sendable {
   var proposals: [Proposal] = []
   /// The number of messages sent, excluding heartbeats.
   private(set) var messageCount = 0
-  /// The total size of those messages.
+  /// The total size of the messages sent, excluding heartbeats.
   private(set) var byteCount = 0
   private var notedCommits = 0
   private var lastSeen: MessageNumber = 0
@@ -33,7 +33,7 @@ struct ProposalMeter: Sendable {
 
   /// Records the effects of the last event.
   ///
-  /// - Returns: The newly committed proposals, by position.
+  /// - Returns: The newly committed proposals, each with its position in ``proposals``.
   @discardableResult
   mutating func note(_ cluster: Cluster) -> [(position: Int, record: CommitRecord)] {
     noteProposals(cluster)

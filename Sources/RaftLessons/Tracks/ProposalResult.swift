@@ -4,27 +4,27 @@ import RaftSimulation
 
 /// The result of a proposal in one cluster.
 public struct ProposalResult: Hashable, Sendable {
-  /// The event in which it was proposed.
+  /// The event in which the value was proposed.
   public var proposedByEvent: Int
-  /// The index at which it first committed, if any.
+  /// The index at which the value was first committed, if any.
   public var index: LogIndex?
-  /// The track that committed it.
+  /// The track that committed the value.
   public var track: CommitTrack?
-  /// The event in which the leader committed it.
+  /// The event in which the leader committed the value.
   public var committedByEvent: Int?
-  /// The message delays until the leader committed it, or nil if a tick or another request caused the commit.
+  /// The number of message delays until the leader committed the value. Nil if a tick or another request triggered the commit.
   public var delaysToCommit: Int?
-  /// The message delays until the proposer learned of the commit, or nil in the same cases.
+  /// The number of message delays until the proposer learned of the commit. Nil if that took a tick or another request.
   public var delaysAtProposer: Int?
-  /// The message delays until every live node learned of the commit, or nil in the same cases.
+  /// The number of message delays until every live node learned of the commit. Nil if that took a tick or another request.
   public var delaysEverywhere: Int?
-  /// The time until the leader committed it, in microseconds.
+  /// The time until the leader committed the value, in microseconds.
   public var microseconds: UInt64?
   /// The time until the proposer learned of the commit, in microseconds.
   public var microsecondsAtProposer: UInt64?
   /// The time until every live node learned of the commit, in microseconds.
   public var microsecondsEverywhere: UInt64?
-  /// The reasons why it did not commit directly on the fast track. Empty in a classic cluster.
+  /// The reasons why the proposal did not commit directly on the fast track. Empty in a classic cluster.
   public var fallBacks: [FallBack] = []
 
   public var isCommitted: Bool { index != nil }

@@ -83,7 +83,8 @@ public struct DegradedComparison: Hashable, Sendable {
     for mode in TrackMode.allCases {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
-        // With yielding on, a node sends its first proposals through the leader, and this measurement has only one batch.
+        // Turn off yielding under contention. It sends a node's first proposals through the leader, and this measurement makes only one
+        // batch of proposals.
         settings.yieldsUnderContention = false
         var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })

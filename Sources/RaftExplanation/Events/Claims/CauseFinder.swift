@@ -2,15 +2,16 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Finds the earlier events that led to a line: the sending of its message, the votes that were counted, the replies that elected a leader.
+/// Finds the earlier events that caused a line of the event log, such as the sending of a message or the votes that elected a leader.
 struct CauseFinder {
-  /// How far back it searches.
+  /// The maximum number of earlier events to search.
   static let eventCountMax: Int = 4096
 
   let run: Run
   let record: EventRecord
 
-  /// Oldest first. An event is never its own cause: the effect of its message is attributed to the event that sent the message.
+  /// Returns the causes of `subject`, oldest first. An event is never listed as its own cause, so the effect of a delivered message is
+  /// attributed to the event that sent the message.
   func causes(of subject: EventClaim) -> [EventClaim] {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }
@@ -58,7 +59,7 @@ struct CauseFinder {
     }
   }
 
-  /// The matching facts since the node's campaign began, newest first.
+  /// Returns the facts that satisfy `matches`, newest first, searching back to the start of the node's last campaign.
   private func search(_ node: NodeID, countMax: Int = .max, where matches: (Fact) -> Bool) -> [(record: EventRecord, fact: Fact)] {
     var found: [(record: EventRecord, fact: Fact)] = []
     for last in stride(from: record.number, to: max(0, record.number - Self.eventCountMax), by: -64) {

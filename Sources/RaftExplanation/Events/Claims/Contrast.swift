@@ -2,25 +2,27 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// How a schedule that violates a safety property differs from the nearest one that does not.
+/// The difference between a run that violates a safety property and a similar run that does not.
 enum Contrast: Hashable, Sendable {
-  /// The first event at which two runs differ, and the first line that is unique to each.
+  /// The first event at which two runs differ. `here` is a line of that event that only the unsafe run has, and `there` is a line that only
+  /// the safe run has.
   struct Divergence: Hashable, Sendable {
     var event: Int
     var here: String?
     var there: String?
   }
 
-  /// `isComplete` is false if some commands cannot run in the replay.
+  /// The same commands are safe with all rules enabled. `isComplete` is false if some of the commands could not be replayed.
   case withAllRules(isComplete: Bool, divergence: Divergence?)
   case without(event: Int, command: String)
 
   /// Longer runs take too long to replay for an explanation.
   private static let eventCountMax: Int = 2_000
-  /// How many of the last events are omitted, one at a time.
+  /// How many of the events before the violation the search tries to omit, one at a time.
   private static let omissionsMax: Int = 12
 
-  /// Replays the run with all rules on or, if that violates safety too, without one event. Nil if neither avoids the violation.
+  /// Looks for a safe variant of the run, first by enabling all rules and then by omitting one event. Returns nil if neither avoids the
+  /// violation.
   init?(_ run: Run, brokenAt event: Int) {
     guard event <= Self.eventCountMax, !run.settings.isRecorded else { return nil }
     let (broken, commands): (Run, [Command]) = Self.replay(run, upTo: event)
@@ -35,7 +37,7 @@ enum Contrast: Hashable, Sendable {
     self = .without(event: needed + 1, command: "\(commands[needed])")
   }
 
-  /// Replays the schedule that the claim describes, without the search that found it.
+  /// Verifies this contrast by replaying the safe variant that it describes, independently of the search that found it.
   func holds(in run: Run, brokenAt event: Int) -> Bool {
     let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
     var commands: [Command] = all
@@ -56,7 +58,7 @@ enum Contrast: Hashable, Sendable {
     }
   }
 
-  /// The run up to an event, and its inputs as commands that do not depend on message numbers.
+  /// Replays a run up to an event. Returns the replayed run, and its inputs as commands that do not depend on message numbers.
   private static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
     var copy: Run = Run(settings: run.settings)
     let commands: [Command] = (1...event).compactMap(run.input).map { input in
@@ -70,7 +72,7 @@ enum Contrast: Hashable, Sendable {
     for event in 1...broken.eventCount {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
-      // A disabled rule changes the wording of the same facts, so both runs are compared using the wording of one.
+      // Disabling a rule changes how the same facts are worded, so word the events of both runs with the unsafe run's settings.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)
@@ -79,14 +81,15 @@ enum Contrast: Hashable, Sendable {
     return nil
   }
 
-  /// Runs the commands that are possible and notes the first that is not. Nil if safety is violated.
+  /// Runs the commands, skipping any that fail, and returns the run and the number of the first failed command. Returns nil if the run
+  /// violates safety.
   private static func safeRun(_ commands: [Command], _ settings: ClusterSettings) -> (run: Run, impossible: Int?)? {
     var run: Run = Run(settings: settings)
     let impossible: [Int] = commands.indices.filter { (try? run.perform(commands[$0])) == nil }
     return run.cluster.violations.isEmpty ? (run, impossible.first.map { $0 + 1 }) : nil
   }
 
-  /// The lines of an event, and the messages that it sent.
+  /// Returns the event's lines in the event log, plus one line for each message that the event sent.
   private static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
     guard let record else { return [] }
     return run.lines(of: record).filter { $0.kind != .violation }.map(\.sentence)

@@ -2,14 +2,15 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Groups the facts of an event into lines, and collects the claims of each. It never builds text.
+/// Groups the facts that an event recorded into lines of the event log, and collects the claims behind each line. ``EventWording`` turns
+/// the claims into text.
 struct EventAnalysis {
   let run: Run
   let record: EventRecord
 
   private var context: EventContext { record.context }
 
-  /// The input, then its effects, then any violations.
+  /// The event's lines: first the input, then its effects, then any safety violations.
   var lines: [LineClaims] {
     var lines: [LineClaims] = record.facts.isEmpty ? [LineClaims(subject: .input(record.input))] : []
     var prefix: [Fact] = []
@@ -19,7 +20,7 @@ struct EventAnalysis {
         prefix.append(fact)
         continue
       case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
-      // No message waits for a write that holds only the commit index.
+      // Don't report a queued write that contains only the commit index, because no message has to wait for it.
       case .writeWaits(_, let write, _) where !write.isReliedOn: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
       default: lines.append(LineClaims(subject: .fact(fact), facts: prefix + [fact], details: details(of: fact, at: position)))
@@ -40,12 +41,12 @@ struct EventAnalysis {
     }
   }
 
-  /// Adds what "why" says about a line.
+  /// Adds the claims that are needed only when the user asks for an explanation of the line.
   func explaining(_ line: LineClaims) -> LineClaims {
     guard case .fact(let fact) = line.subject else { return line }
     var line: LineClaims = line
     let assumptions: Assumptions = .of(line.facts.last { if case .progressed = $0 { true } else { false } } ?? fact, term: term)
-    // Include falsely acknowledged writes that no crash has exposed yet.
+    // Also consider writes that a faulty disk acknowledged without persisting, even if no crash has lost them yet.
     let fault: DiskFault? = (run.cluster.diskFaults + context.lies).last { $0.event <= record.number && assumptions.areBroken(by: $0) }
     let mutants: [EventClaim] = run.settings.mutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
     line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) } ?? .guaranteed(assumptions: assumptions)
@@ -78,7 +79,8 @@ struct EventAnalysis {
       return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
     case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)
     case .decision(let node, .fastProposed(let index, _, let attempt)):
-      // One event can contain both broadcast proposals and retries sent only to the leader, which then receives the most messages.
+      // A retried proposal may go to the leader only, even if the same event broadcasts other proposals. The leader is then the node that
+      // receives the most proposals.
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
@@ -128,7 +130,7 @@ struct EventAnalysis {
       if backlog.isHeld { return [.afterwards(.fault(fault: .pausedApplication(node)))] }
       return backlog.written < last ? [.unwritten(node: node, last: backlog.written)] : []
     case .decision(let node, .messageIgnored(_, let leader, _)):
-      // With pre-vote or check-quorum, a node answers the leader of an older term.
+      // With pre-vote or check-quorum enabled, a node replies to a leader from an older term, which makes that leader step down.
       guard let reply = context.sent.first(where: { $0.link == Link(from: node, to: leader) }) else { return [] }
       if context.summary(of: leader) == nil { return [.afterwards(.fault(fault: .down(leader)))] }
       if context.isReceiverMember == false { return [.afterwards(.notMember(node: node, viewer: leader))] }
@@ -151,7 +153,7 @@ struct EventAnalysis {
     return context.summary(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
   }
 
-  /// The messages of the event, grouped by sender and kind.
+  /// The messages that the event sent, as one claim for each sender and message kind.
   private var sent: [EventClaim] {
     var claims: [EventClaim] = []
     for first in context.sent {
@@ -162,7 +164,7 @@ struct EventAnalysis {
     return claims.isEmpty ? [.nothingSent] : claims
   }
 
-  /// A leader or candidate counts itself once its own write is complete.
+  /// A leader or candidate counts itself toward a quorum only once its own write is on disk.
   private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
     for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
     guard let own = context.summary(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
@@ -170,7 +172,8 @@ struct EventAnalysis {
     return [.countsOwnEntries(node: node, index: last.index)]
   }
 
-  /// The first configuration after a start is loaded, not changed.
+  /// Returns where the configuration that a node applied came from. The first configuration after a start is loaded from disk or is the
+  /// initial one, so it is not a membership change.
   private func source(at position: Int, of node: NodeID) -> MembershipSource {
     for case .decision(node, .snapshotRestored(_, rebased: true)) in record.facts[position...] { return .snapshot }
     for case .decision(node, .confChangeApplied) in record.facts[..<position] { return .change }

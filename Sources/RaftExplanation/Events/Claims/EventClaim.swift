@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// One checkable statement about an event. Event lines and answers to "why" consist of claims and nothing else.
+/// A statement about an event that can be checked against the cluster's state. Every line of the event log, and its explanation, is
+/// rendered from these claims.
 ///
 /// ``Transition`` and ``EventWording`` switch over all claims, facts and decisions without a default, so a new kind does not compile until
 /// it has both a check and a wording. Case names and labels appear in the output of `why --json`.
@@ -9,25 +10,25 @@ indirect enum EventClaim: Hashable, Sendable {
   // MARK: What a line is about
 
   case fact(Fact)
-  /// An input that left no facts.
+  /// An input that had no recorded effect.
   case input(Input)
   case violation(Violation)
 
-  // MARK: Its context
+  // MARK: The context of a line
 
   /// A claim about the state after the event.
   case afterwards(Claim)
   case replaced(node: NodeID, by: NodeID, term: Term)
-  /// The sender of the delivered message no longer leads the term in which it sent it.
+  /// The node sent the delivered message as the leader of `term`, but is no longer the leader of that term.
   case formerLeader(node: NodeID, term: Term)
   case resetsTimer(node: NodeID)
   case nonVoter(node: NodeID, isLearner: Bool)
   case configured(node: NodeID, source: MembershipSource)
   case sent(node: NodeID, kind: MessageKind, to: [NodeID])
   case nothingSent
-  /// With `only`, the proposal went to no other node.
+  /// The node sent a fast proposal to all nodes or, if `only` is set, to that node alone.
   case proposalSent(node: NodeID, index: LogIndex, only: NodeID?)
-  /// The node's fast vote did not leave in this event: it waits for a write, or the node crashed.
+  /// The node's fast vote was not sent in this event, because it is waiting for a disk write or the node crashed.
   case voteNotSent(node: NodeID)
   case countsOwnEntries(node: NodeID, index: LogIndex)
   case countsOwnVote(node: NodeID)
@@ -38,13 +39,14 @@ indirect enum EventClaim: Hashable, Sendable {
   case committedFastBefore(first: LogIndex, last: LogIndex)
   case appliedBefore(node: NodeID, index: LogIndex)
   case appliesNow(node: NodeID, index: LogIndex)
-  /// The node's log ends at `last` on disk, before what it knows to be committed.
+  /// The node's log on disk ends at `last`, which is below the index that the node knows to be committed.
   case unwritten(node: NodeID, last: LogIndex)
   /// The leader had already appended a value at the index.
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
-  /// The leader has enough votes at the index, but cannot act on them.
+  /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
-  /// An earlier event with its relevant fact. If the message was still in flight after that event, the fact is from the present one.
+  /// An earlier event that caused this one, with the fact that links them. If the earlier event sent the message that is delivered now,
+  /// `fact` comes from the current event.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
 
   // MARK: Whether general statements about Raft apply
@@ -63,17 +65,18 @@ enum MembershipSource: Hashable, Sendable {
   case change, disk, founding, snapshot
 }
 
-/// An event line before it is put into words.
+/// The claims behind one line of the event log, before they are rendered as text.
 struct LineClaims {
   /// The fact, input or violation that the line reports.
   var subject: EventClaim
-  /// The subject's fact with its neighbors that share the line.
+  /// All facts that are reported on this line, including the subject.
   var facts: [Fact] = []
-  /// What the wording of the line depends on.
+  /// Claims about the context that change how the line is worded.
   var details: [EventClaim] = []
-  /// What "why" adds, one sentence each.
+  /// Claims that appear only in the line's explanation, as one sentence each.
   var remarks: [EventClaim] = []
-  /// The assumptions of the line's general statement about Raft or, if they do not hold, the faults that break them.
+  /// What the explanation's general statement about Raft assumes. If an assumption does not hold, this is the disabled rule or disk fault
+  /// that breaks it.
   var premise: EventClaim?
   var causes: [EventClaim] = []
 

@@ -132,7 +132,7 @@ extension Transition {
     case .readPostponed(let noop, let commit):
       return commit < noop && was(id) { $0.log.committed == commit && $0.leadership?.fast.noop == noop }
     case .messageIgnored(let kind, let from, _):
-      // With a slow disk, a node also sends messages to itself.
+      // With asynchronous storage writes, a node also sends messages to itself.
       return (from == id || message?.kind == kind && message?.from == from)
         && now(id) { $0.log.lastIndex >= before.node(id)?.lastLogIndex ?? 0 }
     case .readFailed(_, _, let ticks):
@@ -145,19 +145,21 @@ extension Transition {
     message.map { $0.kind.asksForVote && ($0.from, $0.term, $0.logTerm, $0.index) == (candidate, term, last.term, last.index) } == true
   }
 
-  /// A voter that has moved on to a higher term no longer remembers its vote, and a faulty disk may have lost it.
+  /// Returns whether the voter could have voted for the candidate in the term. This can't be ruled out once the voter is in a higher term,
+  /// or if a faulty disk may have lost the vote.
   private func mayHaveVoted(_ voter: NodeID, for candidate: NodeID, in term: Term) -> Bool {
     guard let state = after.node(voter)?.currentHardState else { return false }
     return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty
   }
 
-  /// Whether a count is over the node's voters, with a majority for each half.
+  /// Returns whether `count` uses the node's voters and requires a majority in each half of its configuration.
   private func isTally(_ count: QuorumCount, at id: NodeID) -> Bool {
     ever(id) { $0.count { _ in nil }.halves.map(\.voters) == count.halves.map(\.voters) }
       && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }
   }
 
-  /// The fast votes that a leader had at an index when it made a decision: the earlier ones, the one that arrived, and its own.
+  /// Returns the fast votes that a leader had for an index when it made a decision: those from earlier events, the one just delivered, and
+  /// its own.
   private func votes(at index: LogIndex, of leader: NodeID, by decision: Decision) -> [NodeID: ContentID] {
     var votes: [NodeID: ContentID] = [:]
     if let message, message.kind == .fastVote, !message.reject, before.isVoter(message.from, at: leader) {

@@ -108,7 +108,8 @@ extension Transition {
     }
   }
 
-  /// The errors that the core throws if it is given the event's request, and the membership changes that the node applied, again.
+  /// Repeats the event on a copy of the node, including any membership changes that the node applied, and returns the errors that the Raft
+  /// core throws.
   private func errors(at id: NodeID) -> [String] {
     guard var raft = before.running(id)?.raw else { return [] }
     var errors: [String] = []
@@ -129,7 +130,7 @@ extension Transition {
     return errors
   }
 
-  /// Checks a fact about a real node against the step of its recording.
+  /// Checks a fact about a real (not simulated) node against the recorded step that the event replays.
   private func holds(_ fact: RecordedFact, of id: NodeID) -> Bool {
     guard case .recorded(let step) = record.input else { return false }
     var (inputs, beginning): ([NodeInput], RecordedStep.Beginning?) = ([], nil)

@@ -2,24 +2,25 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The states before and after an event, against which its claims are checked. A check never trusts the record that the claim came from.
+/// The cluster's states before and after an event. Claims about the event are checked against these states, and not against the event
+/// record that they were derived from.
 struct Transition {
   let run: Run
   let record: EventRecord
   let before: Cluster
   let after: Cluster
 
-  /// The message that left the network in the event, if it was delivered.
+  /// The message that the event delivered, if any.
   var message: Message? { if case .deliver(let number) = record.input { before.network.message(number)?.message } else { nil } }
 
   var sent: [InFlightMessage] { after.network.messages.filter { $0.number > before.network.sentCount && $0.copyOf == nil } }
 
   func was(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { before.replica(of: id).map(test) ?? false }
 
-  /// Tests the node after the event. If it crashed in the event, its memory is gone and there is nothing left to test.
+  /// Tests the node's state after the event. Passes if the node crashed during the event, because no in-memory state is left to test.
   func now(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { after.replica(of: id).map(test) ?? (before.node(id)?.isAlive == true) }
 
-  /// One event can take a node through several states. Only the first and the last are observable, so this tests those.
+  /// Returns whether the test passes before or after the event. The node's intermediate states within the event can't be observed.
   func ever(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { was(id, test) || now(id, test) }
 
   func sends(_ id: NodeID, _ test: (Message) -> Bool) -> Bool {
@@ -75,7 +76,7 @@ struct Transition {
       guard let item = number.flatMap(before.network.message) else { return earlier.facts.contains(fact) }
       return record.facts.contains(fact) && earlier.context.sent.contains { $0.number == item.copyOf ?? item.number }
     case .guaranteed(let assumptions):
-      // The safety checkers test the general statements themselves.
+      // Check only that the assumptions hold. The guarantees that follow from them are verified by the safety checkers.
       return !after.settings.mutants.contains(where: assumptions.areBroken) && !after.diskFaults.contains(where: assumptions.areBroken)
         && (assumptions.disks != .all || after.violations.isEmpty)
     case .diskFault(let fault): return after.diskFaults.contains(fault) || after.node(fault.node)?.isDiskLying == true

@@ -208,8 +208,8 @@ extension EventWording {
   }
 
   private func entriesCut(_ node: NodeID, _ leader: NodeID, _ positions: [EntryPosition], _ contents: [ContentID]) -> Line {
-    // Entries beyond the leader's log are discarded only because they follow a conflict. For a former leader, only its message is known,
-    // not its log.
+    // Find where the leader's log ends. Entries beyond that point don't conflict themselves, and are discarded only because they follow a
+    // conflict. If the sender no longer leads, use the last entry in its message.
     var end: LogIndex = message?.entries.last?.index ?? .max
     for case .leaderReaches(_, let last) in claims.facts where claims.details.isEmpty { end = last }
     let replaced: [LogIndex] = positions.map(\.index).filter { $0 <= end }

@@ -137,7 +137,7 @@ extension EventWording {
       case _ where isLost: "Too many voters have refused, so the \(preVote ? "pre-vote" : "election") is lost."
       case let missing?: "\(settings.mutants.isEmpty ? "\(name) needs" : "A correct node would need") \(missing)."
       case nil where preVote: "That is enough to start an election."
-      // On the fast track the candidate's own report is needed for recovery (R10).
+      // With the fast track, a candidate also waits for its own vote, because recovery needs the entries that it reports (rule R10).
       case nil: isElected ? "That is a quorum, so \(name) is elected." : "That is a quorum. \(name) can lead once its own vote is on disk."
       }
     let text: String = "\(verb) \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
@@ -147,7 +147,7 @@ extension EventWording {
       .comparing(count.comparisons)
   }
 
-  /// `no candidate can win term 1: S1 has 2 votes, S2 has 2 votes; 3 are needed`.
+  /// Describes a split vote, as in `no candidate can win term 1: S1 has 2 votes, S2 has 2 votes; 3 are needed`.
   func voteSplit(_ split: SplitVote) -> Line {
     let isJoint: Bool = split.shares.contains { $0.count.outgoing != nil }
     let shares: [String] = split.shares.map { share in
@@ -164,7 +164,7 @@ extension EventWording {
 }
 
 extension NodeStateSummary {
-  /// `the leader of term 2`, `a learner in term 2`.
+  /// The node's role and term as a noun phrase, such as `the leader of term 2` or `a learner in term 2`.
   var phrase: String {
     role == .leader ? "the leader of term \(term)" : "a \(role == .follower && isLearner ? "learner" : role.word) in term \(term)"
   }

@@ -6,7 +6,7 @@ extension EventWording {
 
   func fastProposed(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ attempt: Int) -> Line {
     var (value, receivers, route): (String, String, String) = (explainer.quoted(content), "", "")
-    // A mutant may reuse an identifier, so prefer the value that the client proposed.
+    // With a safety rule disabled, two values may share a content ID, so take the value from the client's request.
     for case .requested(_, let asked) in facts where attempt == 1 && !settings.mutants.isEmpty { value = asked.phrase }
     for case .proposalSent(_, _, let only) in claims.details {
       receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? "all nodes")
@@ -146,7 +146,7 @@ extension EventWording {
       case .fastTrackClosed:
         (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
       }
-    // The leader's own slot affects the choice even before it is counted as a vote.
+    // The value in the leader's own slot affects the choice even before the leader's vote is counted.
     let own: String? = ownSlot.isNone ? nil : "its own slot has \(explainer.quoted(ownSlot))"
     let value: String = explainer.quoted(content)
     let lead: String =
@@ -169,7 +169,8 @@ extension EventWording {
     let count: String =
       votes == holders.count
       ? "\(votes) of \(voters) voters voted for it" : "\(holders.count) of \(voters) voters have it, counting \(name), which chose it"
-    // With a wrong quorum size the argument fails, and the text says so.
+    // Count how many voters of any later election must have the value. If a disabled rule has made the fast quorum too small, they are not
+    // a majority, and the explanation says so.
     let witnesses: Int = classic + quorum - voters
     let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
     let argument: String =
@@ -191,7 +192,7 @@ extension EventWording {
     let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
     let all: String = grants.count == 1 ? "its only voter" : grants.count == 2 ? "both voters" : "all \(grants.count) voters"
     let share: String = supporters.count < grants.count ? "\(supporters.count) of \(grants.count) voters" : all
-    // Only a mutant ignores a value that a majority reported.
+    // Find the value that a majority reported, if any. It differs from the recovered value only if a safety rule is disabled.
     let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
       rival != nil

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Messages that are delivered, lost or rejected.
+/// The event-log lines for messages that are delivered, lost, rejected or ignored.
 extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
     let text: String = "receives \(item.message.kind) \(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
@@ -13,7 +13,7 @@ extension EventWording {
     return line
   }
 
-  /// `match 0 → 1`, `next 5 → 3, now probing`.
+  /// Describes a change in a follower's replication progress, such as `match 0 → 1` or `next 5 → 3, now probing`.
   static func change(_ from: ProgressSummary, _ to: ProgressSummary) -> String {
     let state: String = to.state == .probe ? "probing" : to.state == .replicate ? "replicating" : "sending a snapshot"
     let parts: [String] = [
@@ -23,7 +23,7 @@ extension EventWording {
     return parts.isEmpty ? "match \(to.match), next \(to.next)" : parts.joined(separator: ", ")
   }
 
-  /// What the sender meant. What the receiver makes of it is the subject of other claims.
+  /// Explains why the message was sent. The receiver's reaction is described on separate lines.
   private func purpose(of item: InFlightMessage) -> String {
     let message: Message = item.message
     let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
@@ -86,7 +86,7 @@ extension EventWording {
         "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName(other)) was elected in term \(newer)"
       return line(node, text, .refused, .terms).because("\(nodeName(node)) still believes that it is the leader.").inGeneral(principle)
     }
-    // A rejection cites the durability rule only if a disk fault caused it.
+    // Show the line as a fault if it cites the durability rule (R11), which happens only when a disk fault caused the rejection.
     return line(node, text, rule == .r11 ? .fault : .refused, rule).inGeneral(principle)
   }
 

@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Renders the claims of one line as English. This is the last step, and it does not look at the state of the cluster.
+/// Renders the claims behind one line of the event log as English text. It never reads the cluster's state.
 struct EventWording {
   struct Line {
     var node: NodeID?
@@ -17,9 +17,9 @@ struct EventWording {
 
     var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
 
-    /// Adds the same claim in more detail.
+    /// Adds the reason that is shown when the user asks for an explanation of the line.
     func because(_ text: @autoclosure () -> String) -> Line { adding { $0.why = text() } }
-    /// Adds a general statement about Raft. It is asserted only if its ``Assumptions`` hold.
+    /// Adds a general statement about Raft to the explanation. It is presented as true only if its ``Assumptions`` hold.
     func inGeneral(_ text: @autoclosure () -> String) -> Line { adding { $0.principle = text() } }
     func comparing(_ numbers: @autoclosure () -> [String]) -> Line { adding { $0.arithmetic = numbers() } }
 
@@ -32,10 +32,10 @@ struct EventWording {
 
   let explainer: Explainer
   let claims: LineClaims
-  /// The event's number and its facts, each of which is a claim of some line.
+  /// The number of the event that the line belongs to.
   let event: Int
   let facts: [Fact]
-  /// The event list needs only the text of each line.
+  /// Whether to build the explanation too. The event log needs only the text of each line.
   var isDetailed: Bool = false
 
   var settings: ClusterSettings { explainer.settings }
@@ -49,19 +49,19 @@ struct EventWording {
 
   func whose(_ voter: NodeID, at node: NodeID) -> String { voter == node ? "its own" : "\(nodeName(voter))'s" }
 
-  /// `the leader`, or `the former leader of term 1`.
+  /// How to refer to the sender of the message: `the leader`, or `the former leader of term 1` if it no longer leads.
   var leaderTitle: String {
     for case .formerLeader(_, let term) in claims.details { return "the former leader of term \(term)" }
     return "the leader"
   }
 
-  /// `S1 is the leader`, or `S1 was the leader of term 1 when it sent this`.
+  /// Returns a clause such as `S1 is the leader` or, if the node no longer leads, `S1 was the leader of term 1 when it sent this`.
   func leading(_ leader: NodeID) -> String {
     for case .formerLeader(let node, let term) in claims.details { return sentence(.formerLeader(node: node, term: term)) }
     return "\(nodeName(leader)) is the leader"
   }
 
-  /// The answer to "why". Empty if there is nothing to add to the line.
+  /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
   func paragraph(of line: Line) -> String {
     var premise: String = ""
     switch claims.premise {
@@ -83,7 +83,7 @@ struct EventWording {
     }
   }
 
-  /// A claim as a sentence, without the final period.
+  /// Renders a claim as a sentence, without the final period.
   func sentence(_ claim: EventClaim) -> String {
     switch claim {
     case .fact(let fact): line(for: fact).sentence
@@ -155,7 +155,8 @@ struct EventWording {
     }
   }
 
-  /// It cites a disabled rule if there is one, or else the first that the property depends on.
+  /// Describes a safety violation. The line cites a disabled rule if there is one, or else the first rule that the violated property
+  /// depends on.
   private func line(for violation: Violation) -> Line {
     let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
     let off: [Rule] = settings.mutants.flatMap(\.switchedOff).compactMap(explainer.cited)

@@ -6,7 +6,8 @@ struct CountBuilder {
   let cluster: Cluster
   /// The running leader with the highest term.
   let leader: SimulatedNode?
-  /// The positions of the messages in flight on each link. Thousands can pile up, and every ballot searches a link.
+  /// For each link, the array positions of its messages in flight. Thousands of messages can pile up, so this avoids scanning all of them
+  /// for every voter.
   private var positions: [Link: [Int]] = [:]
 
   init(cluster: Cluster, leader: SimulatedNode?) {
@@ -31,7 +32,8 @@ struct CountBuilder {
     return [election, read].compactMap { $0 }
   }
 
-  /// The state of a voter that hasn't been counted yet, based on its first reply in flight to `counter`.
+  /// Returns the state of a voter that hasn't been counted yet. It depends on the voter's first reply in flight to `counter`, the node that
+  /// collects the replies.
   private func state(of voter: NodeID, countedBy counter: NodeID, isReply: (Message) -> Bool) -> Ballot.State {
     let messages: [InFlightMessage] = cluster.network.messages
     guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),

@@ -28,7 +28,7 @@ struct CountView: Hashable, Sendable {
   }
 
   var subject: Subject
-  /// The event at which the count started or, if it has finished, was decided.
+  /// The event in which counting started or, if counting has finished, the event that decided the outcome.
   var event: Int
   /// The votes in each half of the configuration.
   var count: QuorumCount
@@ -39,14 +39,14 @@ struct CountView: Hashable, Sendable {
   var note: String?
 }
 
-/// One voter's state in a count.
+/// Whether one voter has responded to a request that needs a quorum, and how.
 struct Ballot: Hashable, Sendable {
   enum State: Hashable, Sendable {
     case agrees
     case refuses
-    /// Its agreement is in flight.
+    /// The voter has agreed, but its reply is still in flight.
     case agreementInFlight
-    /// Its refusal is in flight.
+    /// The voter has refused, but its reply is still in flight.
     case refusalInFlight
     case noReply
   }

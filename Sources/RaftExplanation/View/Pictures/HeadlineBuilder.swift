@@ -2,13 +2,13 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Describes the most common events for a newcomer. Every number comes from a decision that the core recorded.
+/// Builds the headline that summarizes an event in plain language. Every number in it comes from a decision that the Raft core recorded.
 struct HeadlineBuilder {
   let cluster: Cluster
   let view: ClusterView
   let record: EventRecord
 
-  /// Nil for the less common events, which are described by their line in the event list.
+  /// The event's headline. Nil for less common events, for which the caller shows a line from the event log instead.
   var headline: Headline? {
     if let violation = record.violations.first {
       return Headline(.violation, "Safety is violated: \(violation.checker).", violation.explanation + ".")
@@ -79,7 +79,7 @@ struct HeadlineBuilder {
     }
   }
 
-  /// Where a new proposal goes.
+  /// Describes how a node handles a new proposal: by broadcasting it, appending it or forwarding it to the leader.
   private func route(_ node: NodeID, _ decision: Decision) -> Headline? {
     switch decision {
     case .fastProposed(let index, _, _):

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// The details of a node, of a message if one is selected, and of the configuration.
+  /// Builds the contents of the inspector pane: the details of a node, the selected message (if any) and the configuration.
   ///
   /// - Parameter isBrief: Whether to list only the first keys of the node's store.
   public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
@@ -21,7 +21,7 @@ extension Run {
       let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,
       let ended = endedMessage(message, in: event)
     {
-      // A delivered or lost message is only ever selected explicitly, so it comes first.
+      // A message that is no longer in flight is shown only if the user selected it, so put it first.
       sections.insert(builder.section(ended), at: 0)
     }
     return InspectorView(sections: sections + [builder.section(details.members)])

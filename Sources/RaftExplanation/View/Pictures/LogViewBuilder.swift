@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Decides each node's role and the state of each of its cells.
+/// Builds the contents of the Logs pane: each node's role, and the state of its log at each index.
 struct LogViewBuilder {
   private let cluster: Cluster
   private let rows: [NodeRow]
@@ -71,13 +71,14 @@ struct LogViewBuilder {
     return cell
   }
 
-  /// The entry that others are compared with: the committed one, or else the latest leader's, even if that node has crashed since.
+  /// Returns the entry that determines whether a node's entry at this index is shown as a conflict. That is the committed entry or, if
+  /// there is none, the latest leader's, even if that leader has crashed.
   private func reference(at index: LogIndex, position: Int) -> Entry? {
     if let commit = cluster.commits[index] { return commit.entry }
     return rows.first { $0.id == latestLeader?.node }?.approvedEntry(at: position)?.entry
   }
 
-  /// Whether the cell is evidence against state machine safety, leader completeness, log matching or exactly-once commits.
+  /// Returns whether the node's log at this index violates state machine safety, leader completeness, log matching or exactly-once commits.
   private func isViolation(_ row: NodeRow, at index: LogIndex, position: Int) -> Bool {
     if row.cells[position] == .compacted { return false }
     let held: EntryView? = row.approvedEntry(at: position)
@@ -120,6 +121,7 @@ extension NodeRow {
 }
 
 extension Entry {
-  /// Recovery gives a value a new term, so entries with a content ID are compared by that. All others are identified by their term.
+  /// Returns whether two entries at the same index are the same. Terms are compared only for entries without a content ID, because recovery
+  /// gives an entry a new term.
   fileprivate func isSameEntry(as other: Entry) -> Bool { hasSameValue(as: other) && (content != .none || term == other.term) }
 }

@@ -12,7 +12,7 @@ public struct MessageHistory: Hashable, Sendable {
     var changedNothing: Bool = false
   }
 
-  /// A note whose value has not been shortened yet. The label depends on the other values in the picture.
+  /// A note in the sequence diagram, with its value still in full. How the value is abbreviated depends on the other values on the screen.
   struct Note: Hashable, Sendable {
     var kind: SequenceNote.Kind
     var event: Int = 0
@@ -114,7 +114,7 @@ public struct MessageHistory: Hashable, Sendable {
     }
   }
 
-  /// One note per entry that an event committed, or one for all of them if there are many.
+  /// Returns one note for each entry that an event committed, or a single note if it committed more than three.
   private static func notes(for commits: [CommitRecord]) -> [Note] {
     guard let first = commits.first, let last = commits.last else { return [] }
     let text: String = "\(nodeName(last.committedBy)) commits "

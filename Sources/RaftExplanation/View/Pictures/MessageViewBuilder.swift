@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Describes messages in a few ordinary words.
+/// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.
 struct MessageViewBuilder {
   let values: ValueNames
 

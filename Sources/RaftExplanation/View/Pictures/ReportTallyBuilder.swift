@@ -2,7 +2,8 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Shows what the voters in an election report beyond the candidate's log, from which a new leader recovers values.
+/// Builds tallies of the entries that voters report in an election. A new leader uses these reports to recover values beyond the end of its
+/// log.
 struct ReportTallyBuilder {
   let cluster: Cluster
   let values: ValueNames
@@ -11,7 +12,7 @@ struct ReportTallyBuilder {
 
   private typealias Report = (voter: NodeID, content: ContentID?, mark: VoteTally.Mark)
 
-  /// The reports that candidates have received so far, and those in flight.
+  /// The tallies for elections in progress, including reports that are still in flight.
   var open: [VoteTally] {
     let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter(\.isRunning)
     guard !running.isEmpty else { return [] }
@@ -33,7 +34,8 @@ struct ReportTallyBuilder {
     }
   }
 
-  /// The reports from which the latest leader recovered values, with the event of its election.
+  /// The tallies from which the latest leader recovered values, the event in which it was elected, and whether the recovered values are
+  /// committed yet.
   var decided: (event: Int, isCommitted: Bool, tallies: [VoteTally]) {
     guard let election = cluster.elections.elections.last(where: \.isWon), case .won(let event) = election.outcome else {
       return (0, true, [])
@@ -51,7 +53,7 @@ struct ReportTallyBuilder {
     return (event, cluster.commits.lastIndex >= election.endIndex ?? 0, tallies)
   }
 
-  /// - Parameter entries: Entries, besides the answers, in which to look up the values.
+  /// - Parameter entries: Extra entries in which to look up values by content ID, in addition to those in the voters' replies.
   private func tally(_ reports: [Report], at index: LogIndex, in election: Election, entries: [Entry] = [], chosen: ContentID? = nil)
     -> VoteTally
   {

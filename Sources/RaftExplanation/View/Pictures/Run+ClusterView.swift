@@ -4,12 +4,12 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// The pictures of the cluster at the cursor.
+  /// Builds the view model from which the panes draw the cluster at the cursor.
   ///
   /// - Parameters:
   ///   - indexes: The log indexes to show, clamped to those that exist. Nil shows all of them.
-  ///   - history: The past that the sequence diagram shows. Nil shows the most recent events.
-  ///   - tallyCount: The number of tallies that the caller draws. Later ones may be missing, or have only a title if they are open.
+  ///   - history: The past messages and events for the sequence diagram. Nil shows the most recent events.
+  ///   - tallyCount: The number of vote tallies that the caller will draw. Further tallies may be omitted or have only a title.
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     let history: MessageHistory = history ?? messageHistory(from: cursor - Self.eventsShownBefore + 1)
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
@@ -34,7 +34,7 @@ extension Run {
     return view
   }
 
-  /// The messages that ended, and the notable events, from `first` up to the cursor.
+  /// Returns the delivered and lost messages and the notable events, from event `first` up to the cursor.
   public func messageHistory(from first: Int) -> MessageHistory {
     var history: MessageHistory = MessageHistory()
     history.extend(from: first, in: self)

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// What the event at the cursor did. Nil at the start of the run.
+  /// Returns a summary of the event at the cursor, or nil at the start of the run.
   public func headline(_ view: ClusterView) -> Headline? {
     guard let record = record(of: cursor) else { return nil }
     guard var headline = HeadlineBuilder(cluster: cluster, view: view, record: record).headline ?? mainLine(of: cursor).map(Headline.init)
@@ -22,13 +22,13 @@ extension Run {
   public func mainLine(of event: Int) -> EventLine? {
     let lines: [EventLine] = lines(of: event)
     let weight: Int? = lines.map(\.kind.weight).max()
-    // An election matters more than the no-op that follows it.
+    // If the event elected a leader, prefer that line to the one about the leader's no-op.
     if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
       let elected = lines.last(where: { $0.kind == .election })
     {
       return elected
     }
-    // Recovery ends at the first index with no report, so its first line is the interesting one.
+    // The last recovery line only says where recovery ended, so prefer the first.
     if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
     return lines.last { $0.kind.weight == weight }
   }
@@ -52,7 +52,7 @@ extension CommitHistory {
 }
 
 extension Headline {
-  /// An event line as a sentence.
+  /// Creates a headline from a line of the event log.
   public init(_ line: EventLine) {
     let text: String = line.sentence.asSentence
     self.init(line.kind.tone, text.last == "." ? text : text + ".")

@@ -3,7 +3,8 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which would answer a lesson's question.
+  /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which could give away the answer to a lesson's
+  ///   question.
   public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
     let milestones: [Milestone] = milestones
     let shown: ArraySlice<Milestone> = hidesFuture ? milestones.prefix { $0.event <= cursor } : milestones[...]
@@ -14,7 +15,7 @@ extension Run {
     return view
   }
 
-  /// A word or two, such as `S1 elected`. Milestones after the cursor get a generic label.
+  /// Returns a short label for a milestone, such as `S1 elected`. Milestones after the cursor get a generic label.
   public func label(of milestone: Milestone) -> String { label(of: TimelineView.Marker(event: milestone.event, kind: milestone.kind.mark)) }
 
   private func label(of mark: TimelineView.Marker) -> String {

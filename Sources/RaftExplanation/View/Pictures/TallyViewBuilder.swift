@@ -2,11 +2,11 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Converts the core's counts into the one form that the votes pane draws.
+/// Converts the quorum counts for elections, entries, reads and fast votes into the tallies that the Votes pane draws.
 struct TallyViewBuilder {
   let details: ViewBuilder
   let values: ValueNames
-  /// The number of tallies to build in full. Later ones have only a title if they are open, and may be missing otherwise.
+  /// The number of tallies to build in full. Beyond this limit, undecided tallies have only a title, and decided ones may be omitted.
   var countMax: Int = .max
 
   private static let recentCommitCount: Int = 12
@@ -23,7 +23,7 @@ struct TallyViewBuilder {
     let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
-    // A recovery stays on top until the new leader has committed its result.
+    // List the recovery tallies near the top until the new leader has committed the recovered values.
     guard recovered.isCommitted else {
       return elections + reports.open + recovered.tallies + fast + others + decided(builder.finished, with: [], commitCount: room)
     }
@@ -31,7 +31,7 @@ struct TallyViewBuilder {
       + decided(builder.finished, with: recovered.tallies.map { (recovered.event, $0) }, commitCount: room)
   }
 
-  /// The recent commits, the last election and the last read, newest first.
+  /// Returns the tallies for the recent commits, the last election and the last read, newest first.
   private func decided(_ finished: [CountView], with reports: [(event: Int, tally: VoteTally)], commitCount: Int) -> [VoteTally] {
     guard commitCount > 0 else { return [] }
     var found: [(event: Int, tally: VoteTally)] = finished.map { ($0.event, tally($0)) } + reports
@@ -44,7 +44,8 @@ struct TallyViewBuilder {
     return found.sorted { $0.event > $1.event }.map(\.tally)
   }
 
-  /// After a fast commit the leader still counts acknowledgements, but they no longer affect the outcome.
+  /// Removes committed indexes from a count. The leader still counts acknowledgements after a fast commit, but they no longer affect the
+  /// outcome.
   private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
     guard case .entries(let range) = count.subject else { return count }
     guard range.upperBound > cluster.commits.lastIndex else { return nil }
@@ -67,7 +68,7 @@ struct TallyViewBuilder {
       option.isRival = values.isRival(candidate.content, at: source.index)
       return option
     }
-    // Keep the first value on top, so that lines do not swap places as votes arrive.
+    // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
     tally.options = tally.options.filter { !$0.isRival } + tally.options.filter(\.isRival)
     tally.thresholds = [
       VoteTally.Threshold(
@@ -78,7 +79,7 @@ struct TallyViewBuilder {
     return tally.options.isEmpty ? withoutVotes(tally, at: source.index, voters: voters) : tally
   }
 
-  /// The leader holds a value in its slot, but no vote has been sent yet.
+  /// Fills in the tally for an index at which the leader has a value in its slot, but no vote has been sent yet.
   private func withoutVotes(_ tally: VoteTally, at index: LogIndex, voters: [NodeID]) -> VoteTally {
     var tally: VoteTally = tally
     let label: String = details.leader?.raft?.replica.slots.entry(at: index).map(values.label) ?? ""
@@ -162,7 +163,7 @@ struct TallyViewBuilder {
     }
   }
 
-  /// Whether no answer can arrive from the voter. One that was sent before the voter crashed still can.
+  /// Returns whether no reply from the voter can reach `counter`. A reply that the voter sent before it crashed can still arrive.
   private func isUnreachable(_ voter: NodeID, from counter: NodeID?) -> Bool {
     guard let counter, voter != counter else { return false }
     if cluster.network.isCut(Link(from: voter, to: counter)) { return true }

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import RaftSimulation
 
-/// Names values consistently across the pictures of one moment.
+/// Abbreviates values for display, so that a value has the same label in every pane.
 struct ValueNames {
   private let labels: ValueLabels
   private let registry: ValueRegistry
@@ -18,7 +18,7 @@ struct ValueNames {
     var previous: [Entry] = []
     func add(_ item: InFlightMessage, to firstProposals: inout [LogIndex: ContentID]) {
       let entries: [Entry] = item.message.entries
-      // The messages of a broadcast follow one another, and decoding a value is the expensive part.
+      // Skip entries that equal those of the previous message, as in a broadcast, because decoding values is expensive.
       if !entries.isEmpty && entries != previous {
         for position in entries.indices where position < 2 || position == entries.count - 1 {
           values.append(entries[position].displayValue)
@@ -46,12 +46,12 @@ struct ValueNames {
     return label.utf8.count > 8 * Self.labelLength ? String(label.prefix(2 * Self.labelLength)) + "…" : label
   }
 
-  /// A vote by content ID has no payload, so its value is looked up.
+  /// Returns the label of an entry's value. A vote may carry only a content ID and no payload, in which case the value is looked up.
   func label(_ entry: Entry) -> String {
     label((entry.data.isEmpty ? registry.value(of: entry.content)?.displayText : nil) ?? entry.displayValue)
   }
 
-  /// `x`, `x,y` or `x…z`.
+  /// Returns a label for a batch of entries: `x` or `x,y`, or `x…z` if there are more than two.
   func label(_ entries: [Entry]) -> String {
     guard entries.count > 2, let first = entries.first, let last = entries.last else { return entries.map(label).joined(separator: ",") }
     return "\(label(first))…\(label(last))"
@@ -61,7 +61,7 @@ struct ValueNames {
 }
 
 extension EntryValue {
-  /// The value as the pictures show it. A user's value that reads `no-op` is quoted.
+  /// The value as the panes show it. If the user proposed the text `no-op`, it is quoted to distinguish it from a real no-op.
   var displayText: String { self == .noop ? "no-op" : tag == "no-op" ? "\"no-op\"" : tag }
 }
 

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Claim {
-  /// Checks a fact against the state, and a prediction by running the core on a copy of it.
+  /// Returns whether the claim is true of the cluster. Predictions are checked by running a copy of the cluster.
   func holds(in cluster: Cluster) -> Bool {
     switch self {
     case .notYet(let subject): return !Goal(subject: subject).isDecided(in: cluster)
@@ -81,7 +81,7 @@ extension Claim {
     case .holds(let node, let index, let value): return cluster.node(node)?.entry(at: index).map(EntryValue.init) == value
     case .nothingAt(let leader, let index): return cluster.node(leader).map { $0.lastLogIndex < index } ?? false
     case .appendLost(let id, let leader, let index):
-      // A leader that replicates has sent everything between match and next.
+      // In the replicate state, the leader has already sent every entry between `match` and `next`.
       guard let progress = cluster.progress(of: id, at: leader), let node = cluster.node(id), id != leader else { return false }
       return progress.state == .replicate && progress.match < index && index < progress.next && node.lastLogIndex < index
         && !cluster.network.messages.contains {
@@ -123,7 +123,7 @@ extension Claim {
         follower.knownCommit < compacted,
         let progress = cluster.progress(of: node, at: leader)
       else { return false }
-      // The leader may not have noticed yet that the entries it sent were lost.
+      // Also check the follower's actual log, because the leader may not know yet that the entries it sent were lost.
       return progress.next <= compacted
         || follower.lastLogIndex < compacted
           && !cluster.network.messages.contains { $0.message.to == node && $0.message.carries(index: compacted) }
@@ -137,7 +137,7 @@ extension Claim {
       return cluster.progress(of: node, at: leader).map { $0.match >= index } == true && !cluster.isVoter(node, at: leader)
         && !cluster.settings.mutants.broken.contains(.learnersAcknowledge)
     case .voterElsewhere(let node, let viewer):
-      // Only a node that has applied more of the log has a newer configuration.
+      // The viewer's configuration is newer only if the viewer has applied more of the log.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
       return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
     case .pendingChange(let node, let index, let change, let isCommitted):
@@ -180,7 +180,7 @@ extension Claim {
         Explainer(cluster).value(of: $0.entry) == value && $0.voters.contains(node)
       } == true
     case .fastQuorumLost(let leader, let index):
-      // The leader's own vote goes to whichever value it chooses, so it never counts against one.
+      // The leader's own vote goes to whichever value it chooses, so it can count for any value.
       let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []
       let isLost: Bool = Quorum.fastVotes(index: index).counts(at: leader, in: cluster).allSatisfy { count in
         count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// One checkable statement about a cluster. An answer to "why not" consists of claims and nothing else.
+/// A statement about a cluster that can be checked against its state. Every answer to a "why not" question is rendered from these claims.
 ///
 /// ``holds(in:)`` and ``Wording/phrase(_:)`` switch over all cases without a default, so a new kind of claim does not compile until it
 /// has both a check and a wording. Case names and labels appear in the output of `why --json`.
@@ -17,9 +17,10 @@ indirect enum Claim: Hashable, Sendable {
   case undeliverable(message: InFlightMessage)
   /// No deliverable request or reply for the quorum is in flight between the two nodes.
   case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has stored its entry at the index, but its reply has not been counted and is neither in flight nor waiting for a write.
+  /// The node has stored the entry that the quorum is for, but its reply was lost: it has not been counted, and is neither in flight nor
+  /// waiting for a write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// `first` is the first queued write that holds anything new.
+  /// The node has `count` writes queued for its disk. `first` is the oldest of them that changes the stored state.
   case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
   case count(receiver: NodeID, count: Quorum.Count)
 
@@ -107,9 +108,9 @@ indirect enum Claim: Hashable, Sendable {
 
   /// The claim would hold after these inputs.
   case after(inputs: [Input], claim: Claim)
-  /// With `overtaking`, that message is delivered before all others.
+  /// The node would respond with `verdict` if messages arrived in order. If `overtaking` is set, that message is delivered first.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// The reason for the verdict only becomes true once the earlier messages have arrived.
+  /// The node would respond with `verdict`, but for a reason that arises only after earlier messages have been delivered.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)
@@ -118,7 +119,8 @@ indirect enum Claim: Hashable, Sendable {
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
   case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
-  /// No node could get a new proposal committed on the fast track. `voters` is the most that would vote for one.
+  /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
+  /// proposal.
   case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int)
   case enough(goal: Goal, opening: [Input], way: WhyNot.Way)
   case notEnough(goal: Goal, opening: [Input])
@@ -146,7 +148,8 @@ enum Verdict: Hashable, Sendable {
     }
   }
 
-  /// The claim that a node responds like this if messages arrive in order, given its state before they do.
+  /// Returns the claim that the node would give this response if messages arrived in order. Which claim applies depends on whether the
+  /// reason for the response already holds in `cluster`.
   func claim(about id: NodeID, in cluster: Cluster) -> Claim {
     let voter: Replica? = cluster.replica(of: id)
     let isCurrent: Bool =

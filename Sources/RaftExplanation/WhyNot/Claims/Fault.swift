@@ -12,7 +12,7 @@ enum Fault: Hashable, Sendable {
   case lossy(Link, percent: Int)
   case held(MessageNumber, Link)
 
-  /// The inputs that remove it.
+  /// The inputs that undo the fault.
   var fix: [Input] {
     switch self {
     case .down(let node): [.restart(node)]
@@ -26,7 +26,7 @@ enum Fault: Hashable, Sendable {
     }
   }
 
-  /// The node in whose row it is listed. A link is listed under the end that is not the leader.
+  /// Returns the node under which an answer lists this fault. A link fault is listed under the endpoint that is not the leader.
   func node(leader: NodeID?) -> NodeID {
     switch self {
     case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node): node

@@ -1,13 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// The state that a question asks about. The same test is applied to the present state and to every state that a search tries.
+/// The condition that a "why not" question asks about. It is tested against the current state and against every state that a search
+/// explores.
 struct Goal: Hashable, Sendable {
   var subject: WhyNot.Subject
-  /// The entry that a question about an index refers to. Nil if any value will do.
+  /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
   var expected: Entry?
 
-  /// Whether it has happened, even if with another value than the expected one.
+  /// Returns whether the question is settled. An index counts as settled even if a value other than the expected one committed there.
   func isDecided(in cluster: Cluster) -> Bool {
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
@@ -30,7 +31,7 @@ struct Goal: Hashable, Sendable {
     return record.entry.data != expected.data
   }
 
-  /// What has happened between two states. Nil if the question is still open at the end.
+  /// Returns how the question was settled between the `start` and `end` states. Nil if it is still open in `end`.
   func outcome(from start: Cluster, to end: Cluster) -> Outcome? {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
     var outcome: Outcome = Outcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
@@ -56,7 +57,7 @@ struct Goal: Hashable, Sendable {
   }
 }
 
-/// How a question ends, and which entries that puts at risk.
+/// How a "why not" question is eventually settled, and which entries may be lost along the way.
 struct Outcome: Hashable, Sendable {
   enum Result: Hashable, Sendable {
     case commits(LogIndex, EntryValue, CommitTrack?)
@@ -71,14 +72,14 @@ struct Outcome: Hashable, Sendable {
   var replaced: EntryValue?
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []
-  /// Committed entries that the new leader lacks. That takes a disabled rule or a faulty disk.
+  /// Committed entries that the new leader lacks. This is possible only with a disabled rule or a faulty disk.
   var lost: [Entry] = []
 
   var severity: Int { lost.isEmpty ? endangered.isEmpty ? 0 : 1 : 2 }
 
   fileprivate mutating func noteLosses(from start: Cluster, to end: Cluster, leader: NodeID) {
     let former: NodeID? = start.actingLeader
-    // That includes the leader's own earlier entries, which another leader may have overwritten on the way.
+    // Check every node, including the final leader, whose own entries may have been overwritten by another leader in between.
     for node in start.nodes {
       let doomed: [Entry] = start.conflictingEntries(of: node, with: former)
       for entry in end.conflictingEntries(of: node, with: leader) where !entry.data.isEmpty && entry.index > start.commits.lastIndex {

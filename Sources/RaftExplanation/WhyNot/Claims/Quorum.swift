@@ -42,7 +42,7 @@ enum Quorum: Hashable, Sendable {
     }
   }
 
-  /// Whether a message is a request or a reply for this very quorum.
+  /// Whether a message is a request or a reply for this particular quorum.
   func concerns(_ message: Message) -> Bool {
     guard requests.contains(message.kind) || replies.contains(message.kind) else { return false }
     return switch self {
@@ -55,8 +55,8 @@ enum Quorum: Hashable, Sendable {
 
   func isReply(_ message: Message) -> Bool { replies.contains(message.kind) && concerns(message) }
 
-  /// Whether a message in flight is a request to the voter or its reply. Any node can send a fast proposal, and a heartbeat's reply may
-  /// belong to an earlier read.
+  /// Returns whether a message in flight is a request to the voter, or the voter's reply, for this quorum. A fast proposal counts whichever
+  /// node sent it. A heartbeat response doesn't count if it confirms only an earlier read.
   func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
     guard concerns(item.message), item.link.joins(voter, receiver) || item.message.kind == .fastProposal && item.link.to == voter else {
       return false
@@ -100,7 +100,7 @@ enum Quorum: Hashable, Sendable {
     return counts.isEmpty ? [none] : counts
   }
 
-  /// The groups of voters that each need a majority. Mutants count a joint configuration differently.
+  /// The groups of voters that each need a majority. Some disabled rules change how a joint configuration is counted.
   func halves(of config: JointConfig, _ broken: BrokenRules) -> [(Count.Half, [NodeID])] {
     let incoming: [NodeID] = config.incoming.voters.ids
     guard config.isJoint else { return [(.all, incoming)] }

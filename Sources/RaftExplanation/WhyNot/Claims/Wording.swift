@@ -2,17 +2,17 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Renders claims as English. This is the last step of an answer, and it does not look at the state of the cluster.
+/// Renders the claims of a "why not" answer as English text. It never reads the cluster's state.
 struct Wording {
-  /// A clause. It is split so that a node's row can leave out the node's name.
+  /// A clause whose subject, if it is a node, is stored separately. A row that is already labeled with that node can then omit the name.
   typealias Phrase = (node: NodeID?, text: String)
 
-  /// Supplies the settings of the cluster and the wording that claims share with event lines.
+  /// Provides the cluster's settings and the names of its values.
   let explainer: Explainer
 
   private static let inOrder: String = "if messages arrive in order"
 
-  /// Claims as sentences, without the final period.
+  /// Renders claims as sentences, without the final period.
   func sentences(_ claims: [Claim]) -> String {
     let phrases: [Phrase] = phrases(claims)
     return phrases.indices.map { position in
@@ -21,13 +21,14 @@ struct Wording {
     }.joined(separator: ". ")
   }
 
-  /// Claims as the row of a node. The count above the rows states the assumption that they share.
+  /// Renders the claims about one node as a single row. Preconditions such as "after `campaign 2`" are omitted, because the quorum count
+  /// above the rows already states them.
   func row(_ claims: [Claim], of node: NodeID) -> String {
     let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
     return phrases(inner).map { $0.node == node ? $0.text : Self.clause($0) }.joined(separator: "; ")
   }
 
-  /// One phrase for each claim, except that the two directions of a cut link share one.
+  /// Returns one phrase per claim. If a link is cut in both directions, the two claims are merged into one phrase.
   private func phrases(_ claims: [Claim]) -> [Phrase] {
     claims.compactMap { claim in
       guard case .fault(.cut(let link)) = claim, claims.contains(.fault(fault: .cut(link.reversed))) else { return phrase(claim) }
@@ -271,7 +272,7 @@ extension Wording {
     }
   }
 
-  /// A message with what it carries: `MsgApp 13 S1>S2 (‘x’ at index 2)`.
+  /// Names a message and summarizes its contents, as in `MsgApp 13 S1>S2 (‘x’ at index 2)`.
   private func name(_ item: InFlightMessage) -> String {
     let message: Message = item.message
     let content: String? =
@@ -393,7 +394,7 @@ extension WhyNot.Step {
       return "let \(nodeName(link.from)) \(what) (\(persist))"
         + (rest.isEmpty ? "" : isFollowed ? " and deliver all that follows" : " and deliver its reply")
     }
-    // A message that does not exist yet has no number that the user could look up.
+    // Omit the number of a message that has not been sent yet, because the user could not look it up.
     let name: String = "deliver \(kind)\(isSent ? " \(message)" : "") \(link)"
     guard receiverWriteCount > 0 else { return name + rest }
     return "\(name), run \(commands(Array(repeating: .persist(link.to), count: receiverWriteCount))) and deliver the reply"

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Why an index is not committed.
+/// Explains why an index is not committed yet.
 struct CommitQuestion: Question {
   let cluster: Cluster
   let index: LogIndex
@@ -42,7 +42,8 @@ struct CommitQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
 
-  /// The entry that the question refers to: the leader's or, without a leader, the only one that any node has or that is stuck in flight.
+  /// The entry that is expected to commit. This is the leader's entry at the index. Without a leader, it is the value that the nodes have
+  /// there if they all agree, or else a forwarded proposal that can't be delivered.
   private var expected: Entry? {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
@@ -66,7 +67,8 @@ struct CommitQuestion: Question {
     return findings
   }
 
-  /// The index whose acknowledgements commit this one. A leader counts only entries of its own term (Raft paper, section 5.4.2).
+  /// Returns the index that a quorum must acknowledge for `index` to commit. It may be higher, because a leader counts replicas only for
+  /// entries of its own term (Raft paper, section 5.4.2).
   private func countedIndex(at leader: NodeID) -> LogIndex {
     guard !cluster.settings.mutants.broken.contains(.olderTermsCommittedByCount), let node = cluster.node(leader) else { return index }
     return node.logEntries(from: index).first { $0.term == node.currentHardState.term }?.index ?? index
@@ -82,7 +84,7 @@ struct CommitQuestion: Question {
     for id in cluster.nodes.map(\.id) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
 
-  /// The leader has no entry at the index yet.
+  /// Completes the findings for the case where the leader has no entry at the index yet.
   private func missing(_ findings: Findings, at leader: NodeID, isVoting: Bool) -> Findings {
     var findings: Findings = findings
     let transfer: [Claim] = transfer(at: leader)
@@ -91,7 +93,7 @@ struct CommitQuestion: Question {
     guard isVoting, let replica = cluster.replica(of: leader) else {
       findings.needs.append(.nothingAt(leader: leader, index: index))
       if findings.rule == .r6, cluster.replica(of: leader)?.tracker.config.voters.isJoint == true { findings.rule = .jointQuorums }
-      // A proposal can only end up at the next free index.
+      // A lost proposal is relevant only if the question is about the next free index.
       if cluster.node(leader)?.lastLogIndex == index - 1 { findings.summary += lostProposal }
       let forwarded: InFlightMessage? = cluster.network.messages.first {
         $0.message.kind == .propose && cluster.network.linkStatus(of: $0) == .inFlight
@@ -111,9 +113,9 @@ struct CommitQuestion: Question {
     return findings
   }
 
-  /// Adds the fast votes, or why there are none.
+  /// Adds the state of the fast vote at the index to the findings, or the reason why the fast track is closed.
   ///
-  /// - Returns: whether nodes are voting on the index. They do not vote on what the leader appends by itself.
+  /// - Returns: Whether a fast vote is under way at the index. There is none for an entry that the leader appended directly.
   private func addFastTrack(at leader: NodeID, to findings: inout Findings) -> Bool {
     guard cluster.settings.fastPath else { return false }
     if let closure = cluster.running(leader)?.fastStatus.closedReason {
@@ -129,7 +131,7 @@ struct CommitQuestion: Question {
         })
     else { return false }
     findings.rule = .r5
-    // Without a tally, the count would leave out a leader that has already appended its value.
+    // Skip the count if the leader has appended a value but has no tally yet, because the count would omit the leader itself.
     if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }
@@ -148,7 +150,7 @@ struct CommitQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .propose && cluster.network.linkStatus(of: $0) != .inFlight }
   }
 
-  /// A forwarded proposal that cannot arrive, or the latest proposal if it has been lost.
+  /// Claims about a forwarded proposal that can't be delivered or, failing that, about the latest proposal if it was lost.
   private var lostProposal: [Claim] {
     if let stuckProposal { return claims(about: stuckProposal) }
     guard let request = cluster.requests.last, !cluster.isAlive(request) else { return [] }
@@ -160,12 +162,13 @@ struct CommitQuestion: Question {
     return [.proposalLost(request: request)]
   }
 
-  /// The steps that change what any leader has counted up to the index. A deposed leader keeps counting, and may commit.
+  /// Returns the deliveries and writes that would add a vote or an acknowledgement, up to the index, at any leader. Deposed leaders are
+  /// included, because they can still commit.
   private func steps(in state: Cluster) -> [WhyNot.Step] {
     let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
     let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in
       let last: LogIndex = countedIndex(at: leader)
-      // A node that learns of its leader votes for all its slots (L4), so even a heartbeat may trigger a vote.
+      // A node that learns of its leader sends votes for all its slots (rule L4), so even a heartbeat may trigger a vote.
       return CandidateSteps(
         cluster: state, receiver: leader, direct: [.fastVote, .fastProposal, .appendResponse],
         answered: [.fastProposal, .append, .heartbeat, .snapshot]

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Why a node is not the leader.
+/// Explains why a node is not the leader.
 struct ElectQuestion: Question {
   let cluster: Cluster
   let id: NodeID
@@ -56,9 +56,9 @@ struct ElectQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .timeoutNow && $0.message.to == id && $0.message.term == cluster.running(id)?.term }
   }
 
-  /// Adds a leadership transfer that is under way.
+  /// Adds any leadership transfer to this node that is in progress to the findings.
   ///
-  /// - Returns: true if that is the whole answer, because the transfer only needs its remaining appends.
+  /// - Returns: True if the transfer can finish without further commands, so that the answer is complete.
   private func addTransfer(to findings: inout Findings) -> Bool {
     let leader: NodeID? = timeoutNow?.sender ?? cluster.leader
     guard let leader, timeoutNow != nil || cluster.replica(of: leader)?.transferee == id else { return false }
@@ -72,8 +72,8 @@ struct ElectQuestion: Question {
     return isEnough
   }
 
-  /// The inputs that make the node a candidate and get its vote requests sent. With a slow disk they leave only once its own vote is
-  /// written (R18).
+  /// The inputs that make the node a candidate and get its vote requests sent. With a slow disk, the requests are sent only after its own
+  /// vote is persisted (rule R18).
   private var opening: Script {
     var script: Script = Script(cluster)
     if cluster.running(id)?.role == .follower {
@@ -87,7 +87,7 @@ struct ElectQuestion: Question {
     return script
   }
 
-  /// Adds how the election would go if nothing else were done.
+  /// Adds a prediction of the election's result if messages are delivered in order and the user does nothing else.
   private func addPrediction(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
     let script: Script = isRunning ? Script(cluster) : opening
@@ -103,7 +103,7 @@ struct ElectQuestion: Question {
     } else if forecast.isComplete && script.state.running(id)?.role != .leader {
       findings.summary.append(afterOpening(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
     }
-    // A leader of the same term ends a campaign even if every voter would grant it.
+    // A candidate that hears from a leader of its own term gives up, even if every voter would have granted its vote.
     if forecast.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
       for case .follows(let leader, term) in forecast.verdicts(of: id).prefix(1) {
         findings.add([afterOpening(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
@@ -122,7 +122,8 @@ struct ElectQuestion: Question {
     findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
 
-  /// Adds the votes that the node has, and what each other voter does with its request. A follower is assumed to campaign now.
+  /// Adds the node's vote count, and how each remaining voter would respond to its vote request. If the node is a follower, this assumes
+  /// that it campaigns now.
   func addBallots(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
     let script: Script = opening
@@ -158,7 +159,8 @@ struct ElectQuestion: Question {
     }
   }
 
-  /// What a voter does with the request if messages arrive in order, and also if it arrives first, where that would win its vote.
+  /// Predicts the voter's response to the vote request if messages arrive in order. Adds a second prediction if the voter would grant the
+  /// request only when it is delivered first.
   private func verdicts(of voter: NodeID, term: Term, in state: Cluster, _ forecast: Forecast, request: InFlightMessage?) -> [Claim] {
     func responses(_ forecast: Forecast) -> [Verdict] {
       forecast.verdicts(of: voter).filter {
@@ -170,7 +172,7 @@ struct ElectQuestion: Question {
     }
     let inOrder: Verdict? = responses(forecast).last
     var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
-    // "Once earlier messages arrive" would hide that the voter's log is already newer.
+    // If the voter's log is already newer, say so, instead of suggesting that the refusal depends on messages still in flight.
     if case .wouldRespondLater(_, .refuses(_, _, .logNotUpToDate, let last, _))? = claims.first,
       let own = state.node(voter)?.lastLogPosition,
       case let newer = Claim.newerLog(node: voter, last: own, candidate: id, candidateLast: last), newer.holds(in: state)
@@ -196,7 +198,7 @@ struct ElectQuestion: Question {
   }
 }
 
-/// Ways to get elected where a plain campaign would fail or lose entries.
+/// Strategies for electing the node when a simple campaign would fail or lose entries.
 extension ElectQuestion {
   private struct Approach {
     var isTransfer: Bool = false
@@ -211,17 +213,17 @@ extension ElectQuestion {
     var maySaveEntries: Bool { deliversAppends || campaignCount == 0 }
   }
 
-  /// Of the approaches that win, the one that endangers the fewest entries.
+  /// Tries several ways to elect the node, and returns the successful one that is least likely to lose entries.
   private func safestSearch(_ opening: [Input]) -> SearchResult {
     var best: SearchResult = leastHarmful(goal.ways(in: cluster, after: opening, candidates: ballotSteps))
-    // Enough campaigns to reach a term in which no node has voted yet.
+    // Work out how many times the node must campaign to reach a term in which no node has voted yet.
     let highest: UInt64 = cluster.nodes.map(\.currentHardState.term.value).max() ?? 0
     let fresh: Int = Int(min(max(highest + 1 - (cluster.running(id)?.term.value ?? 0), 2), 9))
     func attempt(_ approaches: [Approach]) {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
         guard let script = script(for: approach), script.inputs != opening else { continue }
-        // Messages other than votes are worth trying only if the node wins when everything arrives in order.
+        // Widen the search beyond vote messages only if the node wins when all messages arrive in order.
         let wins: Bool = goal.isReached(in: Forecast(script.state).end)
         if approach.campaignCount == 0 && !wins { continue }
         let other: SearchResult = goal.ways(in: cluster, after: script.inputs, isBroad: wins) {
@@ -244,7 +246,8 @@ extension ElectQuestion {
     return best
   }
 
-  /// An election, at a node that has the expected entry or is about to get it, after which that entry commits.
+  /// Searches for an election that leads to the expected entry being committed. Only nodes that have the entry, or are about to receive it,
+  /// are tried as candidates.
   static func electionThatCommits(_ goal: Goal, in cluster: Cluster) -> SearchResult? {
     guard cluster.isQuorumAlive, let expected = goal.expected else { return nil }
     for approach in [Approach(campaignCount: 1), Approach(deliversAppends: true, campaignCount: 1)] {
@@ -259,7 +262,7 @@ extension ElectQuestion {
     return nil
   }
 
-  /// Nil if the approach does not apply to this state.
+  /// Returns the inputs that carry out the approach, or nil if it does not apply to the current state.
   private func script(for approach: Approach) -> Script? {
     var script: Script = Script(cluster)
     if approach.isTransfer {
@@ -291,7 +294,8 @@ extension ElectQuestion {
     return script
   }
 
-  /// Drops the more harmful ways, and ways that only repeat another with a retransmitted message.
+  /// Keeps only the solutions that are least likely to lose entries, and drops those that differ from another only by using a retransmitted
+  /// message.
   private func leastHarmful(_ result: SearchResult) -> SearchResult {
     var kept: SearchResult = result
     kept.ways = []

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Why the fast track is closed, or why nothing commits on it although it is open.
+/// Explains why the fast track is closed, or why nothing commits on it although it is open.
 struct FastTrackQuestion: Question {
   let cluster: Cluster
 
@@ -34,7 +34,7 @@ struct FastTrackQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.flatMap { Claim.explicitJoint(leader: $0).holds(in: state) ? .leaveJoint : nil } }
 
-  /// Makes trial proposals. If none commits on the fast track, explains the one that came closest.
+  /// Tries a proposal from each node on a copy of the cluster. If none commits on the fast track, explains the one that got the most votes.
   private func addMissingFastQuorum(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
     let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }

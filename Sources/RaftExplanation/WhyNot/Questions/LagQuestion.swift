@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Why a node has not caught up with the leader.
+/// Explains why a node has not caught up with the leader.
 struct LagQuestion: Question {
   let cluster: Cluster
   let id: NodeID
@@ -72,9 +72,9 @@ struct LagQuestion: Question {
     return .member(MemberChange(kind: match == nil ? .add : .remove, node: id))
   }
 
-  /// Adds that the node needs a snapshot which is not being sent, and searches for what sends one.
+  /// If the node needs a snapshot that the leader is not sending, adds that to the findings and searches for steps that get one sent.
   ///
-  /// - Returns: whether a way was found.
+  /// - Returns: Whether the search found such steps.
   private func addMissingSnapshot(from leader: SimulatedNode, to findings: inout Findings) -> Bool {
     let need: [Claim] = facts(leader.raft.map { .needsSnapshot(node: id, leader: leader.id, compacted: $0.replica.log.firstIndex - 1) })
     guard !need.isEmpty else { return false }

@@ -1,9 +1,9 @@
 import Raft
 import RaftSimulation
 
-/// The rows that say why a voter has not been counted yet.
+/// Builds the per-node rows of an answer, which say why each voter has not been counted toward a quorum yet.
 extension Question {
-  /// Adds the counts of a quorum, and a row for each voter that they lack.
+  /// Adds the progress toward a quorum, and a row for each voter that has not been counted yet.
   func addQuorum(_ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
     let counts: [Quorum.Count] = quorum.counts(at: receiver, in: cluster)
     findings.needs += counts.map { .count(receiver: receiver, count: $0) }
@@ -27,7 +27,8 @@ extension Question {
     }
   }
 
-  /// Prefers what the search found, so that a row cannot contradict the ways below it.
+  /// Explains why a voter has not been counted yet. Messages that the search's solutions use are preferred, so that the explanation can't
+  /// contradict those solutions.
   private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
     let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
@@ -59,7 +60,7 @@ extension Question {
     return item.map(claims(about:)) ?? (missing.isEmpty ? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)] : missing)
   }
 
-  /// What keeps a voter's reply from the receiver: the voter's own state, and faults on the links in both directions.
+  /// Returns what keeps a voter's reply from reaching the receiver: the voter's own state, and faults on the links in both directions.
   func obstacles(at voter: NodeID, _ quorum: Quorum, receiver: NodeID, term: Term) -> [Claim] {
     var needsDisk: Bool = true
     if case .confirmations = quorum { needsDisk = false }
@@ -71,7 +72,7 @@ extension Question {
       + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
   }
 
-  /// The first entry up to the one in question that was sent to the follower and never arrived.
+  /// Returns a claim about the first entry, up to the quorum's index, that was sent to the follower but never arrived.
   private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
     guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
     let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }

@@ -2,17 +2,17 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// One kind of "why not". It collects claims and never builds text.
+/// A kind of "why not" question, such as why an index is not committed. It collects claims, which ``Wording`` renders as text.
 protocol Question {
   var cluster: Cluster { get }
 
   func investigate() -> Findings
 
-  /// The command that helps if the cluster has settled without reaching the goal.
+  /// Returns the input to try next if the cluster has become idle without reaching the goal.
   func action(in state: Cluster) -> Input?
 }
 
-/// An answer before it is put into words.
+/// The claims that answer a "why not" question, before they are rendered as text.
 struct Findings {
   enum Status { case happened, impossible, pending }
 
@@ -47,7 +47,7 @@ extension Question {
     return WhyNot(findings, Wording(explainer: explainer))
   }
 
-  /// Identifies the real obstacles by removing them, and adds any that the rows do not mention.
+  /// Finds the faults that block the goal by undoing them on a copy of the cluster, and adds any that the findings don't mention yet.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
     // Timeouts can keep electing the wrong candidates, so as a last resort the node with the newest log is told to campaign.
@@ -61,12 +61,12 @@ extension Question {
     }
   }
 
-  /// The candidates that are true now.
+  /// Returns those of the given claims that hold in the current state.
   func facts(_ candidates: Claim?...) -> [Claim] { candidates.compactMap { $0 }.filter { $0.holds(in: cluster) } }
 
   func claims(_ faults: [Fault]) -> [Claim] { faults.map { .fault(fault: $0) } }
 
-  /// A message in flight, with the faults that stop it if it cannot arrive.
+  /// Returns a claim about a message in flight and, if it can't be delivered, about the faults that block it.
   func claims(about item: InFlightMessage) -> [Claim] {
     cluster.network.linkStatus(of: item) == .inFlight
       ? [.inFlight(message: item)] : [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
@@ -83,7 +83,7 @@ extension Question {
     facts(cluster.replica(of: leader).map { .transferring(leader: leader, to: $0.transferee) })
   }
 
-  /// That a leader has been superseded without knowing it.
+  /// Returns claims that describe how a leader has been deposed without knowing it. Empty if it has not been deposed.
   func lostLeadership(of id: NodeID) -> [Claim] {
     guard let term = cluster.running(id)?.term else { return [] }
     let successor: NodeID? = cluster.leader == id ? nil : cluster.leader
@@ -92,7 +92,7 @@ extension Question {
       successor.flatMap { node in cluster.running(node).map { .leads(node: node, term: $0.term) } })
   }
 
-  /// The unapplied membership change at a node, if it passes the filter.
+  /// Returns claims about the node's first unapplied membership change, if that change satisfies `matters`.
   func pendingChange(at id: NodeID?, where matters: (Entry, TrackerConfig) -> Bool) -> [Claim] {
     guard let id, let (entry, config) = cluster.pendingChange(at: id), matters(entry, config) else { return [] }
     let isCommitted: Bool = cluster.commits[entry.index]?.entry.data == entry.data
@@ -100,7 +100,7 @@ extension Question {
       + facts(.fault(fault: .pausedApplication(id)))
   }
 
-  /// The answer to any question that needs a leader, while there is none.
+  /// Completes the findings for a question that needs a leader when the cluster has none.
   func leaderless(_ findings: Findings) -> Findings {
     var findings: Findings = findings
     findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections
@@ -140,7 +140,7 @@ extension Question {
 }
 
 extension Run {
-  /// Why something has not happened at the cursor, or when it did.
+  /// Explains why `subject` has not happened as of the cursor or, if it has, when it happened.
   ///
   /// - Complexity: runs the core on copies of the cluster, for a bounded number of events.
   public func whyNot(_ subject: WhyNot.Subject) -> WhyNot {
@@ -153,7 +153,8 @@ extension Run {
     }
   }
 
-  /// The questions worth asking at the cursor, the most pressing first. Those about a node or a read refer to this node.
+  /// Returns the "why not" questions that apply at the cursor, most relevant first. Questions about elections, lag and reads are asked
+  /// about `node` where possible.
   public func openQuestions(about node: NodeID) -> [WhyNot.Subject] {
     let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
     let isProposed: Bool =

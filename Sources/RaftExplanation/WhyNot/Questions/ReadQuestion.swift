@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Why a read has not been answered. It travels to the leader, waits for the leader's no-op and for a quorum, and then for the application.
+/// Explains why a read has not been answered. A read is forwarded to the leader, and then waits for the leader's no-op to commit, for a
+/// quorum to confirm the leader, and for the read index to be applied.
 struct ReadQuestion: Question {
   let cluster: Cluster
   let number: Int

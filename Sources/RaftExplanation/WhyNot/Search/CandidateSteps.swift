@@ -1,22 +1,24 @@
 import Raft
 import RaftSimulation
 
-/// Selects the steps that could bring a node closer to a goal: queued writes, messages to it, and messages whose replies go to it.
+/// Selects the steps that a search should try: completing queued writes, and delivering messages that go to `receiver` or trigger a reply
+/// to it.
 struct CandidateSteps {
   let cluster: Cluster
-  /// The leader or candidate that is counting.
+  /// The leader or candidate that is collecting replies.
   let receiver: NodeID
   /// The message kinds that help directly when they reach the receiver.
   let direct: [MessageKind]
   /// The message kinds that help by triggering a reply.
   var answered: [MessageKind] = []
-  /// Whether a step includes all that follows from it. A pre-vote, for example, is only the start of an election.
+  /// Whether each step also delivers all the messages that it triggers, recursively. A pre-vote needs this, because it only starts an
+  /// election.
   var isFollowed: Bool = false
 
-  /// The steps in delivery order, without those that leave `effect` unchanged.
+  /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     if cluster.isTooBusyToSearch { return [] }
-    // The state after all earlier steps with the same peer: an append may only help once the one before it has arrived.
+    // For each peer, track the state after all earlier steps that involve it. An append may help only once the previous one has arrived.
     var later: [NodeID: Cluster] = [:]
     return writeSteps(effect)
       + cluster.network.messages.compactMap(step).compactMap { step in
@@ -33,7 +35,7 @@ struct CandidateSteps {
       }
   }
 
-  /// The steps that move a leader's view of its followers, or its commit index, forward.
+  /// Returns the steps that advance the leader's commit index, its applied index or a follower's match index.
   static func replication(in cluster: Cluster, at leader: NodeID) -> [WhyNot.Step] {
     CandidateSteps(cluster: cluster, receiver: leader, direct: [.appendResponse], answered: [.append]).steps { state in
       guard let replica = state.replica(of: leader), replica.role == .leader else { return [] }
@@ -50,7 +52,7 @@ struct CandidateSteps {
     return step
   }
 
-  /// One step for each prefix of a node's queued writes whose last write changes `effect`.
+  /// Returns steps that complete a node's first n queued writes, for each n at which the last of those writes changes `effect`.
   private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     cluster.nodes.filter(\.isWriting).flatMap { node -> [WhyNot.Step] in
       let link: Link = Link(from: node.id, to: receiver)
@@ -75,7 +77,8 @@ struct CandidateSteps {
     return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
   }
 
-  /// Every message and every disk's queue, each with all that follows from it, unless it cannot affect the destination.
+  /// Returns one step for each deliverable message and for each node's queued writes. Each step also delivers all the messages that it
+  /// triggers. Steps that cannot affect `destination` are left out.
   static func followed(in cluster: Cluster, to destination: NodeID?) -> [WhyNot.Step] {
     var sources: [NodeID] = destination.map { [$0] } ?? cluster.nodes.map(\.id)
     while let next = cluster.nodes.map(\.id).first(where: { node in
@@ -105,7 +108,8 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Whether the other node is, or may become, a member for this one. A node that is down, or is a leaderless non-member, sends nothing.
+  /// Returns whether `other` is in this node's configuration or in one of its unapplied membership changes. Always false if this node is
+  /// down, or is a non-member without a leader, because it then sends nothing.
   fileprivate func mayKnow(_ other: NodeID) -> Bool {
     guard let replica = raft?.replica, replica.leader != noNode || replica.tracker.progress[id] != nil else { return false }
     return replica.tracker.progress[other] != nil || logEntries(from: replica.log.applied + 1).contains { $0.changesMembership(of: other) }

@@ -4,15 +4,15 @@ import RaftSimulation
 
 /// Finds the minimal sets of deliveries and writes that reach a goal, by trying them on copies of the cluster.
 struct DeliverySearch {
-  /// The budget for candidate steps, in deliveries.
+  /// The maximum number of single deliveries and writes that the search tries.
   static let deliveryCountMax: Int = 6000
-  /// The budget for steps that include all that follows from them, in events.
+  /// The maximum number of events spent on steps that also deliver all the messages that they trigger.
   static let followedEventCountMax: Int = 600
-  /// The same for pre-votes, each of which may lead to a whole election.
+  /// The maximum number of events spent on pre-vote steps, each of which may trigger a whole election.
   static let ballotEventCountMax: Int = 1500
   /// How many deliveries and writes may follow from one step.
   static let cascadeEventCountMax: Int = 2000
-  /// With more messages and writes than this, nothing is tried: every trial copies them all, and the user is waiting.
+  /// The search is skipped if more messages and writes than this are pending, because every trial copies them all while the user waits.
   static let waitingCountMax: Int = 400
 
   let start: Cluster
@@ -22,8 +22,9 @@ struct DeliverySearch {
   var isComplete: Bool = true
   var isDeliveryInsufficient: Bool = false
 
-  /// The smallest sets first. A few messages that are enough by themselves explain the most. Failing that, each message is tried with
-  /// all that follows from it: first one, then all of them, then several.
+  /// Returns the sets of steps that reach the goal, smallest first. Individual deliveries are tried first, because they make the clearest
+  /// explanation. If they are not enough, deliveries also include all the messages that they trigger. The search then tries each message
+  /// alone, then all messages, and finally combinations.
   mutating func run() -> [[WhyNot.Step]] {
     isComplete = !start.isTooBusyToSearch
     guard isComplete else { return [] }
@@ -46,7 +47,7 @@ struct DeliverySearch {
     return several
   }
 
-  /// The node at which the goal is reached, if there is just one. Messages that cannot affect it need not be tried.
+  /// The only node at which the goal can be reached, if there is one. The search skips messages that cannot affect this node.
   private var destination: NodeID? {
     switch goal.subject {
     case .elect(let node): node
@@ -67,7 +68,7 @@ struct DeliverySearch {
   }
 }
 
-/// Something that steps can be applied to: a cluster, or a run that records them.
+/// A target to which search steps can be applied: a cluster, or a run that records them as events.
 protocol StepTarget {
   var state: Cluster { get }
   mutating func take(_ input: Input)
@@ -114,8 +115,8 @@ extension StepTarget {
     return false
   }
 
-  /// Delivers a message and completes the writes that it causes. If earlier writes are queued, those are separate steps, except before a
-  /// vote: no earlier write can decide an election by itself.
+  /// Delivers a message and completes the writes that it causes. If the node already had writes queued, they are left for separate steps.
+  /// Vote requests are the exception, because an earlier write can't decide an election by itself.
   private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
     let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
     take(.deliver(message))
@@ -152,12 +153,12 @@ extension Run: StepTarget {
 
   mutating func take(_ input: Input) { apply(input) }
 
-  /// Applies the steps of a way. Each delivery and each write becomes an event.
+  /// Applies the steps of a "why not" solution. Each delivery and each write becomes an event.
   public mutating func carryOut(_ way: WhyNot.Way) {
     for step in way.steps { complete(step) }
   }
 
-  /// Applies one step of a way. Returns false if it is not possible.
+  /// Applies one step of a "why not" solution. Returns false if the step is not possible.
   @discardableResult
   public mutating func carryOut(_ step: WhyNot.Step) -> Bool { complete(step) }
 }

@@ -1,14 +1,16 @@
 import Raft
 import RaftSimulation
 
-/// What the core does if the deliverable messages arrive in order and no clock ticks. Held messages stay where they are.
+/// Predicts what happens if all deliverable messages arrive in order and no clock ticks. Messages that the user is holding back are not
+/// delivered.
 struct Forecast {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
   private var sent: [(kind: MessageKind, link: Link)] = []
-  /// For each voter that gets counted, the delivery or write available now that sets off the chain leading to its reply.
+  /// For each voter whose reply ends up being counted, the pending delivery or write that starts the chain of messages leading to that
+  /// reply.
   private(set) var origins: [NodeID: Input] = [:]
-  /// False if the cluster was too busy to quiesce.
+  /// Whether the forecast ran until no messages were left. False if there were too many.
   private(set) var isComplete: Bool = false
 
   /// - Parameter first: a message that overtakes all others.
@@ -22,7 +24,7 @@ struct Forecast {
       let input: Input = count == 0 ? first.map(Input.deliver) ?? end.nextStepInput : end.nextStepInput
       isComplete = input == .tick(nil)
       if isComplete { return }
-      // Writes always go first, so a write that follows a delivery was caused by it.
+      // Pending writes always complete before the next delivery, so a write that follows a delivery was caused by that delivery.
       var origin: Input = input
       if case .deliver(let number) = input {
         origin = end.network.message(number).flatMap { originOfEvent[$0.sentByEvent] } ?? input
@@ -38,7 +40,7 @@ struct Forecast {
     }
   }
 
-  /// How the node responds. An answer to a vote request does not count if the node crashes before it is sent.
+  /// Returns the node's predicted responses. A response to a vote request is left out if the node crashes before sending it.
   func verdicts(of node: NodeID) -> [Verdict] {
     let verdicts: [Verdict] = facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
     if end.node(node)?.isAlive == true { return verdicts }
@@ -59,7 +61,7 @@ struct Forecast {
     return nil
   }
 
-  /// Whether the entry commits at its index when clocks run afterwards. Nil if the index stays undecided.
+  /// Returns whether the entry commits at its index if the cluster keeps running after the forecast ends. Nil if nothing commits there.
   func commits(_ entry: Entry) -> Bool? {
     var state: Cluster = end
     guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
@@ -75,7 +77,7 @@ struct FastProbe {
   /// The voters whose vote for the trial value reaches the leader, and the leader itself.
   let voters: [NodeID]
 
-  /// A trial from each live node, ending with the first that commits on the fast track.
+  /// Tries a proposal from each running node in turn, and stops after the first that commits on the fast track.
   static func all(in cluster: Cluster, leader: NodeID) -> [FastProbe] {
     var probes: [FastProbe] = []
     for node in cluster.nodes where node.isAlive && node.id != leader && probes.last?.commitsFast != true {
@@ -106,7 +108,8 @@ struct FastProbe {
 }
 
 extension Cluster {
-  /// One timeout ends a silent leader's term, votes may split, and a leader that checks its quorum takes up to two more to step down.
+  /// The maximum number of election timeouts to simulate. Detecting a failed leader takes one, split votes take more, and with check-quorum
+  /// a leader needs up to two to step down.
   private static let electionTimeoutsMax: Int = 6
 
   /// Ticks all clocks, delivering everything before and after each tick.
@@ -120,7 +123,7 @@ extension Cluster {
 
   /// Ticks all clocks, delivering everything between two ticks, until the condition holds.
   ///
-  /// - Parameter idleTicksMax: how long to continue once the cluster has settled or has no quorum.
+  /// - Parameter idleTicksMax: How many more ticks to run once the cluster is idle or has lost its quorum.
   mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> (ticks: Int, isMet: Bool) {
     var (ticks, idleTicks): (Int, Int) = (0, 0)
     while deliverEverything() {

@@ -6,7 +6,7 @@ struct MinimalSets {
   let start: Cluster
   let steps: [WhyNot.Step]
   let goal: (Cluster) -> Bool
-  /// The budget. A plain step costs 1, and a step that includes what follows from it costs its number of events.
+  /// The search budget. A single delivery or write costs 1. A step that also delivers the messages that it triggers costs 1 per event.
   let costMax: Int
 
   /// The sets found so far, as positions in `steps`.
@@ -28,7 +28,7 @@ struct MinimalSets {
   private mutating func extend(_ chosen: [Int], _ state: Cluster, size: Int) {
     for position in positions(after: chosen, size: size) {
       let set = chosen + [position]
-      // A node's write steps are prefixes of one another, so a set needs at most one.
+      // Each write step completes a prefix of a node's write queue, so a set needs at most one such step per node.
       if chosen.contains(where: { steps[$0].isWrite(onSameDiskAs: steps[position]) }) { continue }
       if found.contains(where: { known in known.allSatisfy { isPart($0, of: set) } }) { continue }
       if hasGivenUp { return }
@@ -44,8 +44,8 @@ struct MinimalSets {
     }
   }
 
-  /// Steps are tried in delivery order. Pairs that include what follows are tried in both orders, because the later message may have to
-  /// depose a leader first.
+  /// Returns the positions of the steps that may extend the set. Steps are normally tried in delivery order. A pair of steps that also
+  /// deliver the messages that they trigger is tried in both orders, because the later message may have to depose a leader first.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].isFollowed { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))

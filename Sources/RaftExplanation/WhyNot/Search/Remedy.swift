@@ -1,26 +1,27 @@
 import Raft
 import RaftSimulation
 
-/// What gets a stuck cluster moving again: faults to remove, then commands to give.
+/// A way to get a stuck cluster moving again: the faults to undo, followed by the commands to run.
 struct Remedy: Hashable, Sendable {
   var faults: [Fault]
   var actions: [Input]
-  /// How many ticks pass before each action. With 0, it follows at once, before any delivery.
+  /// The number of ticks to wait before each action. Zero means that the action runs immediately, before any message is delivered.
   var pauses: [Int] = []
   var outcome: Outcome
 
   private static let actionCountMax: Int = 10
-  /// How many events are spent on dropping faults whose removal turns out to be unnecessary.
+  /// The maximum number of events to simulate while minimizing the list of faults to undo.
   private static let shrinkEventCountMax: Int = 2500
 
-  /// Tries the suspected faults first, then all faults, and drops those that make no difference.
+  /// Searches for a remedy by undoing the suspected faults or, if that fails, all faults. It then leaves out faults that don't need to be
+  /// undone.
   ///
   /// - Parameters:
-  ///   - isStrict: whether only the expected value counts, and not another one at the same index.
+  ///   - isStrict: Whether to reject a remedy that commits a value other than the expected one.
   ///   - action: the next command for a cluster that has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // Disarming a crash restarts the node, which loses its reads and its leadership.
+    // Avoid undoing scheduled crashes at first. That takes a restart, which costs the node its pending reads and its leadership.
     let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
     var tried: [[Fault]] = []
     var cost: Int = 0
@@ -52,7 +53,7 @@ struct Remedy: Hashable, Sendable {
     return best.faults.isEmpty && best.actions.isEmpty ? nil : best
   }
 
-  /// What really comes of following this remedy.
+  /// Applies this remedy to a copy of the cluster and returns the outcome.
   func replay(on cluster: Cluster, goal: Goal) -> Outcome? {
     var state: Cluster = cluster.applying(faults.flatMap(\.fix))
     for (pause, action) in zip(pauses, actions) {

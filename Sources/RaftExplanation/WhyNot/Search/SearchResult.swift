@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What was found by trying things on copies of the cluster.
+/// The result of searching for ways to reach a goal on copies of the cluster.
 struct SearchResult {
   var opening: [Input] = []
   var ways: [WhyNot.Way] = []
@@ -11,10 +11,10 @@ struct SearchResult {
   /// Whether delivering everything in order was tried, and failed. False if there is nothing to deliver.
   var isDeliveryInsufficient: Bool = false
 
-  /// The lowest harm score among the ways.
+  /// The risk of data loss in the safest solution: 0 for none, 1 for uncommitted entries and 2 for committed entries.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
 
-  /// Whether neither deliveries nor time reach the goal.
+  /// Whether the goal can be reached neither by delivering messages nor by waiting.
   var isStuck: Bool { ways.isEmpty && wait?.isEnough != true }
 
   func claims(about goal: Goal) -> [Claim] {
@@ -27,7 +27,7 @@ struct SearchResult {
 }
 
 extension Goal {
-  /// Finds the minimal sets of steps that reach the goal after an opening.
+  /// Finds the minimal sets of steps that reach the goal once the `opening` inputs have been applied.
   ///
   /// - Parameters:
   ///   - isBroad: whether to try everything else in flight if the candidate steps are not enough.
@@ -50,7 +50,7 @@ extension Goal {
     return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryInsufficient: search.isDeliveryInsufficient)
   }
 
-  /// The same, but if there is no way, also tries letting time pass.
+  /// Finds the minimal sets of steps that reach the goal. If there are none, checks whether waiting reaches it.
   func search(in cluster: Cluster, candidates: (Cluster) -> [WhyNot.Step] = { _ in [] }) -> SearchResult {
     var result: SearchResult = ways(in: cluster, candidates: candidates)
     if result.ways.isEmpty { result.wait = wait(in: cluster) }
