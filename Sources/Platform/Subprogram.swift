@@ -1,7 +1,7 @@
-/// A child process. The program, its tests and its benchmarks all start theirs here.
+/// A child process. The program, its tests and its benchmarks all use this type to start other programs.
 ///
-/// Foundation's `Process` is not in FoundationEssentials. It also waits until every descendant has closed the inherited descriptors, which
-/// a tmux server never does.
+/// It replaces Foundation's `Process`, which is not in FoundationEssentials. `Process` also waits until every descendant has closed the
+/// inherited file descriptors, which a tmux server never does.
 public struct Subprogram {
   public struct StartError: Error, CustomStringConvertible {
     public let description: String
@@ -11,7 +11,7 @@ public struct Subprogram {
 
   /// Starts `program`, which is looked up in `PATH` unless it contains a slash.
   ///
-  /// - Parameter files: Its standard input, output and error.
+  /// - Parameter files: The file descriptors for the child's standard input, output and error, in that order.
   public init(
     _ program: String, _ arguments: [String], environment: [String: String] = ProcessInfo.processInfo.environment, files: [Int32]
   ) throws(StartError) {
@@ -25,7 +25,7 @@ public struct Subprogram {
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     for (number, file) in files.enumerated() { posix_spawn_file_actions_adddup2(&actions, file, Int32(number)) }
-    // Worker threads block signals, and the child would inherit their mask.
+    // Give the child an empty signal mask. Worker threads block signals, and the child would otherwise inherit their mask.
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
     var mask: sigset_t = sigset_t()
@@ -41,10 +41,10 @@ public struct Subprogram {
     id = process
   }
 
-  /// Whether it has exited. If so, this reaps it.
+  /// Returns whether the child process has exited, and reaps it if so.
   public func hasExited() -> Bool { waitpid(id, nil, WNOHANG) != 0 }
 
-  /// Waits for it to exit, and returns the status from `waitpid`.
+  /// Waits for the child process to exit, and returns the raw status from `waitpid`.
   @discardableResult
   public func waitUntilExit() -> Int32 {
     var status: Int32 = 0
@@ -52,7 +52,7 @@ public struct Subprogram {
     return status
   }
 
-  /// Kills and reaps it. It must not have been reaped before, because its id may have been reused.
+  /// Kills and reaps the child process. Do not call this once the child has been reaped, because its process ID may have been reused.
   public func terminate() {
     kill(id, SIGKILL)
     waitUntilExit()
@@ -62,17 +62,17 @@ public struct Subprogram {
 extension Subprogram {
   public struct Result {
     public var output: String
-    /// The exit status, or the signal's number.
+    /// The exit status or, if a signal killed the process, the signal number.
     public var status: Int32
-    /// Whether a signal killed it, as a trap does.
+    /// Whether the process was killed by a signal, as happens when Swift code traps.
     public var isTrap: Bool
   }
 
-  /// Runs a program to completion.
+  /// Runs a program to completion and captures its output.
   ///
   /// - Parameters:
-  ///   - environment: Variables to add to those of this process.
-  ///   - readsErrors: Whether to capture standard error instead of standard output. The other one is discarded.
+  ///   - environment: Variables to add to this process's environment for the child.
+  ///   - readsErrors: Whether to capture standard error instead of standard output. The stream that is not captured is discarded.
   public static func run(
     _ path: String, _ arguments: [String], environment: [String: String] = [:], readsErrors: Bool = false
   ) throws(StartError) -> Result {
@@ -92,7 +92,7 @@ extension Subprogram {
     let bytes: [UInt8] = SystemFile.bytes(from: ends[0]) ?? []
     let ending: Int32 = process.waitUntilExit()
     let (status, signal): (Int32, Int32) = ((ending >> 8) & 0xFF, ending & 0x7F)
-    // A missing interpreter or shared library.
+    // These statuses mean that the program could not start, for example because an interpreter or shared library is missing.
     if status == 126 || status == 127 { throw failure }
     return Result(output: String(decoding: bytes, as: UTF8.self), status: signal == 0 ? status : signal, isTrap: signal != 0)
   }

@@ -25,7 +25,7 @@ public enum JSONText {
     "{" + members.map { "\(string($0.0)):\($0.1)" }.joined(separator: ",") + "}"
   }
 
-  /// The same JSON value without any `<`, so that it cannot end an HTML `script` element or start a comment in one.
+  /// Escapes every `<` in JSON text, so that it cannot close an HTML `script` element or start a comment inside one.
   public static func embeddedInScript(_ json: String) -> String {
     let parts: [Substring.UTF8View] = json[...].utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
     return parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\\u003c")

@@ -3,7 +3,7 @@ import RaftSimulation
 import TextFormats
 
 extension Expectation {
-  /// The syntax and meaning of each claim, for completion and the manual.
+  /// The syntax and help text of each kind of expectation, used for command completion and the manual.
   package static let forms: [(usage: String, help: String)] = [
     (
       "committed INDEX|any VALUE [at NODE|all] [fast|classic]",
@@ -32,7 +32,7 @@ extension Expectation {
 
   static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
 
-  /// Parses the words after `expect`.
+  /// Parses an expectation from the tokens that follow `expect` in a command.
   static func read(from reader: inout TokenReader, depth: Int = 0) throws(CommandSyntaxError) -> Expectation {
     if reader.take("not") {
       if depth == InputLimits.nesting { throw CommandSyntaxError("too many negations", expected: "at most \(InputLimits.nesting)") }
@@ -85,7 +85,7 @@ extension Expectation {
     throw reader.unexpected("a claim such as committed, leader, role or log (see fastraft manual)")
   }
 
-  /// A log in quotes, or pasted from the screen as the rest of the line.
+  /// Reads an expected log, which is either one quoted string or the rest of the line as pasted from the screen.
   private static func log(from reader: inout TokenReader) throws(CommandSyntaxError) -> String {
     if reader.isAtEnd { throw reader.unexpected("a log, such as no-op t1 ✓ [x t1] (y)") }
     if reader.keyword == nil, reader.remainingWords.count == 1, let token: Token = reader.next() { return token.text }

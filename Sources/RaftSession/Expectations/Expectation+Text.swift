@@ -1,7 +1,7 @@
 import Raft
 
 extension Expectation: CustomStringConvertible {
-  /// The text after `expect`.
+  /// The expectation as it is written after `expect` in a command.
   public var description: String {
     switch self {
     case .committed(let claim): "\(claim)"

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// A claim about the cluster. ``forms`` gives the syntax and meaning of each.
+/// An assertion about the cluster's state, as checked by the `expect` command. ``forms`` gives the syntax and meaning of each case.
 public indirect enum Expectation: Hashable, Sendable {
   case not(Expectation)
   case members(NodeSelector, [NodeID])
@@ -9,12 +9,12 @@ public indirect enum Expectation: Hashable, Sendable {
   case progress(NodeSelector, LogIndex)
   case unanswered(NodeSelector, key: String)
   case committed(CommitExpectation)
-  /// Nil means that there is no leader.
+  /// The given node is the leader or, if nil, there is no leader.
   case leader(NodeSelector?)
   case role(NodeSelector, Role)
   case term(NodeSelector, Term)
   case alive(NodeSelector, Bool)
-  /// Nil means an empty slot.
+  /// The node's slot at the index holds the given value or, if nil, is empty.
   case slot(NodeSelector, LogIndex, String?)
   case log(NodeSelector, String)
   case applied(NodeSelector, LogIndex)
@@ -26,16 +26,16 @@ public indirect enum Expectation: Hashable, Sendable {
   case violation(String)
 }
 
-/// A claim that a value is committed.
+/// An assertion that a value is, or is not, committed.
 public struct CommitExpectation: Hashable, Sendable {
   public var isNegated: Bool
-  /// Nil for any index.
+  /// The log index at which the value must be committed, or nil for any index.
   public var index: LogIndex?
   /// The value, as ``EntryValue/tag`` prints it.
   public var tag: String
-  /// The nodes that must know of the commit. Nil requires none in particular.
+  /// The nodes that must know of the commit, or nil if no particular node has to.
   public var node: NodeSelector?
-  /// The track that committed it first. Nil for either.
+  /// The track on which the value must have been committed first, or nil to accept either track.
   public var track: CommitTrack?
 
   public init(isNegated: Bool = false, index: LogIndex?, tag: String, node: NodeSelector? = nil, track: CommitTrack? = nil) {

@@ -1,26 +1,26 @@
 import RaftSimulation
 
-/// A sequence of events: the main one, or one that forked when the user acted in the past.
+/// One timeline of a run. The main branch starts at the beginning, and the others fork off when the user rewinds and then acts.
 public struct Branch: Hashable, Sendable {
-  /// The branch's position in the run. The main branch is 0.
+  /// The branch's index in the run's list of branches. The main branch is 0.
   public typealias ID = Int
 
   public var id: ID
   public var name: String
-  /// Nil for the main branch.
+  /// The branch that this branch forked from, or nil for the main branch.
   public var parent: ID?
-  /// The last event that it shares with its parent.
+  /// The number of the last event that this branch shares with its parent.
   public var forkEvent: Int
-  /// The inputs after the fork. The first is event `forkEvent + 1`.
+  /// The inputs applied after the fork. The first of them is event `forkEvent + 1`.
   public internal(set) var inputs: [Input] = []
-  /// The milestones after the fork, in order.
+  /// The events after the fork that are marked on the timeline, in order.
   public internal(set) var ownMilestones: [Milestone] = []
 
-  /// The number of its last event.
+  /// The number of the branch's last event.
   public var eventCount: Int { forkEvent + inputs.count }
 }
 
-/// An event that the timeline marks.
+/// A notable event, such as an election or a commit, that is marked on the timeline.
 public struct Milestone: Hashable, Sendable {
   public var event: Int
   public var kind: MilestoneKind
@@ -42,7 +42,7 @@ public struct Milestone: Hashable, Sendable {
 public struct BranchTree: Hashable, Sendable {
   public struct Row: Hashable, Sendable {
     public var branch: Branch
-    /// For each level down to this branch, whether there is a later sibling. Used to choose between `├` and `└`.
+    /// For each tree level down to this branch, whether the branch at that level has a later sibling. This selects between `├` and `└`.
     public var follows: [Bool]
   }
 

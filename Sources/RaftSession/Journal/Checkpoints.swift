@@ -1,19 +1,19 @@
 import Raft
 import RaftSimulation
 
-/// Saved states from which any other state of a run can be replayed. Neighbouring checkpoints share their unchanged storage.
+/// Saved cluster states from which any other state of a run can be rebuilt by replay. Neighboring checkpoints share unchanged storage.
 struct Checkpoints: Sendable {
   private struct Checkpoint: Sendable {
     let event: Int
     let cluster: Cluster
   }
 
-  /// The initial spacing in events, which bounds the cost of a seek.
+  /// The initial number of events between checkpoints, which bounds how many events a seek must replay.
   static let eventsApart = 256
   /// When a branch has more checkpoints than this, every other one is dropped and the spacing doubles.
   private let countMax: Int
 
-  /// The spacing of the extra checkpoints before the last seek target.
+  /// The number of events between the extra checkpoints that are saved just before the last seek target.
   static let eventsApartNear = 32
   static let countNearMax = 32
 
@@ -28,7 +28,7 @@ struct Checkpoints: Sendable {
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 
-  /// The latest checkpoint at or before the event, on the branch or its ancestors.
+  /// Returns the latest checkpoint at or before `event`, searching the branch and then its ancestors.
   func nearest(to event: Int, on branch: Branch.ID, in journal: Journal) -> Cluster {
     let line = journal.branches[branch]
     let kept = byBranch[branch]?.last { $0.event <= event }
@@ -40,14 +40,14 @@ struct Checkpoints: Sendable {
     return nearest(to: min(event, line.forkEvent), on: parent, in: journal)
   }
 
-  /// Saves the state if it falls on the current spacing.
+  /// Saves the cluster as a checkpoint if its event number is a multiple of the branch's checkpoint spacing.
   mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
     let event = cluster.wrappedValue.eventCount
-    // Most events return here, without a dictionary lookup.
+    // Test the initial spacing first, so that most events return without a dictionary lookup.
     guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
     guard event % apart == 0 else { return }
-    // Moved out of the dictionary, so that inserting does not copy every checkpoint.
+    // Move the array out of the dictionary, so that inserting into it does not copy every checkpoint.
     var kept: [Checkpoint] = byBranch.removeValue(forKey: branch) ?? []
     defer { byBranch[branch] = kept }
     let place: Int = kept.lastIndex { $0.event < event }.map { $0 + 1 } ?? 0
@@ -59,13 +59,13 @@ struct Checkpoints: Sendable {
     }
   }
 
-  /// Prepares for a seek: discards the extra checkpoints unless the target is close to them.
+  /// Prepares for a seek by discarding the extra checkpoints from the previous seek, unless the new target is close to them.
   mutating func expect(_ target: Int, from event: Int, on branch: Branch.ID) {
     if branch == near.branch && target - event <= 2 * Self.eventsApartNear { return }
     near = (branch, [])
   }
 
-  /// Saves a state that lies shortly before the seek target.
+  /// Saves an extra checkpoint if the cluster is shortly before the seek target, which makes stepping backward from there cheap.
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
     let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }

@@ -9,7 +9,7 @@ import RaftSimulation
 struct Journal: Hashable, Sendable {
   private(set) var branches: [Branch] = [Branch(id: 0, name: "main", parent: nil, forkEvent: 0)]
 
-  /// The input of an event on a branch or its ancestors.
+  /// Returns the input of an event on a branch, looking in the branch's ancestors for events before its fork.
   func input(of event: Int, on branch: Branch.ID) -> Input? {
     let line = branches[branch]
     if event > line.forkEvent {
@@ -20,14 +20,14 @@ struct Journal: Hashable, Sendable {
     return input(of: event, on: parent)
   }
 
-  /// The branch that stores an event: `branch` itself or an ancestor.
+  /// Returns the branch that stores an event, which is `branch` itself or one of its ancestors.
   func owner(of event: Int, on branch: Branch.ID) -> Branch.ID {
     let line = branches[branch]
     guard event <= line.forkEvent, let parent = line.parent else { return branch }
     return owner(of: event, on: parent)
   }
 
-  /// The milestones of a branch, including inherited ones, in order.
+  /// Returns the timeline markers of a branch in order, including those inherited from its ancestors.
   func milestones(of branch: Branch.ID) -> [Milestone] {
     let line = branches[branch]
     guard let parent = line.parent else { return line.ownMilestones }
@@ -39,7 +39,7 @@ struct Journal: Hashable, Sendable {
     for kind in milestones { branches[branch].ownMilestones.append(Milestone(event: branches[branch].eventCount, kind: kind)) }
   }
 
-  /// Creates a branch after an event.
+  /// Creates a branch that diverges from `branch` after `event`, and returns its ID.
   mutating func fork(from branch: Branch.ID, at event: Int) -> Branch.ID {
     let parent = owner(of: event, on: branch)
     let id = branches.count

@@ -1,17 +1,18 @@
 import RaftSimulation
 
-/// The records of recent events. Older ones are recomputed on demand, which bounds the memory of a long run.
+/// A cache of the most recent event records. Older records are recomputed on demand, which bounds the memory use of a long run.
 struct RecordWindow: Sendable {
   static let countMax = 2048
 
-  /// A ring buffer in which the event `origin` has the first position.
+  /// A ring buffer of records. The record of event number `origin` maps to position 0.
   private var slots: [EventRecord] = []
   private var origin: Int = 0
   private var events: Range<Int> = 0..<0
 
   func record(of event: Int) -> EventRecord? { events.contains(event) ? slots[(event - origin) % Self.countMax] : nil }
 
-  /// Adds a record, replacing any from that event on. A gap clears the window.
+  /// Adds a record, discarding any cached records of the same or later events. If it is not adjacent to the cached range, the cache is
+  /// cleared first.
   mutating func append(_ record: consuming EventRecord) {
     let event: Int = record.number
     if events.isEmpty || event < events.lowerBound || event > events.upperBound { (slots, origin, events) = ([], event, event..<event) }
@@ -20,6 +21,6 @@ struct RecordWindow: Sendable {
     events = max(events.lowerBound, event + 1 - Self.countMax)..<event + 1
   }
 
-  /// Drops the records after an event.
+  /// Removes the cached records of all events after `event`.
   mutating func cut(after event: Int) { events = events.prefix(max(event + 1 - events.lowerBound, 0)) }
 }

@@ -1,9 +1,9 @@
 import Raft
 import RaftSimulation
 
-/// A journal, a cursor in it, and the cluster's state at the cursor.
+/// A simulation that can be rewound: a journal of inputs, a cursor into the journal, and the cluster's state at the cursor.
 ///
-/// Acting at the end of a branch extends it. Acting in the past forks a new branch and keeps the old one.
+/// Applying an input at the end of a branch extends the branch. Applying one at an earlier event forks a new branch and keeps the old one.
 public struct Run: Sendable {
   /// The cluster at the cursor. The accessors are inlined so that reading one field doesn't copy the whole cluster.
   @inlinable public internal(set) var cluster: Cluster {
@@ -14,16 +14,16 @@ public struct Run: Sendable {
   /// The branch that the cursor is on.
   public private(set) var branch: Branch.ID = 0
 
-  /// Whether the main branch mirrors a live cluster. Only ``follow(_:staying:)`` extends it then, and any other action forks.
+  /// Whether the main branch mirrors a live cluster. If so, only ``follow(_:staying:)`` extends it, and any other input forks a branch.
   public private(set) var isLive = false
-  /// The state at the end of the live branch, while the cursor is elsewhere.
+  /// The latest state of the live cluster. It is saved here while the cursor is at an earlier event or on another branch.
   @Boxed private var live: Cluster?
 
   private var journal = Journal()
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
 
-  /// Starts with every node running, no leader and empty logs.
+  /// Creates a run whose cluster has every node running, no leader and empty logs.
   public init(settings: ClusterSettings) {
     let start = Cluster(settings: settings)
     box = Boxed(wrappedValue: start)
@@ -32,7 +32,7 @@ public struct Run: Sendable {
 
   public var settings: ClusterSettings { cluster.settings }
 
-  /// The number of the last applied event. 0 is the start.
+  /// The number of the last applied event, or 0 at the start of the run.
   public var cursor: Int { cluster.eventCount }
 
   /// The number of the last event on the current branch.
@@ -41,18 +41,19 @@ public struct Run: Sendable {
   /// Whether the cursor is at the end of its branch.
   public var isAtHead: Bool { cursor == eventCount }
 
-  /// Whether the cursor follows a live cluster.
+  /// Whether the run mirrors a live cluster and the cursor is at its newest event.
   public var isAtLiveHead: Bool { isLive && branch == 0 && isAtHead }
 
   /// All branches; the first is the main one.
   public var branches: [Branch] { journal.branches }
 
-  /// The milestones of the current branch, in order.
+  /// The events of the current branch that are marked on the timeline, in order.
   public var milestones: [Milestone] { journal.milestones(of: branch) }
 }
 
 extension Run {
-  /// Applies an input as one event. In the past this forks a branch, unless the input is the next recorded one.
+  /// Applies an input as one event. If the cursor is not at the end of its branch, this forks a new branch, unless the input equals the
+  /// next one in the journal.
   @discardableResult
   public mutating func apply(_ input: Input) -> EventRecord {
     if !isAtHead || isAtLiveHead {
@@ -68,20 +69,21 @@ extension Run {
     return record
   }
 
-  /// Advances by one event. At the end of the branch, that is the oldest pending write, else the oldest deliverable message, else a tick of
-  /// every clock.
+  /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it completes a pending write, or
+  /// else delivers the oldest deliverable message, or else ticks every clock.
   @discardableResult
   public mutating func stepForward() -> EventRecord { redo() ?? apply(looking { $0.nextStepInput }) }
 
-  /// Advances by one event. At the end of the branch, that is whatever is due next in simulated time.
+  /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it applies the input that is due
+  /// next in simulated time.
   @discardableResult
   public mutating func playForward() -> EventRecord { redo() ?? apply(looking { $0.nextDueInput }) }
 
-  /// Steps from the end of the branch to the next milestone. If there is none within reach, the run is unchanged, so that idle heartbeats
-  /// don't fill the journal.
+  /// Steps from the end of the branch to the next event that is marked on the timeline. If there is none within `eventCountMax` events, the
+  /// run is unchanged, so that idle heartbeats don't fill the journal.
   ///
-  /// - Parameter eventCountMax: How far to look ahead. A cluster without a quorum can tick forever.
-  /// - Returns: The milestone's record, or nil if there is none.
+  /// - Parameter eventCountMax: How many events to look ahead. A cluster without a quorum can tick forever.
+  /// - Returns: The record of the marked event, or nil if there is none.
   @discardableResult
   public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
     var ahead = cluster
@@ -93,7 +95,7 @@ extension Run {
   /// The input that ``stepForward()`` would apply at the end of the branch.
   public func nextStepInput() -> Input { cluster.nextStepInput }
 
-  /// The next step of one node: its pending write, else its oldest incoming message, else a tick.
+  /// Returns the input that advances one node: its pending write if any, otherwise its oldest incoming message, otherwise a clock tick.
   public func nextStepInput(at node: NodeID) -> Input {
     if cluster.node(node)?.isWriting == true { return .persist(node) }
     let next = cluster.network.messages.first { $0.message.to == node && cluster.network.status(of: $0) == .inFlight }
@@ -105,7 +107,7 @@ extension Run {
     cluster.nextDueInput
   }
 
-  /// Reads the cluster through `inout`, which avoids a copy.
+  /// Passes the cluster to `look` as `inout`, which avoids copying it.
   private mutating func looking(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
 
   private mutating func redo() -> EventRecord? {
@@ -117,9 +119,9 @@ extension Run {
 }
 
 extension Run {
-  /// Appends a live event to the main branch, wherever the cursor is.
+  /// Appends an event from a live cluster to the main branch, wherever the cursor is.
   ///
-  /// - Parameter staying: Whether the cursor stays in place even if it is at the end.
+  /// - Parameter staying: If true, the cursor does not advance to the new event even if it was at the end of the branch.
   @discardableResult
   package mutating func follow(_ step: RecordedStep, staying: Bool = false) -> EventRecord {
     let input = Input.recorded(step)
@@ -133,7 +135,7 @@ extension Run {
       journal.append(input, milestones: record.milestones, to: 0)
       return record
     }
-    // Moved out first, to avoid a copy on write.
+    // Move the cluster out of `live` before mutating it, to avoid a copy on write.
     var end = live ?? mainEnd
     live = nil
     let record = end.apply(input)
@@ -143,7 +145,7 @@ extension Run {
     return record
   }
 
-  /// Ends live mode. The main branch then behaves like any other.
+  /// Stops mirroring a live cluster. The main branch then behaves like any other branch.
   package mutating func stopFollowing() { (isLive, live) = (false, nil) }
 
   private var mainEnd: Cluster {
@@ -152,18 +154,18 @@ extension Run {
     return other.cluster
   }
 
-  /// Saves the live state before the cursor leaves it.
+  /// Saves the live cluster's latest state before the cursor moves away from it.
   private mutating func keepLiveHead() {
     if isAtLiveHead { live = cluster }
   }
 }
 
 extension Run {
-  /// How many events before a seek target are replayed too, because the screen shows their records.
+  /// The number of events before a seek target whose records are also recomputed, because the screen shows them in the event log.
   package static let eventsShownBefore: Int = 160
 
-  /// Moves to the state after an event of the current branch; 0 is the start. It replays from the nearest checkpoint, so a target near the
-  /// last one is cheap.
+  /// Moves the cursor to just after `event` on the current branch, where 0 is the start of the run. The state is replayed from the nearest
+  /// checkpoint, so seeking close to the previous target is cheap.
   public mutating func seek(to event: Int) {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
@@ -181,7 +183,7 @@ extension Run {
     }
   }
 
-  /// Switches to a branch, at the given event or at its end.
+  /// Switches to another branch, placing the cursor at `event` or, if that is nil, at the end of the branch.
   public mutating func checkout(_ other: Branch.ID, at event: Int? = nil) {
     guard journal.branches.indices.contains(other) else { return }
     let target = max(0, min(event ?? journal.branches[other].eventCount, journal.branches[other].eventCount))
@@ -204,7 +206,7 @@ extension Run {
 }
 
 extension Run {
-  /// The record of an event of the current branch. Old records are recomputed.
+  /// Returns the record of an event on the current branch, recomputing it if it is no longer cached.
   public func record(of event: Int) -> EventRecord? {
     guard event > 0, event <= eventCount else { return nil }
     return window.record(of: event) ?? records(event...event).first
@@ -223,10 +225,12 @@ extension Run {
     return records
   }
 
-  /// The records after an event, in one replay. A single command can produce more events than the cache holds.
+  /// Returns the records of all events after `event`. They are recomputed in a single replay if needed, because one command can produce
+  /// more events than the cache holds.
   package func records(ofEventsAfter event: Int) -> [EventRecord] { event < eventCount ? records(event + 1...eventCount) : [] }
 
-  /// Records that end at `event`: only that one if it is cached, otherwise up to `countMax` from one replay.
+  /// Returns the record of `event` if it is cached. Otherwise a replay is needed anyway, so returns up to `countMax` records ending at
+  /// `event`.
   package func latestRecords(endingAt event: Int, countMax: Int) -> [EventRecord] {
     window.record(of: event).map { [$0] } ?? records(max(1, event - countMax + 1)...event)
   }

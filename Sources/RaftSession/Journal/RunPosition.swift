@@ -1,5 +1,5 @@
-/// A small cache key for a run: its cursor and the length of each branch. Recorded events never change, so equal positions of one run mean
-/// equal content.
+/// A cheap cache key for a run, made of its cursor and the length of each branch. Past events never change, so the same run has the same
+/// contents whenever its position is the same.
 public struct RunPosition: Hashable, Sendable {
   private struct Extent: Hashable, Sendable {
     var name: String

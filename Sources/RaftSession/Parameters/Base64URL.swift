@@ -1,4 +1,4 @@
-/// Unpadded base64url (RFC 4648, section 5), which survives chats, URLs and shells.
+/// Unpadded base64url (RFC 4648, section 5), which needs no escaping in chat messages, URLs or shell commands.
 enum Base64URL {
   static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
@@ -16,7 +16,7 @@ enum Base64URL {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// Returns nil for invalid characters, an impossible length or non-zero trailing bits.
+  /// Decodes base64url text. Returns nil for invalid characters, an impossible length or non-zero trailing bits.
   package static func bytes(of text: String) -> [UInt8]? {
     var bytes: [UInt8] = []
     var bits: UInt32 = 0

@@ -1,6 +1,7 @@
 import RaftSimulation
 
-/// One of a few words, such as `on|off`. The journal stores the choice in the opcode, so the verb needs one code per word, in order.
+/// A command parameter that is one of a few keywords, such as `on|off`. An encoded journal stores the choice in the opcode, so the verb
+/// must declare one opcode per keyword, in the same order.
 package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
   fileprivate let choices: KeyValuePairs<String, Value>
 

@@ -1,4 +1,4 @@
-/// The claim after `expect`.
+/// Parses the assertion that follows `expect` in a command.
 package struct ClaimParameter: Parameter {
   package var usage: String { Expectation.forms.map(\.usage).joined(separator: " | ") }
   package var words: [WordKind] { [.words(Expectation.firstWords), .node, .value] }
@@ -11,7 +11,7 @@ extension Parameter where Self == ClaimParameter {
   static var claim: ClaimParameter { ClaimParameter() }
 }
 
-/// `[until CLAIM]`
+/// Parses the optional `until CLAIM` clause, which gives the condition at which `play` stops.
 package struct UntilParameter: Parameter {
   static let word = "until"
 

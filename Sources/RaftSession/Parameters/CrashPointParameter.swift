@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// `[before write|after write]`. Without it, the node crashes immediately.
+/// Parses the optional `before write` or `after write` clause of `crash`. Without it, the node crashes immediately.
 package struct CrashPointParameter: InputParameter {
   package var usage: String { "[before write|after write]" }
   package var words: [WordKind] { [.words(["before", "after"]), .words(["write"])] }

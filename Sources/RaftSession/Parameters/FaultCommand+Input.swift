@@ -3,7 +3,7 @@ import RaftRecording
 import RaftSimulation
 
 extension FaultCommand {
-  /// The equivalent of a simulation input for real nodes, if there is one.
+  /// Converts a simulation input to the equivalent command for real nodes. Returns nil if there is none.
   init?(_ input: Input) {
     func of(_ links: [Link], _ change: LinkChange) -> FaultCommand { .links(links.map { Direction(from: $0.from, to: $0.to) }, change) }
     switch input {
@@ -20,15 +20,16 @@ extension FaultCommand {
     case .transfer(let node): self = .node(node, .transfer)
     case .propose(let node, let value): self = .node(node, .propose(value))
     case .put(let node, let key, let value) where !key.unicodeScalars.contains(" "): self = .node(node, .put(key: key, value: value))
-    // Everything else is refused, so a new verb can't reach a real node by accident.
+    // Reject all other inputs, so that a newly added command cannot reach a real node by accident.
     default: return nil
     }
   }
 
-  /// The event that records this command in a run.
+  /// The event that represents this fault command in a run's journal.
   package var event: RecordedStep.Event { .faultApplied(description, links: linkInput) }
 
-  /// Nodes report their own state but not that of their links, so link faults are mirrored as inputs.
+  /// The simulation input that mirrors this command if it changes links. Recordings contain node state but not link state, so link faults
+  /// must be applied to the simulated network separately.
   private var linkInput: Input? {
     guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
     let links = directions.map { Link(from: $0.from, to: $0.to) }

@@ -1,23 +1,23 @@
 import Raft
 import RaftSimulation
 
-/// The encoded arguments of an input, which follow its opcode in a journal.
+/// Collects the encoded arguments of one input, which follow its opcode in an encoded journal.
 package struct InputRecord {
   var writer = ByteWriter()
-  /// The position of the opcode in the verb's ``RecordedVerb/codes``.
+  /// Selects the opcode to write, as an index into the verb's ``RecordedVerb/codes``.
   var codePosition = 0
-  /// The network before the input. Messages are encoded by their position in its queue.
+  /// The state of the network before the input. Messages are encoded by their position in the network's delivery queue.
   let network: Network
 }
 
 /// Decodes an ``InputRecord``.
 package struct InputReader {
-  /// Positioned after the opcode.
+  /// The journal's bytes, positioned just after the input's opcode.
   var reader: ByteReader
   let codePosition: Int
   let network: Network
 
-  /// Returns nil for an ID outside the valid range.
+  /// Reads a node ID. Returns nil if it is outside the valid range.
   mutating func readNode() -> NodeID? {
     guard let node = reader.readNumber().map({ NodeID($0) }), (1...ClusterSettings.nodeIDMax).contains(node) else { return nil }
     return node

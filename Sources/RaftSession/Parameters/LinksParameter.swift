@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. It resolves to the links that are not yet in the requested state.
+/// Parses a list of links: `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. For `cut` and `mend`, links that are already in the
+/// requested state are left out.
 package struct LinksParameter: InputParameter {
   /// True for `cut`, false for `mend`, and nil for verbs that take links in any state.
   fileprivate let isCutting: Bool?
@@ -19,7 +20,7 @@ package struct LinksParameter: InputParameter {
     return [try run.changed(try run.links(written), isCut: isCutting)]
   }
 
-  /// Merges the two directions of a link into one selector.
+  /// Converts links back to selectors. If both directions between two nodes are present, they become a single two-way selector.
   package func words(for held: [Link], stableIn run: Run?) -> [LinkSelector] {
     let known = Set(held)
     return held.compactMap { link -> LinkSelector? in
@@ -31,7 +32,7 @@ package struct LinksParameter: InputParameter {
   package func encode(_ held: [Link], to record: inout InputRecord) {
     record.writer.write(number: UInt64(held.count))
     for link in held {
-      // A link takes one byte, or a zero and both IDs if they don't fit.
+      // Pack both node IDs into one byte if they fit in four bits each. Otherwise write a zero byte followed by the two IDs.
       let fits: Bool = max(link.from, link.to) < 16
       record.writer.write(byte: fits ? UInt8(link.from.value << 4 | link.to.value) : 0)
       if !fits { for node in [link.from, link.to] { record.writer.write(number: node.value) } }
@@ -57,7 +58,7 @@ extension Parameter where Self == LinksParameter {
   static var anyLinks: LinksParameter { LinksParameter(isCutting: nil) }
 }
 
-/// `NODE … | NODE …`: groups of nodes.
+/// Parses groups of nodes separated by `|`, as in `partition 1 2 | 3 4 5`.
 package struct GroupsParameter: Parameter {
   package var usage: String { "NODE … | NODE …" }
   package var words: [WordKind] { [.node] }
@@ -69,7 +70,7 @@ package struct GroupsParameter: Parameter {
     if hasTightComma && words.count > 1 && !reader.remainingWords.contains("|") {
       throw CommandSyntaxError("it is unclear where a group ends", expected: "| between the groups, as in partition 1,2 | 3,4,5")
     }
-    // In a single group, `1-3` could be meant as a link.
+    // Accept ranges only if there are several groups. Without a `|`, the user may have meant `1-3` as a link.
     let allowsRanges: Bool = reader.remainingWords.contains("|")
     var groups: [[NodeSelector]] = [[]]
     repeat {

@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// `add|remove|learner NODE … [auto|implicit|explicit]`. A node without a keyword gets the same change as the one before it.
+/// Parses the membership changes of the `joint` command: `add|remove|learner NODE … [auto|implicit|explicit]`. A node without a keyword
+/// gets the same kind of change as the preceding node.
 package struct JointChangeParameter: InputParameter {
   package var usage: String { "add|remove|learner NODE … [auto|implicit|explicit]" }
   package var words: [WordKind] { [.words(MemberChange.Kind.allCases.map(\.rawValue)), .node] }
@@ -57,7 +58,7 @@ extension Parameter where Self == JointChangeParameter {
 }
 
 extension MemberChange.Kind {
-  /// The opcode in a journal, also used inside a joint change.
+  /// The opcode for this kind of change in an encoded journal. It also identifies the kind inside a joint change.
   var journalCode: UInt8 {
     switch self {
     case .add: 25
@@ -66,7 +67,7 @@ extension MemberChange.Kind {
     }
   }
 
-  /// The opcode when the request goes to a specific node.
+  /// The opcode used instead of `journalCode` when the change is proposed at a specific node rather than at the current leader.
   var journalCodeWithRecipient: UInt8 {
     switch self {
     case .add: 42
@@ -76,7 +77,7 @@ extension MemberChange.Kind {
   }
 }
 
-/// The node of a membership change, by number. It need not exist yet.
+/// Parses the ID of the node that a membership change affects. The node need not exist yet.
 package struct MemberParameter: InputParameter {
   fileprivate let kind: MemberChange.Kind
 

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Messages in flight, by number or by pattern.
+/// Parses a command argument that selects in-flight messages, either by message number or by pattern.
 package struct MessageParameter: InputParameter {
   package let usage: String
   fileprivate let obstacle: MessageObstacle
@@ -15,7 +15,8 @@ package struct MessageParameter: InputParameter {
     try run.messages(written, obstacle)
   }
 
-  /// Uses a pattern if the command must survive edits to earlier events.
+  /// Returns a selector for the message. If `run` is given, it is a pattern, which stays valid when earlier events are edited. Otherwise it
+  /// is the message number.
   package func words(for held: MessageNumber, stableIn run: Run?) -> MessageSelector {
     run?.stableSelector(for: held, obstacle) ?? .number(held)
   }
@@ -36,17 +37,17 @@ package struct MessageParameter: InputParameter {
 }
 
 extension Parameter where Self == MessageParameter {
-  /// With a short usage, for verbs that have more parameters.
+  /// A message parameter whose usage text is just `MESSAGE`, for verbs that also have other parameters.
   static var message: Self { MessageParameter(usage: "MESSAGE") { _, _ in nil } }
 
-  /// With the full syntax as its usage.
+  /// Returns a message parameter whose usage text shows the full selector syntax.
   static func messages(_ obstacle: @escaping MessageObstacle = { _, _ in nil }) -> Self {
     MessageParameter(
       usage: "NUMBER | FROM>TO [KIND] [INDEX] [nth N] | all [but] [KIND] [INDEX] [from NODE] [to NODE]", obstacle: obstacle)
   }
 }
 
-/// A message kind, such as `MsgApp`.
+/// Parses a message kind in a command, such as `MsgApp`.
 package struct KindParameter: InputParameter {
   package var usage: String { "KIND" }
   package var words: [WordKind] { [.words(MessageKind.travelling.map { "\($0)" })] }

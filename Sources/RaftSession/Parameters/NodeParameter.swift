@@ -1,19 +1,19 @@
 import Raft
 import RaftSimulation
 
-/// `NODE`, or `NODE|all`.
+/// Parses a command argument that names a node. Some verbs also accept `all`.
 package struct NodeParameter: InputParameter {
   /// The state that the verb requires of the node.
   enum Requirement: Sendable {
     case up
     case upOrAll
     case downOrAll
-    /// Down, so that its disk can be replaced.
+    /// The node must be down, so that its disk can be replaced.
     case down
-    /// Any node, provided that there is a leader to transfer from.
+    /// The node is the target of a leadership transfer. It may be in any state, but the cluster must have a leader.
     case successor
     case known
-    /// The node has a pending write.
+    /// The node must have a pending disk write.
     case writing
   }
 
@@ -55,10 +55,10 @@ extension Parameter where Self == NodeParameter {
   static var node: NodeParameter { .node(.up) }
 }
 
-/// `[at NODE]`: a running node. Without it, all nodes.
+/// Parses the optional `at NODE` clause, which must name a running node. Without it, the command applies to all nodes.
 package struct OptionalNodeParameter: InputParameter {
   static let word = "at"
-  /// How a journal encodes all nodes.
+  /// The node ID that means "all nodes" in an encoded journal.
   private static let allNodes: NodeID = 0
 
   package var usage: String { "[at NODE]" }
@@ -88,7 +88,7 @@ extension Parameter where Self == OptionalNodeParameter {
   static var atNode: OptionalNodeParameter { OptionalNodeParameter() }
 }
 
-/// `[at NODE]` or `[from NODE]`: the node that receives a request, if it is not the current leader.
+/// Parses an optional `at NODE` or `from NODE` clause, which sends a request to that node instead of the current leader.
 package struct RecipientParameter: InputParameter {
   fileprivate let word: String
 
@@ -107,7 +107,8 @@ package struct RecipientParameter: InputParameter {
 
   package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
 
-  /// The opcode says whether a node follows, so journals from before this parameter existed still decode.
+  /// Writes the node, if there is one, and selects the verb's second opcode to signal its presence. The first opcode keeps its old format,
+  /// so journals written before this parameter existed still decode.
   package func encode(_ held: NodeID?, to record: inout InputRecord) {
     guard let held else { return }
     record.codePosition = 1

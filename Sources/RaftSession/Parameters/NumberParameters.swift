@@ -2,9 +2,9 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// `[COUNT]`, 1 by default. It repeats the input, and is not stored in it.
+/// Parses an optional repeat count, which defaults to 1. The command expands to that many inputs, so the count itself is never encoded.
 package struct CountParameter: InputParameter {
-  /// Keeps a typo from running for hours.
+  /// The highest count accepted, so that a mistyped count cannot make a command run for hours.
   static let countMax: Int = InputLimits.count
 
   package var usage: String { "[COUNT]" }
@@ -27,9 +27,9 @@ extension Parameter where Self == CountParameter {
   static var count: CountParameter { CountParameter() }
 }
 
-/// `by MILLISECONDS`, stored in microseconds.
+/// Parses the `by MILLISECONDS` clause of `delay`. The value is stored in microseconds.
 package struct DelayParameter: InputParameter {
-  /// One day, which keeps simulated time from overflowing.
+  /// The longest delay accepted when decoding: one day. The limit keeps simulated time from overflowing.
   private static let microsecondsMax: UInt64 = 86_400_000_000
 
   package var usage: String { "by MILLISECONDS" }
@@ -53,7 +53,7 @@ extension Parameter where Self == DelayParameter {
   static var delay: DelayParameter { DelayParameter() }
 }
 
-/// `MILLISECONDS`, stored in microseconds.
+/// Parses a duration given in milliseconds. The value is stored in microseconds.
 package struct MillisecondsParameter: InputParameter {
   private static let millisecondsMax = 60_000
 
@@ -76,7 +76,7 @@ extension Parameter where Self == MillisecondsParameter {
   static var milliseconds: MillisecondsParameter { MillisecondsParameter() }
 }
 
-/// `PERCENT`, with or without the percent sign.
+/// Parses a percentage, with or without the percent sign.
 package struct PercentParameter: InputParameter {
   fileprivate let percentMax: Int
 
@@ -99,7 +99,7 @@ extension Parameter where Self == PercentParameter {
   static func percent(_ percentMax: Int) -> PercentParameter { PercentParameter(percentMax: percentMax) }
 }
 
-/// `[to INDEX]`. Without it, as far as possible.
+/// Parses the optional `to INDEX` clause of `compact`. Without it, the log is compacted as far as possible.
 package struct OptionalIndexParameter: InputParameter {
   package var usage: String { "[to INDEX]" }
   package var words: [WordKind] { [.words(["to"]), .index] }

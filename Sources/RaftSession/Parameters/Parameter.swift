@@ -1,40 +1,41 @@
 import RaftSimulation
 
-/// A parameter of a verb: how it is parsed, printed and completed.
+/// A parameter of a command. It defines how its argument is parsed, printed and autocompleted.
 package protocol Parameter: Sendable {
-  /// The parsed form.
+  /// The type of the argument as parsed, before it is resolved against the cluster.
   associatedtype Written: Hashable, Sendable
-  /// The syntax for the help, such as `NODE`.
+  /// The parameter's syntax as shown in the help, such as `NODE`.
   var usage: String { get }
-  /// What to complete at each position.
+  /// The kind of autocompletion to offer for each token of the argument.
   var words: [WordKind] { get }
   func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Written
-  /// Empty if the argument is omitted.
+  /// Formats the argument as it is written in a command. Returns an empty string for an omitted optional argument.
   func text(_ written: Written) -> String
 }
 
-/// A parameter of a verb that produces inputs. It also resolves its argument against a run, and encodes the result for a journal.
+/// A parameter of a command that produces simulation inputs. It can also resolve its argument against the cluster's current state, and
+/// encode the result for a journal.
 package protocol InputParameter: Parameter {
-  /// The resolved form that an input stores.
+  /// The type of the argument after it is resolved, as stored in an `Input`. For example, `leader` resolves to a node ID.
   associatedtype Resolved: Sendable
-  /// Resolves the argument in the current state. Each result becomes one input.
+  /// Resolves the argument against the run's current state. Each returned value becomes one input.
   func resolve(_ written: Written, in run: Run) throws(CommandFailure) -> [Resolved]
-  /// The argument that would produce a resolved value.
+  /// Converts a resolved value back to an argument that would resolve to it.
   ///
-  /// - Parameter run: The state before the input, if the argument must survive edits to earlier events.
+  /// - Parameter run: The state before the input. Pass it to get an argument that stays valid when earlier events are edited.
   func words(for held: Resolved, stableIn run: Run?) -> Written
   func encode(_ held: Resolved, to record: inout InputRecord)
-  /// Returns nil for malformed bytes.
+  /// Decodes a value written by `encode`. Returns nil if the bytes are malformed.
   func decode(_ record: inout InputReader) -> Resolved?
 }
 
-/// Most arguments need no resolving.
+/// Default implementations for arguments that do not depend on the cluster's state and so resolve to themselves.
 extension InputParameter where Written == Resolved {
   package func resolve(_ written: Written, in run: Run) throws(CommandFailure) -> [Resolved] { [written] }
   package func words(for held: Resolved, stableIn run: Run?) -> Written { held }
 }
 
-/// What to complete at a position of a command.
+/// The kind of autocompletion to offer for one token of a command.
 package enum WordKind: Hashable, Sendable {
   case node
   case nodeOrAll

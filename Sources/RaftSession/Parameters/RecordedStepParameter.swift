@@ -2,13 +2,13 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// `STEP`: an event of a real node, in base64url.
+/// Parses one step from a real node's recording, encoded in base64url.
 package struct RecordedStepParameter: InputParameter {
   package var usage: String { "STEP" }
   package var words: [WordKind] { [.value] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> RecordedStep {
-    // A step can hold a whole node, so the limit on values does not apply.
+    // Read the token directly, bypassing the size limit on values, because a step can contain a node's entire state.
     guard let text: String = reader.next()?.text else { throw reader.unexpected("a recorded step") }
     if let bytes = Base64URL.bytes(of: text) {
       var reader = ByteReader(bytes)

@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// `SETTING=VALUE`: a setting of one node, such as `prevote=on` or `inflight=2`.
+/// Parses a `SETTING=VALUE` override for one node, such as `prevote=on` or `inflight=2`.
 package struct SettingParameter: InputParameter {
   package var usage: String { "prevote=on|off checkquorum=on|off inflight=MESSAGES inflight-bytes=BYTES uncommitted=BYTES, one of them" }
   package var words: [WordKind] {

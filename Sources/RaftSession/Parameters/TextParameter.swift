@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// A `VALUE` or a `KEY`.
+/// Parses a free-text argument of a command: a key or a value.
 package struct TextParameter: InputParameter {
   package let usage: String
   package let words: [WordKind]
@@ -17,7 +17,7 @@ extension Parameter where Self == TextParameter {
   static var key: TextParameter { TextParameter(usage: "KEY", words: [.key], expected: "a key") }
 }
 
-/// `NODE VALUE NODE VALUE …`: concurrent proposals.
+/// Parses the `NODE VALUE` pairs of the `contend` command, each of which is one concurrent proposal.
 package struct ContendersParameter: Parameter {
   package var usage: String { "NODE VALUE NODE VALUE …" }
   package var words: [WordKind] { [.node, .value] }

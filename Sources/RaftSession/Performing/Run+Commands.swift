@@ -2,17 +2,18 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// The command for an input in the current state. It identifies messages by pattern, so it survives edits to earlier events.
+  /// Returns the command that produces `input` in the current state. It selects messages by pattern rather than by number, so it stays
+  /// valid when earlier events are edited.
   package func stableCommand(for input: Input) -> Command { Command(for: input, stableIn: self) }
 
-  /// A value that has not been proposed in this run: `x`, `y`, `z` and so on.
+  /// A value to suggest for the next proposal: the first of `x`, `y`, `z` and so on that has not been proposed in this run.
   public var suggestedValue: String { suggestedValues(count: 1)[0] }
 
-  /// Distinct values that have not been proposed in this run. Linear in the number of proposals.
+  /// Returns `count` distinct values that have not been proposed in this run. Takes time linear in the number of proposals.
   public func suggestedValues(count: Int) -> [String] {
     // "a" and "i" are left out, because in a sentence they read as words.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
-    // The requests of real clients are not recorded, only their commits.
+    // Requests from real clients are not in `cluster.requests`, so for a recorded run also exclude recently committed values.
     let used = Set(cluster.requests.map(\.value.tag) + (settings.isRecorded ? cluster.commits.records.suffix(200).map(\.tag) : []))
     var values: [String] = []
     var round = 0

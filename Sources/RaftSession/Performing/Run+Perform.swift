@@ -3,7 +3,7 @@ import RaftSimulation
 import TextFormats
 
 extension Run {
-  /// Parses and runs a line. A blank line does nothing.
+  /// Parses and runs one line of the command language. A blank line does nothing.
   @discardableResult
   public mutating func perform(line: String) throws(CommandFailure) -> PerformResult {
     let command: Command?
@@ -20,7 +20,7 @@ extension Run {
     return result
   }
 
-  /// Runs a command, which may produce any number of events. An impossible command leaves the run unchanged.
+  /// Runs a command, which may produce any number of events. If the command does not apply in the current state, the run is unchanged.
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
@@ -46,7 +46,7 @@ extension Run {
 public struct PerformResult: Hashable, Sendable {
   /// How many events the command produced.
   public var eventCount: Int
-  /// A remark for the user.
+  /// An optional message to show the user, such as a warning or the number of events produced.
   public var note: String?
 
   public init(eventCount: Int = 0, note: String? = nil) {

@@ -1,15 +1,15 @@
 import Raft
 import RaftSimulation
 
-/// A completion in the palette.
+/// An autocompletion offered in the command palette.
 public struct Suggestion: Hashable, Sendable {
-  /// The whole line after completion.
+  /// The whole command line as it reads after the completion is accepted.
   public var text: String
   public var help: String
 }
 
 extension Run {
-  /// Completes the last word of a line.
+  /// Returns the possible completions for the last token of a partly typed command line.
   ///
   /// - Parameter describe: Summarizes the contents of a message in flight.
   public func suggestions(for line: String, describing describe: (Message) -> String) -> [Suggestion] {

@@ -1,10 +1,11 @@
 import Raft
 import RaftSimulation
 
-/// Bounds the memory of a run that follows a live cluster.
+/// Bounds the memory use of a run that mirrors a live cluster.
 ///
-/// A run can't drop its oldest events, because its checkers, commit records and checkpoints all refer to them. So when it is three quarters
-/// full, a successor starts from the nodes' current state and follows along. When the run is full, the successor replaces it.
+/// A run can't drop its oldest events, because its checkers, commit records and checkpoints all refer to them. So when the run reaches
+/// three quarters of the memory limit, a second run (the successor) starts from the nodes' current state and receives the same events. When
+/// the first run reaches the limit, the successor replaces it.
 ///
 /// ```
 /// run         ●───────────────────────┤
@@ -13,26 +14,26 @@ import RaftSimulation
 ///
 /// The caller may postpone the replacement while the user looks at old events. The full run then stops growing.
 package struct LiveHistory: Sendable {
-  /// The estimated memory of an event without its payloads, including its share of the checkpoints.
+  /// The estimated memory use of one event, excluding payloads but including its share of the checkpoints.
   private static let bytesPerEvent: Int = 1024
 
   private let byteCountMax: Int
   private var byteCount: Int = 0
   private var successor: Run?
   private var successorByteCount: Int = 0
-  /// The link faults since the last `heal`. They are not part of any node's state, so a successor has to repeat them.
+  /// The link faults since the last `heal`. They are not part of any node's state, so they must be replayed into each replacement run.
   private var linkFaults: [RecordedStep] = []
   /// The first violation, kept even after the event that caused it has been discarded.
   package private(set) var firstViolation: Violation?
 
   package init(byteCountMax: Int = 128 << 20) { self.byteCountMax = byteCountMax }
 
-  /// Whether the run has stopped growing until ``discardOldEvents(of:)`` is called.
+  /// Whether the run has reached the memory limit. It then accepts no events until ``discardOldEvents(of:)`` is called.
   package var isFull: Bool { byteCount >= byteCountMax }
 
-  /// Appends an event.
+  /// Appends an event from the live cluster to `run` and to its successor, if there is one.
   ///
-  /// - Parameter staying: Whether the cursor stays in place even if it is at the end.
+  /// - Parameter staying: If true, the cursor does not advance to the new event even if it was at the end of the branch.
   /// - Returns: The event's record, or nil if the run is full.
   @discardableResult
   package mutating func follow(_ step: RecordedStep, in run: inout Run, staying: Bool = false) -> EventRecord? {
@@ -66,7 +67,7 @@ package struct LiveHistory: Sendable {
     var end: Run = run
     if !end.isAtLiveHead { end.checkout(0) }
     let cluster: Cluster = end.cluster
-    // Nodes that were removed and have stopped are left out.
+    // Include only running nodes and the members they know of. This leaves out nodes that were removed and have stopped.
     let members: [NodeID] = cluster.nodes.filter(\.isAlive).flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
     let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
     var next: Run = Run(settings: cluster.settings.showing(nodes))
@@ -79,7 +80,7 @@ package struct LiveHistory: Sendable {
 }
 
 extension SimulatedNode {
-  /// The events that put a node of a new run into this node's state. Empty if that is unknown.
+  /// The events that recreate this node's current state in a new run. Empty if the state is unknown.
   fileprivate var openingEvents: [RecordedStep.Event] {
     guard var node: RawNode<MemoryStorage> = raft?.raw else { return [] }
     // The new run won't see the Ready that started a pending write, so complete it now.
@@ -89,8 +90,8 @@ extension SimulatedNode {
       applied = max(applied, write.snapshot?.index ?? 0)
     }
     guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
-    // The application has applied more than the node knows. The first event restores the application's applied index, and the second
-    // restores the node.
+    // The application is ahead of the Raft node's applied index, so two events are needed. The first sets the application's applied index,
+    // and the second restores the Raft node's real state.
     var ahead: RawNode<MemoryStorage> = node
     ahead.replica.log.applied = applied
     return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]
@@ -98,7 +99,7 @@ extension SimulatedNode {
 }
 
 extension RecordedStep {
-  /// The size of the entries that the step carries. A node's first state doesn't count, because every run needs one.
+  /// The estimated size of the entries in this step. A node's initial state is not counted, because every run has to hold it anyway.
   fileprivate var payloadByteCount: Int {
     switch event {
     case .begins(_, .first), .ends, .faultApplied: 0

@@ -2,25 +2,25 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// Merges the recording streams of a live cluster into events, in causal order.
+/// Merges the recording streams from the nodes of a live cluster into one sequence of events, in causal order.
 ///
-/// It has no clock and does no I/O. The caller passes in the bytes, and the time in microseconds from any monotonic clock.
+/// It has no clock and does no I/O. The caller passes in the received bytes and the current time, in microseconds from any monotonic clock.
 package struct LiveSession: Sendable {
-  /// After a node has been silent this long, the merge continues without it.
+  /// How long to wait for a silent node, in microseconds, before merging the other nodes' streams without it.
   private static let silenceTimeout: UInt64 = 1_000_000
-  /// How long to listen before showing anything, in order to measure the tick length.
+  /// How long to collect events before showing any, in microseconds. This time is used to measure the nodes' tick interval.
   private static let warmUpTime: UInt64 = 500_000
-  /// How long to wait for nodes that have not sent a header.
+  /// How long to wait for the remaining nodes' stream headers after the first header arrives, in microseconds.
   private static let beginningTimeMax: UInt64 = 2_000_000
-  /// How long to keep trying to connect before the first node has responded.
+  /// How long to keep trying to connect while no node has responded, in microseconds.
   private static let connectTimeout: UInt64 = 5_000_000
-  /// How long a connected node may send nothing before its state is complete. Serializing a large state takes a while.
+  /// How long a connected node may stay silent while sending its initial state, in microseconds. A large state is slow to serialize.
   private static let stateTimeout: UInt64 = 60_000_000
 
   /// The connection to one node.
   private struct Source {
     let name: String
-    /// The incomplete header, or nil once it is complete.
+    /// The bytes of the stream header received so far, or nil once the whole header has been parsed.
     var header: [UInt8]? = []
     var node: NodeID?
     var heardAt: UInt64 = 0
@@ -31,33 +31,34 @@ package struct LiveSession: Sendable {
   private var sources: [Source]
   private var merge: RecordingMerge?
   private var steps = RecordedSteps()
-  /// The traits of the node that each source most recently streamed.
+  /// The configuration from the latest stream header on each connection, keyed by index in `sources`.
   private var kinds: [Int: RecordedNodeTraits] = [:]
   private var startedAt: UInt64?
   /// How many inputs were missed while connections were down.
   package private(set) var missingInputCount: UInt64 = 0
   private var newestTime: UInt64 = 0
-  /// Whether unprocessed input remains. The caller should stop reading until it clears; the nodes don't block on observers.
+  /// Whether received input is still waiting to be processed. While it is, the caller should stop reading from the connections. That is
+  /// safe because nodes never block on a slow observer.
   package private(set) var isBehind = false
   /// The smallest difference so far between arrival time and event time, which estimates the clock offset.
   private var delayMin = Int64.max
 
-  /// - Parameter names: The names of the nodes in error messages.
+  /// Creates a session with one connection for each name. The names identify the nodes in error messages.
   package init(names: [String]) { sources = names.map { Source(name: $0) } }
 
-  /// Reports that a node has accepted a connection.
+  /// Records that the node with index `source` has accepted a connection.
   package mutating func connect(_ source: Int, at now: UInt64) { (sources[source].connectedAt, sources[source].heardAt) = (now, now) }
 
-  /// Whether ``run(at:)`` may still return a run. `now` must be measured from the first connection attempt.
+  /// Returns whether it is still worth waiting for ``run(at:)`` to return a run. `now` must be measured from the first connection attempt.
   package func isWorthWaiting(at now: UInt64) -> Bool {
     if startedAt != nil || now < Self.connectTimeout { return true }
     return sources.contains { ($0.connectedAt ?? .max) < Self.connectTimeout && now < $0.heardAt + Self.stateTimeout }
   }
 
-  /// Adds bytes from a node.
+  /// Processes bytes received from a node.
   ///
-  /// - Returns: False if the stream can't be followed any more. The caller must reconnect, which restarts it with the node's state.
-  /// - Throws: If the node can't be shown at all.
+  /// - Returns: False if the stream can no longer be followed. The caller must then reconnect, which makes the node resend its full state.
+  /// - Throws: If the node cannot be displayed at all.
   package mutating func take(_ bytes: [UInt8], from source: Int, at now: UInt64) throws -> Bool {
     sources[source].heardAt = now
     guard sources[source].header != nil else {
@@ -83,7 +84,7 @@ package struct LiveSession: Sendable {
     if startedAt == nil { startedAt = now }
   }
 
-  /// Reports that a connection has closed or failed. It may be reopened.
+  /// Records that a connection has closed or failed. The caller may reconnect later.
   package mutating func lose(_ source: Int, because reason: String) {
     if sources[source].header == nil, let node = sources[source].node {
       _ = merge?.changeStream(of: node) { $0.end(because: reason) }
@@ -91,7 +92,7 @@ package struct LiveSession: Sendable {
     (sources[source].header, sources[source].connectedAt) = ([], nil)
   }
 
-  /// An empty run with the cluster's settings, or nil until they are known.
+  /// Returns an empty run with the live cluster's settings, or nil if the settings are not known yet.
   package func run(at now: UInt64) -> Run? {
     guard let startedAt, now >= startedAt + Self.warmUpTime, hasBegun(at: now) else { return nil }
     guard var settings = try? RecordedNodeTraits.settings(for: kinds.sorted { $0.key < $1.key }.map(\.value)) else { return nil }
@@ -104,9 +105,9 @@ package struct LiveSession: Sendable {
     return sources.allSatisfy { $0.node != nil } || now >= startedAt + Self.beginningTimeMax
   }
 
-  /// The next events whose order is certain.
+  /// Returns the next events whose order can no longer change.
   ///
-  /// - Parameter countMax: The most inputs to process, which keeps the call short.
+  /// - Parameter countMax: The maximum number of recorded inputs to process, which keeps the call short.
   package mutating func events(at now: UInt64, countMax: Int = 200) -> [RecordedStep] {
     isBehind = false
     guard hasBegun(at: now) else { return [] }
@@ -124,9 +125,9 @@ package struct LiveSession: Sendable {
     return steps.takeSettled()
   }
 
-  /// Which track each connected server has chosen, and why.
+  /// The track, fast or classic, that each connected server currently uses for its proposals, and why.
   package var trackReports: [NodeID: TrackReport] { merge?.trackReports ?? [:] }
 
-  /// The age of the newest event, in microseconds.
+  /// Returns how far the newest processed event lags behind the live cluster, in microseconds.
   package func lag(at now: UInt64) -> UInt64 { delayMin == .max ? 0 : UInt64(max(Int64(now) - Int64(newestTime) - delayMin, 0)) }
 }

@@ -2,11 +2,11 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// The properties of a recorded node that determine whether it can be shown with others.
+/// The properties of a recorded node that determine whether it can be displayed in one cluster with other recorded nodes.
 struct RecordedNodeTraits: Sendable {
   private let config: Config
   private let hashesPayloads: Bool
-  /// The node and the members that it knows.
+  /// The IDs of this node and of all members in its configuration.
   private let nodes: [NodeID]
 
   init(_ header: RecordingHeader) {
@@ -15,7 +15,7 @@ struct RecordedNodeTraits: Sendable {
     nodes = [config.id] + members.voters + members.learners + members.votersOutgoing
   }
 
-  /// Settings under which the simulation continues as the real nodes would.
+  /// Returns cluster settings that make the simulation behave like the recorded nodes.
   ///
   /// - Throws: If the screen can't show these nodes together.
   static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
@@ -31,7 +31,8 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    // After an upgrade, the older recordings come first. Prefer the settings of an upgraded node, which writes asynchronously.
+    // If the recordings span an upgrade, the older ones come first. Prefer the settings of an upgraded node, which can be recognized by its
+    // asynchronous storage writes.
     return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
   }
 

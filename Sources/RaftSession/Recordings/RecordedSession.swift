@@ -8,10 +8,11 @@ package struct RecordedSession: Sendable {
     package let description: String
   }
 
-  /// How many inputs are read before the run opens. They reveal the tick length, and take about a second.
+  /// The number of recorded inputs to read before first showing the run. They are used to measure the tick interval, and take about a
+  /// second to replay.
   package static let openingInputCount = 100_000
 
-  /// The events that the initializer read.
+  /// A run containing the events that the initializer read.
   package private(set) var run: Run
   package private(set) var isAtEnd = false
   private var merge: RecordingMerge
@@ -29,7 +30,7 @@ package struct RecordedSession: Sendable {
     }
   }
 
-  /// Replays only the beginning. ``readOn(inputCount:)`` returns the rest.
+  /// Replays only the first `inputCount` inputs of the recordings. Call ``readOn(inputCount:)`` to get the rest.
   ///
   /// - Throws: ``Problem`` if the screen can't show the nodes, or ``MergeError``.
   package init(opening recordings: [Recording], inputCount: Int = openingInputCount) throws {
@@ -43,7 +44,7 @@ package struct RecordedSession: Sendable {
     for event in events { run.apply(.recorded(event)) }
   }
 
-  /// The next events. The default count takes about 10 ms.
+  /// Reads up to `inputCount` more recorded inputs and returns the completed events. The default count takes about 10 ms.
   package mutating func readOn(inputCount: Int = 1_000) -> [RecordedStep] {
     if isAtEnd { return [] }
     for _ in 0..<inputCount {

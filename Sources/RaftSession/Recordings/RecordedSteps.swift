@@ -2,18 +2,19 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// Groups recorded inputs into simulation-sized events: a stimulus, and everything that the node does in response.
+/// Groups a node's recorded inputs into events like the simulation's. Each event is a trigger, such as a message or a tick, plus everything
+/// that the node does in response.
 ///
 /// ```
 /// tick  tick  message  ready  advance  tick  message  ready …
 /// └───────── one event ─────────────┘  └──── the next ──────
 /// ```
 struct RecordedSteps {
-  /// How long after a stimulus, in microseconds, an input still counts as a response to it.
+  /// How long after the start of an event, in microseconds, a follow-up input such as `ready` is still added to that event.
   private static let followUpTimeMax: UInt64 = 10_000
   /// A recording that ends within this many microseconds of the newest event is not shown as a crash.
   private static let endTimeMax: UInt64 = 1_000_000
-  /// How many idle ticks are collected into one event.
+  /// The maximum number of consecutive idle ticks that are combined into one event.
   private static let ticksMax = 5
 
   private struct Group {
@@ -28,7 +29,7 @@ struct RecordedSteps {
   /// The position of each node's last event, counting the events that were already returned.
   private var last: [NodeID: Int] = [:]
   private var newestTime: UInt64 = 0
-  /// Each node's idle ticks, and the time of the last one.
+  /// For each node, the number of ticks not yet assigned to an event, and the time of the last one.
   private var ticks: [NodeID: (count: Int, time: UInt64)] = [:]
   private var start: UInt64?
   /// Each node's tick count, and the times of its first and last tick.
@@ -48,19 +49,19 @@ struct RecordedSteps {
     }
   }
 
-  /// The remaining events, with times relative to the first event.
+  /// Returns all remaining events once the recordings have ended. Their times are relative to the first event.
   mutating func finish() -> [RecordedStep] {
     for node in ticks.keys.sorted() { flushTicks(of: node) }
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Whether this is a recording that ends at about the same time as the newest event. Recordings never end at exactly the same moment, so
-  /// such an end is not shown as an event.
+  /// Returns whether `group` marks the end of a recording at about the time of the newest event. Recordings never stop at exactly the same
+  /// time, so such an end is hidden rather than shown as a crash.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }
 
-  /// Removes and returns the events that can't grow any more.
+  /// Removes and returns the leading events to which no more inputs can be added.
   mutating func takeSettled() -> [RecordedStep] {
     let count = groups.indices.first { position in
       isLastEnd(groups[position])
@@ -76,7 +77,7 @@ struct RecordedSteps {
     RecordedStep(node: group.node, time: group.time - (start ?? 0), event: group.event)
   }
 
-  /// The tick length of the node with the most ticks. Nil until one has ticked twice.
+  /// The average tick interval of the node with the most ticks, or nil until some node has ticked twice.
   var tickMicroseconds: UInt64? {
     let clock = clocks.sorted { $0.key < $1.key }.map(\.value).max { $0.count < $1.count }
     guard let clock, clock.count > 1 else { return nil }
@@ -109,7 +110,7 @@ struct RecordedSteps {
       case .takes(var inputs) = groups[position].event,
       step.time - groups[position].time <= Self.followUpTimeMax
     {
-      // Moved out first, to avoid a copy on write.
+      // Release the stored array before appending, to avoid a copy on write.
       groups[position].event = .takes([])
       inputs.append(input)
       groups[position].event = .takes(inputs)
@@ -118,7 +119,7 @@ struct RecordedSteps {
     append(step.node, step.time, .takes([NodeInput](repeating: .tick, count: waiting) + [input]))
   }
 
-  /// The position of a node's last event in `groups`, unless it was already returned.
+  /// Returns the position of a node's last event in `groups`, or nil if that event was already handed to the caller.
   private func position(ofLastOf node: NodeID) -> Int? { last[node].flatMap { $0 < settledCount ? nil : $0 - settledCount } }
 
   private mutating func flushTicks(of node: NodeID) {

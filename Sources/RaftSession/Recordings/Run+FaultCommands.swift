@@ -3,13 +3,14 @@ import RaftRecording
 import RaftSimulation
 
 extension Run {
-  /// Translates a line to commands for real nodes. Returns nil if it doesn't act on any node.
+  /// Translates a command line into fault commands for real nodes. Returns nil if the line doesn't act on any node.
   ///
   /// - Throws: If the line is invalid, or real nodes don't support it.
   package func faultCommands(for line: String) throws(CommandFailure) -> [FaultCommand]? {
-    // This run's view of which nodes are down or cut off may be stale, so these commands skip the local checks.
+    // First try to parse the line directly as a fault command, without checking it against the run. The run's view of which nodes are down
+    // or cut off may be stale.
     let canonical: String? = (try? Command.parse(line))?.description
-    // The syntax of fault commands has no quotes or comments.
+    // The fault command parser does not understand quotes or comments, so skip any text that contains them.
     let candidates: [String] = [line, canonical].compactMap(\.self).filter {
       !$0.unicodeScalars.contains(where: "\"#“”„‘‚".unicodeScalars.contains)
     }
@@ -25,9 +26,9 @@ extension Run {
     return try faultCommands(for: command)
   }
 
-  /// Nil if the command doesn't act on any node.
+  /// Translates a command into fault commands for real nodes. Returns nil if the command doesn't act on any node.
   ///
-  /// - Throws: If real nodes don't support it.
+  /// - Throws: If real nodes don't support the command.
   package func faultCommands(for command: Command) throws(CommandFailure) -> [FaultCommand]? {
     guard command.claim == nil else { return nil }
     if Command.messages.contains(where: { $0.name == command.verb.name }) {
@@ -40,6 +41,8 @@ extension Run {
     }
   }
 
+  /// Translates a simulation input into fault commands for real nodes.
+  ///
   /// - Throws: If real nodes don't support the input.
   package func faultCommands(for input: Input) throws(CommandFailure) -> [FaultCommand]? {
     if let fault = FaultCommand(input) { return [fault] }

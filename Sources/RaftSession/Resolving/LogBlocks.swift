@@ -2,7 +2,8 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// A node's log in the notation of the screen: `no-op t1 ✓, [x t1] (y)`.
+/// Formats and matches a node's log in the notation that the screen uses. In `no-op t1 ✓, [x t1] (y)`, the entries are committed,
+/// leader-approved and self-approved respectively.
 struct LogBlocks {
   private enum Block {
     case committed(Entry)
@@ -43,7 +44,8 @@ struct LogBlocks {
     }.joined(separator: " ")
   }
 
-  /// Whether `typed` is this log. As on the screen, a gap may be blank and a term that repeats the previous one may be missing.
+  /// Returns whether `typed` describes this log. As on the screen, gaps may be left blank, and a term may be omitted if it equals the
+  /// previous entry's term.
   func matches(_ typed: String) -> Bool {
     var scanner: Scanner = Scanner(rest: Scanner.withoutSeparators(typed)[...])
     while isCompacted && scanner.take("--") {}
@@ -59,7 +61,7 @@ struct LogBlocks {
         else { return false }
         previousTerm = entry.term
       case .committed(let entry):
-        // The value itself may start with a brace.
+        // Try the value without surrounding braces first, because the value itself may start with a brace.
         let hasBraces: Bool = !scanner.takeValue(of: entry)
         guard !hasBraces || scanner.take("{") && scanner.takeValue(of: entry), scanner.take("t\(entry.term)") || entry.term == previousTerm,
           scanner.take("✓", "✔", "ok"), scanner.takeEnd(hasBraces ? "}" : "")
@@ -73,7 +75,7 @@ struct LogBlocks {
   private struct Scanner {
     var rest: ArraySlice<Unicode.Scalar>
 
-    /// The screen pads its blocks, so spaces are ignored.
+    /// Removes spaces and commas. The screen pads log entries, so spacing in pasted text is not significant.
     static func withoutSeparators(_ text: String) -> [Unicode.Scalar] {
       text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," }
     }
@@ -82,11 +84,12 @@ struct LogBlocks {
 
     mutating func takeValue(of entry: Entry) -> Bool {
       let value: EntryValue = EntryValue(entry)
-      // The tokenizer removes the quotes that the screen puts around an empty value.
+      // The screen shows an empty value as `""`, but the tokenizer has removed those quotes, so match an empty string.
       return take(oneOf: value == .noop ? ["no-op", "noop", value.tag] : [value.tag, value == .text("") ? "" : value.cellTag])
     }
 
-    /// Consumes a block's closing bracket. Conflict and violation marks are skipped, because they also depend on other nodes' logs.
+    /// Consumes a log entry's closing bracket. Any conflict or violation markers before it are skipped, because they depend on other nodes'
+    /// logs too.
     mutating func takeEnd(_ brackets: String...) -> Bool {
       while take("≠", "!=", "!!") {}
       return take(oneOf: brackets)

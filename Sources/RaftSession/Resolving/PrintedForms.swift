@@ -4,7 +4,7 @@ import TextFormats
 
 /// Lets an expectation name a value or a log in any form that the program prints it in.
 package enum PrintedForms {
-  /// Whether `typed` is a way to write the value with this tag.
+  /// Returns whether `typed` is an accepted spelling of the value whose display label is `tag`.
   static func value(_ typed: String, is tag: String) -> Bool {
     if typed == tag { return true }
     if tag == EntryValue.noop.tag { return Keyword.key(typed) == "noop" }
@@ -14,7 +14,7 @@ package enum PrintedForms {
     return typed == change.cellTag || typed == change.quoted.filter { $0 != "‘" && $0 != "’" }
   }
 
-  /// Whether `typed` is the node's log, with terms as digits (`[x1]`), as subscripts (`[x₁]`), after a colon (`[x:1]`) or as blocks.
+  /// Returns whether `typed` describes the node's log. Terms may be written as `[x1]`, `[x₁]`, `[x:1]` or, as on the screen, `[x t1]`.
   static func log(_ typed: String, is node: SimulatedNode, in cluster: Cluster) -> Bool {
     let namings: [(Entry) -> String] = [
       { "\(EntryValue($0).tag)\($0.term)" }, { "\(EntryValue($0).cellTag)\($0.term)" },
@@ -25,7 +25,7 @@ package enum PrintedForms {
     return namings.contains { plainLog(cluster.logText(of: node, naming: $0)) == wanted }
   }
 
-  /// A node's log as the screen draws it: `no-op t1 ✓, [x t1] (y)`.
+  /// Formats a node's log as the screen draws it, such as `no-op t1 ✓, [x t1] (y)`.
   package static func blocks(of node: SimulatedNode, in cluster: Cluster) -> String { LogBlocks(of: node, in: cluster).text }
 
   /// Describes the node's log in the notation that `typed` uses.
@@ -45,7 +45,7 @@ package enum PrintedForms {
     log.replacing(/\[([^\]]*)\][!=]( ?)/) { "\($0.1) ✓" + ($0.2.isEmpty ? "" : ", ") }.replacing(/\(([^)]*) t\d+\)/) { "(\($0.1))" }
   }
 
-  /// Replaces subscripts by digits, and removes the padding between cells.
+  /// Normalizes a log for comparison by replacing subscripts with digits and removing the spaces between entries.
   package static func plainLog(_ text: String) -> String {
     var result: String.UnicodeScalarView = String.UnicodeScalarView()
     var isInCell: Bool = false
@@ -56,7 +56,7 @@ package enum PrintedForms {
     return String(result)
   }
 
-  /// Whether the tag is a membership change, such as `+S6,-S2`.
+  /// Returns whether a value's label describes a membership change, such as `+S6,-S2`.
   private static func isMembershipChange(_ tag: String) -> Bool {
     tag.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false).allSatisfy {
       $0.count == 3 && "+-lu".utf8.contains($0[$0.startIndex]) && $0.dropFirst().first == UInt8(ascii: "S")

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// Checks a claim against the state at the cursor.
+  /// Checks an expectation against the cluster's state at the cursor.
   public func check(_ expectation: Expectation) -> ExpectationOutcome {
     do throws(CommandFailure) { return try evaluate(expectation) } catch { return .fails(error.message) }
   }
@@ -10,7 +10,7 @@ extension Run {
   private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
     case .not(let claim):
-      // An error propagates, so a claim about a missing node fails even when negated.
+      // Let errors propagate, so that an expectation about a missing node fails even when it is negated.
       switch try evaluate(claim) {
       case .holds(let seen): return .fails(seen)
       case .fails(let seen): return .holds(seen)
@@ -148,7 +148,8 @@ extension Run {
       PrintedForms.value(claim.tag, is: record.tag) && (claim.track == nil || record.track == claim.track)
         && nodes.allSatisfy { knows($0, record.index) }
     }
-    // A saved session has one expectation per commit, so avoid scanning the history: look up the index, or search from the newest.
+    // A saved session has one expectation per commit, so scanning the whole history each time would be quadratic. Look up the index if it
+    // is given, and otherwise search from the newest commit.
     let record: CommitRecord? =
       if let index: LogIndex = claim.index {
         cluster.commits[index]
@@ -182,10 +183,10 @@ extension Run {
   }
 }
 
-/// Whether a claim holds, with a description of the actual state.
+/// Whether an expectation holds, with a description of the actual state.
 public enum ExpectationOutcome: Hashable, Sendable {
   case holds(String)
-  /// The description follows "but" in the error message.
+  /// The expectation does not hold. The text describes the actual state and completes the message "expected …, but …".
   case fails(String)
 
   static func when(_ condition: Bool, _ seen: String) -> ExpectationOutcome {

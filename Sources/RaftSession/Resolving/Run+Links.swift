@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// Resolves selectors to sorted links.
+  /// Resolves the link selectors in a command to a sorted list of links.
   func links(_ selectors: [LinkSelector]) throws(CommandFailure) -> [Link] {
     var links: Set<Link> = []
     for selector in selectors {
@@ -21,7 +21,7 @@ extension Run {
     cluster.nodes.filter { $0.id != id }.flatMap { Link.both(id, $0.id) }.sorted()
   }
 
-  /// The links between groups. Unlisted nodes form one more group.
+  /// Returns the links that connect nodes in different groups. Nodes that are not listed form one additional group.
   func partition(_ groups: [[NodeSelector]]) throws(CommandFailure) -> [Link] {
     var group: [NodeID: Int] = [:]
     for (number, members) in groups.enumerated() {
@@ -37,7 +37,7 @@ extension Run {
     }
   }
 
-  /// The links that are not yet in the requested state.
+  /// Returns the links that are not already cut or healed as `isCut` requests. Throws if there are none.
   func changed(_ links: [Link], isCut: Bool) throws(CommandFailure) -> [Link] {
     let changed = links.filter { cluster.network.isCut($0) != isCut }
     if changed.isEmpty { throw impossible(isCut ? "those links are already cut" : "those links are not cut") }

@@ -5,7 +5,7 @@ import RaftSimulation
 typealias MessageObstacle = @Sendable (Cluster, InFlightMessage) -> String?
 
 extension Run {
-  /// Resolves a selector to message numbers. A pattern skips messages that have an obstacle.
+  /// Resolves a selector to message numbers. A pattern skips the messages that `obstacle` says the command cannot be applied to.
   func messages(_ selector: MessageSelector, _ obstacle: MessageObstacle) throws(CommandFailure) -> [MessageNumber] {
     switch selector {
     case .number(let number):
@@ -29,7 +29,7 @@ extension Run {
     return CommandFailure(.impossible, "\(found) \(count > 1 ? "match" : "matches") \"\(wanted)\"; \(inFlight)")
   }
 
-  /// The matching messages, in delivery order.
+  /// Returns the in-flight messages that match the pattern, in delivery order.
   package func messages(matching pattern: MessagePattern) throws(CommandFailure) -> [InFlightMessage] {
     var from: NodeID?
     var to: NodeID?
@@ -43,7 +43,8 @@ extension Run {
     }
   }
 
-  /// A pattern for a message that survives edits to earlier events. Nil if the message is not in flight.
+  /// Returns a pattern that selects the message and, unlike its number, stays valid when earlier events are edited. Returns nil if the
+  /// message is not in flight.
   func stableSelector(for number: MessageNumber, _ obstacle: MessageObstacle) -> MessageSelector? {
     guard let item = cluster.network.message(number) else { return nil }
     let message = item.message

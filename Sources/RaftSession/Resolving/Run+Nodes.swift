@@ -37,13 +37,13 @@ extension Run {
     return id
   }
 
-  /// Like ``running(_:)``, but `all` is every running node.
+  /// Resolves a selector to one running node or, for `all`, to every running node.
   func live(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
     if selector == .all { return cluster.nodes.filter(\.isAlive).map(\.id) }
     return [try running(selector)]
   }
 
-  /// A node that must be down, or every such node for `all`.
+  /// Resolves a selector to one crashed node or, for `all`, to every crashed node.
   func dead(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
     if selector == .all { return cluster.nodes.filter { !$0.isAlive }.map(\.id) }
     let id = try known(selector)
@@ -51,14 +51,14 @@ extension Run {
     return [id]
   }
 
-  /// A node that must be down so that its disk can be replaced.
+  /// Resolves a selector to a node that must be down, so that its disk can be replaced.
   func stopped(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     let id = try known(selector)
     if cluster.node(id)?.isAlive == true { throw impossible("\(nodeName(id)) is up; crash it first") }
     return id
   }
 
-  /// The target of a leadership transfer.
+  /// Resolves a selector to the target of a leadership transfer. Throws if there is no leader.
   func successor(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     _ = try leader()
     return try known(selector)
@@ -93,7 +93,7 @@ extension Run {
     }
   }
 
-  /// Throws unless the node's application is in the given state.
+  /// Throws unless the cluster has slow disks and the node's application is paused or running as `isHeld` specifies.
   func requireApplication(at id: NodeID, isHeld: Bool) throws(CommandFailure) {
     if !settings.hasSlowDisks { throw impossible("apply needs slow-disks in the cluster line") }
     if cluster.node(id)?.isApplicationHeld != isHeld {

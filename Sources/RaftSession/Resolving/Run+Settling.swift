@@ -20,10 +20,10 @@ extension Run {
     }
   }
 
-  /// The default limit of `play until`.
+  /// The maximum number of events that the `play until` command runs if no count is given.
   static let eventsUntilMax = 10_000
 
-  /// Plays until a claim holds.
+  /// Runs events in order of simulated time until the expectation holds. Throws if it does not hold within `eventCountMax` events.
   mutating func play(until claim: Expectation, eventCountMax: Int) throws(CommandFailure) -> String {
     let start = cursor
     while true {
@@ -38,14 +38,14 @@ extension Run {
     }
   }
 
-  /// Advances by `count` events, all at one node if it is given.
+  /// Advances by `count` events. If `node` is given, only that node's writes, incoming messages and ticks are processed.
   mutating func step(_ count: Int, at node: NodeSelector?) throws(CommandFailure) {
     guard let node else {
       for _ in 0..<count { stepForward() }
       return
     }
     let id = try running(node)
-    // The node may crash on the way, if a crash was scheduled for its next write.
+    // Stop early if the node crashes, which happens if a crash was scheduled for its next write.
     for _ in 0..<count where cluster.node(id)?.isAlive == true { apply(nextStepInput(at: id)) }
   }
 }

@@ -1,5 +1,6 @@
 extension BuiltInScenario {
-  /// One scenario per mutant: a shrunk counterexample from a search, or a constructed one where the search can't reach.
+  /// Scenarios that show what goes wrong when a safety rule is disabled. Each is a shrunk counterexample from a search, or was constructed
+  /// if the search cannot reach the failure.
   static let breakIt: [BuiltInScenario] =
     [
       BuiltInScenario("break-m1", PackageResources.break_m1_fastraft, .breakIt),
@@ -43,7 +44,7 @@ extension BuiltInScenario {
       BuiltInScenario("break-repeated-grant-without-hints", PackageResources.break_repeated_grant_without_hints_fastraft, .breakIt),
     ] + breakRaft
 
-  /// The mutants of classic Raft.
+  /// The scenarios that disable a rule of classic Raft rather than of the fast track.
   private static let breakRaft: [BuiltInScenario] = [
     BuiltInScenario("break-older-terms-committed-by-count", PackageResources.break_older_terms_committed_by_count_fastraft, .breakIt),
     BuiltInScenario("break-vote-forgotten", PackageResources.break_vote_forgotten_fastraft, .breakIt),

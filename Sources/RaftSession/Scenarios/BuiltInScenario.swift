@@ -2,14 +2,14 @@ import TextFormats
 
 /// A scenario that ships with the program.
 public struct BuiltInScenario: Hashable, Sendable {
-  /// Such as `fast-commit`.
+  /// The name that selects the scenario, such as `fast-commit`.
   public var name: String
   public var text: String
   public var group: Group
 
   public enum Group: String, Hashable, Sendable, CaseIterable {
     case story = "How it works"
-    /// Shows why a safety rule is needed, by switching it off.
+    /// Scenarios that show why a safety rule is needed by disabling it.
     case breakIt = "Break it: a safety rule is switched off, and something goes wrong"
   }
 
@@ -21,10 +21,10 @@ public struct BuiltInScenario: Hashable, Sendable {
 
   public var title: String { Scenario.title(of: SourceText.lines(of: text)) }
 
-  /// A test checks that every built-in scenario parses.
+  /// Parses the scenario's text. A test checks that this succeeds for every built-in scenario.
   public func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft") }
 
-  /// In the suggested reading order.
+  /// All built-in scenarios, in the suggested reading order.
   public static let all: [BuiltInScenario] = stories + breakIt
 
   private static let stories: [BuiltInScenario] = [

@@ -1,12 +1,12 @@
 import RaftSimulation
 import TextFormats
 
-/// Finds claims in a file that name a near miss of a proposed value, such as `[x]`, `X` or `hello…`.
+/// Warns about expectations in a file whose value looks like a misspelling of a proposed value, such as `[x]`, `X` or `hello…`.
 ///
-/// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. It cannot be corrected, because `[x]` is a
-/// valid value.
+/// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. The mistake cannot be corrected
+/// automatically, because `[x]` is also a valid value.
 struct ClaimedValues {
-  /// The values that a claim may name in one position.
+  /// The strings that the file's commands use for one purpose: as entry values, as keys or as stored values.
   private struct Known {
     var exact: Set<String> = []
     var byLetters: [String: String] = [:]
@@ -21,10 +21,10 @@ struct ClaimedValues {
       if !letters.isEmpty && byLetters[letters] == nil { byLetters[letters] = value }
     }
 
-    /// Why `typed` is probably not what its author meant.
+    /// Returns a hint if `typed` looks like a mistake, or nil if it is a known value or nothing about it is suspicious.
     func doubt(about typed: String) -> String? {
       if exact.contains(typed) { return nil }
-      // The screen shows a term after the value, and `ok` for a check mark in ASCII.
+      // Text pasted from the screen may have a term after the value, followed by `ok` (the ASCII check mark). Try without those too.
       let letters: String = ClaimedValues.letters(of: typed)
       let forms: [String] = [letters, letters.replacing(/\d+(ok)?$/, with: ""), letters.replacing(/(t\d+)?(ok)?$/, with: "")]
       if let meant: String = forms.lazy.compactMap({ byLetters[$0] }).first { return "did you mean \(SourceText.excerpt(meant))?" }
@@ -41,7 +41,9 @@ struct ClaimedValues {
 
   init() { entries.add("no-op") }
 
-  /// - Parameter checksClaim: Whether to check the command's claim, if it has one.
+  /// Records the keys and values that a command uses.
+  ///
+  /// - Parameter checksClaim: Whether to check the values in the command's expectation, if it has one.
   mutating func add(_ command: Command, line: Int, checksClaim: Bool) {
     if let claim: Expectation = command.claim ?? Command.play.arguments(of: command)?.1 {
       if checksClaim && command.valueByteCount > 0 { add(claim, line: line) }
@@ -59,7 +61,7 @@ struct ClaimedValues {
 
   mutating func add(_ claim: Expectation, line: Int) { claims.append((line, claim)) }
 
-  /// Read this at the end of the file, because a claim may name a value that is proposed later.
+  /// The warnings about suspicious values. Read this only after the whole file, because an expectation may name a value proposed later.
   var warnings: [FileWarning] {
     claims.compactMap { (line: Int, claim: Expectation) -> FileWarning? in
       for (typed, known) in values(in: claim) {
@@ -84,7 +86,7 @@ struct ClaimedValues {
     }
   }
 
-  /// The letters and digits at the start of a text, in lower case.
+  /// Returns only the letters and digits among the first 200 scalars of `text`, in lowercase.
   private static func letters(of text: String) -> String {
     let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(200).filter { $0.properties.isAlphabetic || ("0"..."9").contains($0) }
     return String(String.UnicodeScalarView(scalars)).lowercased()

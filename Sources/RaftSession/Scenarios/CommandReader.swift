@@ -8,7 +8,7 @@ package struct CommandReader {
   private struct Size {
     var commands: Int = 0
     var valueBytes: Int = 0
-    /// A lower bound. The rest is checked while the file runs.
+    /// A lower bound on the number of events. The exact number is checked against the limit while the file runs.
     var events: Int = 0
   }
 
@@ -21,27 +21,28 @@ package struct CommandReader {
 
   package private(set) var settings: ClusterSettings = ClusterSettings()
   package private(set) var settingsLine: Int?
-  /// The words of the `cluster` line, and of settings on lines of their own.
+  /// The tokens of the `cluster` line, followed by those of any settings written on separate lines.
   private var settingWords: [Token] = [Token("cluster")]
   private var hasClusterLine: Bool = false
   private var lineWarnings: [FileWarning] = []
   private var values: ClaimedValues = ClaimedValues()
   private var blocks: [Block] = []
-  /// The steps of the open blocks.
+  /// The steps read inside `repeat` blocks that have not reached their `end` yet.
   private var pending: [Scenario.Step] = []
   private var size: Size = Size()
 
   package init() {}
 
-  /// The line of the innermost `repeat` that has no `end` yet.
+  /// The line number of the innermost `repeat` that has no `end` yet.
   package var openBlockLine: Int? { blocks.last?.line }
 
-  /// The warnings for the whole file, in the order of its lines. A recorded run's values are not in its commands.
+  /// The warnings for the whole file, sorted by line. Values in expectations are not checked for a recorded run, because its proposals do
+  /// not appear as commands.
   package var warnings: [FileWarning] { (lineWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line } }
 
   package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")
 
-  /// Returns the steps that this line completes. Steps inside a block are held back until its `end`.
+  /// Parses one line and returns the steps that it completes. Steps inside a `repeat` block are not returned until the block's `end`.
   package mutating func read(_ line: String, number: Int) throws(CommandSyntaxError) -> [Scenario.Step] {
     let words: [Token] = try Command.words(of: line)
     var reader: TokenReader = TokenReader(words, usage: "repeat COUNT … end")
@@ -73,7 +74,8 @@ package struct CommandReader {
     return pending
   }
 
-  /// Checks the values of a claim that is not a command, such as one in a lesson's text. The result is in ``warnings``.
+  /// Checks for misspelled values in an expectation that is not part of a command, such as one in a lesson's text. Any problem is reported
+  /// in ``warnings``.
   package mutating func checkValues(of claim: Expectation, line: Int) { values.add(claim, line: line) }
 
   private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {

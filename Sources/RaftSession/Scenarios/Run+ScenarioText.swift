@@ -1,7 +1,7 @@
 import RaftSimulation
 
 extension Run {
-  /// The whole current branch as a scenario file.
+  /// Returns the whole current branch as the text of a scenario file.
   ///
   /// - Parameters:
   ///   - opening: Commands that replace the first `eventCount` events.
@@ -18,8 +18,8 @@ extension Run {
     return Scenario(title: title, settings: settings, steps: steps).text
   }
 
-  /// Like ``journalText(title:opening:eventCount:)``, followed by expectations for the final leader, commits and violations. Running the
-  /// file later then fails if it no longer shows what it was saved for.
+  /// Returns the current branch as a scenario file that ends with expectations for the final leader, commits and violations. Running the
+  /// file later then fails if the outcome has changed.
   public func sessionText(title: String = "") -> String {
     var end = self
     end.seek(to: eventCount)
@@ -36,7 +36,7 @@ extension Run {
 }
 
 extension RandomSchedule {
-  /// The schedule as a scenario file.
+  /// Returns the schedule's inputs as the text of a scenario file.
   public func scenarioText(title: String) -> String {
     var run = Run(settings: cluster.settings)
     for input in inputs { run.apply(input) }

@@ -1,11 +1,11 @@
 import RaftSimulation
 import TextFormats
 
-/// Cluster settings, followed by commands and expectations.
+/// A parsed scenario file: cluster settings followed by commands and expectations.
 public struct Scenario: Hashable, Sendable {
   public struct Step: Hashable, Sendable {
     public var line: Int
-    /// The line as written.
+    /// The step's source line, as written in the file.
     public var text: String
     public var command: Command
 
@@ -16,18 +16,20 @@ public struct Scenario: Hashable, Sendable {
     }
   }
 
-  /// The first comment.
+  /// The scenario's title, taken from the first comment in the file.
   public var title: String
   public var settings: ClusterSettings
   /// The steps in order, with `repeat` blocks expanded.
   public var steps: [Step]
-  /// The number of the `cluster` line, if there is one.
+  /// The line number of the `cluster` line, if the file has one.
   public var settingsLine: Int?
   public var warnings: [FileWarning] = []
 }
 
 extension Scenario {
-  /// - Parameter file: The name to use in errors.
+  /// Parses the text of a scenario file.
+  ///
+  /// - Parameter file: The file name to show in error messages.
   public static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
     let lines: [String] = SourceText.lines(of: text)
     var reader: CommandReader = CommandReader()
@@ -45,7 +47,7 @@ extension Scenario {
 
   static func title(of lines: [String]) -> String { lines.lazy.compactMap(comment).first ?? "" }
 
-  /// The text of a non-empty comment line.
+  /// Returns the text of a `#` comment line, or nil if the line is not a comment or the comment is empty.
   package static func comment(in line: String) -> String? {
     let scalars: String.UnicodeScalarView = SourceText.trimmed(line).unicodeScalars
     guard scalars.first == "#" else { return nil }
@@ -55,7 +57,7 @@ extension Scenario {
 
   package static func trimmed(_ line: String) -> String { SourceText.trimmed(line) }
 
-  /// The scenario as a file. Parsing it gives the same settings and commands.
+  /// The scenario as the text of a file. Parsing that text gives the same settings and commands.
   public var text: String {
     // A line break in the title would start a command, and a NUL would make the file unreadable.
     let scalars: [Unicode.Scalar] = title.unicodeScalars.map {
@@ -67,7 +69,8 @@ extension Scenario {
 }
 
 extension Run {
-  /// Why a scenario or lesson must stop after a step: it broke a safety property that it does not expect, or it ran for too long.
+  /// Returns why a scenario or lesson must stop after a step, or nil if it can continue. It stops if it unexpectedly violated a safety
+  /// property or exceeded the event limit.
   package func reasonToStop(expectedViolations: Set<String>) -> String? {
     if let violation: Violation = cluster.violations.first(where: { !expectedViolations.contains($0.checker) }) {
       return "safety property broken in event \(violation.event): \(violation)"

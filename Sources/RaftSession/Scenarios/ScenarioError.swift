@@ -1,7 +1,7 @@
 /// A syntax error in a scenario or lesson.
 public struct ScenarioError: Error, Hashable, Sendable, CustomStringConvertible {
   public var file: String
-  /// Starts at 1, as do all line numbers here.
+  /// The line number, starting at 1.
   public var line: Int
   public var problem: CommandSyntaxError
 
@@ -19,7 +19,7 @@ public struct ScenarioFailure: Error, Hashable, Sendable, CustomStringConvertibl
   public var file: String
   public var line: Int
   public var message: String
-  /// The last event before it stopped.
+  /// The number of the last event before the failure.
   public var event: Int
 
   package init(file: String, line: Int, message: String, event: Int) {

@@ -1,12 +1,12 @@
 /// Runs a scenario. It stops at the first failed expectation, impossible command or unexpected safety violation.
 public struct ScenarioRunner: Sendable {
   public let scenario: Scenario
-  /// The name to use in errors.
+  /// The file name to show in error messages.
   public let file: String
   public private(set) var run: Run
-  /// The log so far: each command after `>`, followed by the lines for its events.
+  /// The output so far. Each command is echoed after a `>`, followed by the descriptions of its events.
   public private(set) var output: [String] = []
-  /// Nil until the scenario ends.
+  /// Whether the scenario passed or failed, or nil while it is still running.
   public private(set) var outcome: ScenarioOutcome?
 
   private let expectedViolations: Set<String>
@@ -14,7 +14,9 @@ public struct ScenarioRunner: Sendable {
   private var expectationCount = 0
   private let describe: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
 
-  /// - Parameter describe: Produces the log lines for a range of events. By default there are none.
+  /// Creates a runner that is ready to run the scenario's first step.
+  ///
+  /// - Parameter describe: Returns the output lines for a range of events. By default, events produce no output.
   public init(
     scenario: Scenario, file: String, telling describe: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
   ) {
@@ -32,7 +34,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Runs one step. Returns nil until the scenario ends.
+  /// Runs the next step. Returns the outcome if the scenario has ended, and nil otherwise.
   public mutating func advance() -> ScenarioOutcome? {
     if let outcome { return outcome }
     guard next < scenario.steps.count else {
@@ -65,7 +67,8 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Works in batches, because records that have left the cache are recomputed.
+  /// Appends descriptions of the events from `first` to the cursor to the output. It works in batches, because event records that are no
+  /// longer cached must be recomputed.
   private mutating func write(from first: Int) {
     var first = first
     while first <= run.cursor {

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// The settings line at the top of a scenario or lesson: `cluster nodes=5 seed=7 fast prevote`.
+/// Parses and formats the settings line at the top of a scenario or lesson, such as `cluster nodes=5 seed=7 fast prevote`.
 package enum ScenarioSettings {
   /// Every setting, in the order in which it is written. The parser, the writer and the manual all use this table.
   package static let all: [ClusterOption] = [
@@ -48,14 +48,14 @@ package enum ScenarioSettings {
 
   package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
 
-  /// Whether a line starts with `NAME =`, where NAME is a setting.
+  /// Returns whether a line starts with the name of a setting followed by `=`.
   static func isAssignment(_ words: [Token]) -> Bool {
     let start: String = words.prefix(2).compactMap(\.keyword).joined()
     guard let end: String.Index = start.firstIndex(of: "=") else { return false }
     return Keyword.match(String(start[..<end]), in: all.map(\.name)) != nil
   }
 
-  /// - Parameter words: The whole line, including `cluster`.
+  /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> ClusterSettings {
     var reader: TokenReader = TokenReader(words.dropFirst().map { Token($0.text) })
     reader.split(at: "=,;:")
@@ -105,7 +105,7 @@ package enum ScenarioSettings {
     }
   }
 
-  /// The line for these settings. Most defaults are left out.
+  /// Formats the settings as a `cluster` line, omitting most of those that have their default value.
   package static func text(of settings: ClusterSettings) -> String {
     (["cluster"] + all.compactMap { $0.text(settings) }).joined(separator: " ")
   }
@@ -114,12 +114,12 @@ package enum ScenarioSettings {
 /// One setting of the `cluster` line.
 package struct ClusterOption: Sendable {
   package let name: String
-  /// The syntax, such as `nodes=1…9`.
+  /// The setting's syntax as shown in the manual, such as `nodes=1…9`.
   package let usage: String
   package let help: String
-  /// Reads what follows the name.
+  /// Parses the tokens after the setting's name and stores the value in the settings.
   fileprivate let read: @Sendable (inout TokenReader, inout ClusterSettings) throws(CommandSyntaxError) -> Void
-  /// The word to write, or nil to leave the setting out.
+  /// Formats the setting for the `cluster` line, or returns nil to omit it.
   fileprivate let text: @Sendable (ClusterSettings) -> String?
 }
 

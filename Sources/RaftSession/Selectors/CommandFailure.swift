@@ -5,12 +5,12 @@ public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible
     /// The command does not apply in the current state. Nothing changed.
     case impossible
     case expectation
-    /// The cluster did not become idle. The events so far remain in the run.
+    /// The cluster did not become idle. The events that the command has already produced remain in the run.
     case unsettled
   }
 
   public var kind: Kind
-  /// One line.
+  /// A one-line description of the failure.
   public var message: String
 
   public init(_ kind: Kind, _ message: String) {
@@ -21,11 +21,11 @@ public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible
   public var description: String { message }
 }
 
-/// A line that could not be parsed.
+/// Why a command line could not be parsed.
 public struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
   public var problem: String
   public var expected: String
-  /// The word that was probably meant. The message shows it instead of ``expected``.
+  /// The keyword that the user probably meant. If set, the error message shows it instead of ``expected``.
   public var suggestion: String?
 
   public init(_ problem: String, expected: String, suggestion: String? = nil) {

@@ -1,22 +1,23 @@
 import Raft
 import TextFormats
 
-/// The naming scheme for message kinds. Commands accept both.
+/// The naming scheme used to display message kinds. Commands accept the names of both schemes.
 public enum MessageNames: String, CaseIterable, Sendable {
-  /// `MsgApp`, `MsgVote`, `MsgSnap`
+  /// The names used by etcd/raft, such as `MsgApp`, `MsgVote` and `MsgSnap`.
   case etcd
-  /// `AppendEntries`, `RequestVote`, `InstallSnapshot`
+  /// The RPC names used in the Raft paper, such as `AppendEntries`, `RequestVote` and `InstallSnapshot`.
   case paper
 
-  /// The scheme for text that is being rendered. Set it with ``render(_:)``.
+  /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
   @TaskLocal public static var current: MessageNames = .etcd
 
-  /// Runs `body` with this scheme. Kinds are translated where they are put into text, so a user's own words never change.
+  /// Runs `body` with this scheme as ``current``. Each message kind is named as it is inserted into text, rather than by search and
+  /// replace, so user-supplied values are never altered.
   public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
 
   public func name(of kind: MessageKind) -> String {
     guard self == .paper else { return "\(kind)" }
-    // The paper describes RPCs, so it has no names for responses.
+    // The paper describes RPCs and has no names for responses, so those get the suffix `Reply`.
     return switch kind {
     case .append: "AppendEntries"
     case .appendResponse: "AppendEntriesReply"
@@ -31,17 +32,18 @@ public enum MessageNames: String, CaseIterable, Sendable {
     }
   }
 
-  /// Maps etcd/raft's names to this scheme's, for the program's own fixed text.
+  /// Maps etcd/raft's message names to this scheme's names. Used to translate static text, such as help.
   public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
 
-  /// Translates the kinds in text that a lower layer wrote. The text must not contain a user's own words.
+  /// Replaces etcd/raft's message names in text from a lower layer with this scheme's names. The text must not contain user-supplied
+  /// values, which could be altered.
   func translatingKinds(in text: String) -> String {
     text.replacing(/Msg[A-Za-z]+/) { replacements[String($0.output)] ?? String($0.output) }
   }
 
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
 
-  /// Both names of every kind that crosses the network.
+  /// The names, in both schemes, of every message kind that is sent between nodes.
   static let travellingNames: [String] = allCases.flatMap { MessageKind.travelling.map($0.name) }
 
   private static let kindsByKey: [String: MessageKind] = Dictionary(
@@ -56,6 +58,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
     ]
   ) { first, _ in first }
 
-  /// The kind with this name in either scheme, in any letter case, with or without `Msg`. The screen's verbs count too.
+  /// Looks up a message kind by its name in either scheme, ignoring case and an optional `Msg` prefix. The short names shown on the screen,
+  /// such as `append` and `ack`, are accepted too.
   package static func kind(_ word: String) -> MessageKind? { kindsByKey[Keyword.key(word)] }
 }

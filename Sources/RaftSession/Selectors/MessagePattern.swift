@@ -1,13 +1,13 @@
 import Raft
 import RaftSimulation
 
-/// Describes messages in flight by link, kind and index. Unlike message numbers, these survive edits to earlier events. A nil field matches
-/// anything.
+/// Matches in-flight messages by link, kind and log index. A nil field matches anything. Unlike a message number, a pattern stays valid
+/// when earlier events are edited.
 public struct MessagePattern: Hashable, Sendable {
   public var from: NodeSelector?
   public var to: NodeSelector?
   public var kind: MessageKind?
-  /// An index that the message refers to.
+  /// A log index that the message must refer to, either in its entries or in its `index` field.
   public var index: LogIndex?
   /// Whether the pattern selects the messages that do not match.
   public var isNegated = false
@@ -22,7 +22,7 @@ public struct MessagePattern: Hashable, Sendable {
     self.isNegated = isNegated
   }
 
-  /// The text after `all`: `but MsgApp 7 from 1 to 3`.
+  /// The pattern as it is written after `all` in a command, such as `but MsgApp 7 from 1 to 3`.
   var textAfterAll: String {
     var words = isNegated ? ["but"] : []
     if let kind { words.append("\(kind)") }
@@ -32,7 +32,7 @@ public struct MessagePattern: Hashable, Sendable {
     return words.joined(separator: " ")
   }
 
-  /// The text for a single message: `S5>S1 MsgFastVote 7`.
+  /// The pattern as it is written to select a single message, such as `S5>S1 MsgFastVote 7`.
   var textForOne: String {
     var words: [String] = []
     if let from, let to { words.append("\(Self.name(from))>\(Self.name(to))") }

@@ -4,9 +4,9 @@ import RaftSimulation
 /// Identifies messages in flight in a command.
 public enum MessageSelector: Hashable, Sendable {
   case number(MessageNumber)
-  /// The nth match in delivery order, starting at 1.
+  /// The nth message that matches the pattern, counting from 1 in delivery order.
   case one(MessagePattern, nth: Int)
-  /// Every match that is in flight now.
+  /// Every in-flight message that matches the pattern.
   case all(MessagePattern)
 }
 
@@ -23,7 +23,7 @@ extension MessageSelector: CustomStringConvertible {
 }
 
 extension MessageSelector {
-  /// Reads `14`, `S5>S1 MsgFastVote 7 nth 2` or `all but MsgApp from 2`.
+  /// Parses a message selector, such as `14`, `S5>S1 MsgFastVote 7 nth 2` or `all but MsgApp from 2`.
   static func read(from reader: inout TokenReader) throws(CommandSyntaxError) -> MessageSelector {
     if reader.take("all") {
       var pattern = MessagePattern()
@@ -36,7 +36,7 @@ extension MessageSelector {
       _ = reader.next()
       return .number(number)
     }
-    // The messages pane prints a broadcast as `S2→all`.
+    // The messages pane prints a broadcast as `S2→all`, so treat that form as selecting every matching message.
     let isBroadcast: Bool = reader.nextLink.map { $0.link.from == .all || $0.link.to == .all } ?? false
     var pattern = MessagePattern()
     try pattern.readParts(from: &reader)

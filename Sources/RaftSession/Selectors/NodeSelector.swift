@@ -12,7 +12,7 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
   /// Every node that the command can apply to.
   case all
 
-  /// Reads a single node from folded text.
+  /// Parses a single node, such as `s1`, `3` or `leader`. The text must already be normalized by `Keyword.folded`.
   init?(keyword: Substring) {
     switch keyword {
     case "leader": self = .leader
@@ -26,7 +26,7 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// Reads `s2-s5` or `2..5` from folded text.
+  /// Parses a range of nodes, such as `s2-s5` or `2..5`. The text must already be normalized by `Keyword.folded`.
   static func range(keyword: Substring) -> [NodeSelector]? {
     let ends: [NodeSelector?] = keyword.replacing("..", with: "-").split(separator: "-").map(NodeSelector.init(keyword:))
     guard ends.count == 2, case .id(let first)? = ends[0], case .id(let last)? = ends[1], first < last else { return nil }
@@ -55,7 +55,7 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
     self.isOneWay = isOneWay
   }
 
-  /// Reads two nodes with a dash or an arrow between them from folded text.
+  /// Parses two nodes joined by a dash or an arrow, such as `1-2` or `1>2`. The text must already be normalized by `Keyword.folded`.
   init?(keyword: String) {
     guard let start: String.Index = keyword.firstIndex(where: "<-=>".contains) else { return nil }
     let arrow: Substring = keyword[start...].prefix(while: "<-=>".contains)
@@ -71,10 +71,11 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// Reads a route as the messages pane prints it, such as `s1>s2,s3`, `s4,s5>s3` or `s1>s2-s5`, from folded text.
+  /// Parses links with several senders or receivers, as the messages pane prints them: `s1>s2,s3`, `s4,s5>s3` or `s1>s2-s5`. The text must
+  /// already be normalized by `Keyword.folded`.
   static func links(ofRoute keyword: String) -> [LinkSelector]? {
     let sides: [[NodeSelector?]] = keyword.replacing("->", with: ">").split(separator: ">").map { (side: Substring) -> [NodeSelector?] in
-      // A range in a list is not read, because `1>2,3-4` is two links.
+      // Each side is either a range or a list, never a mix, because `1>2,3-4` means the two links `1>2` and `3-4`.
       NodeSelector.range(keyword: side) ?? side.split(separator: ",").map(NodeSelector.init(keyword:))
     }
     guard sides.count == 2, sides.joined().count > 2, !sides.joined().contains(nil) else { return nil }
@@ -83,10 +84,10 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// `1>2` for one direction, `1-2` for both.
+  /// The link as written in a command: `1>2` for one direction, or `1-2` for both.
   public var description: String { isOneWay ? "\(from)>\(to)" : "\(from)-\(to)" }
 
-  /// The text for a list of links. A single two-way link is written `1 2`.
+  /// Formats a list of links for a command. A single two-way link is written as `1 2`.
   package static func words(for links: [LinkSelector]) -> String {
     guard links.count == 1, !links[0].isOneWay, links[0].from != .all, links[0].to != .all else {
       return links.map(\.description).joined(separator: " ")

@@ -1,10 +1,10 @@
 import TextFormats
 
-/// A word of a command line.
+/// One token of a command line: either a bare word or a quoted string.
 package struct Token: Hashable, Sendable {
-  /// The word as written, without its quotes.
+  /// The token's text as written, without any surrounding quotes.
   package let text: String
-  /// The folded word without trailing punctuation. Nil if the word was quoted, since quoted text is never a keyword.
+  /// The token normalized for keyword matching, without trailing punctuation. Nil for a quoted token, which is never a keyword.
   let keyword: String?
 
   init(_ text: String, isQuoted: Bool = false) {
@@ -13,7 +13,7 @@ package struct Token: Hashable, Sendable {
       keyword = nil
       return
     }
-    // No keyword or list is this long, so a large value is not folded in full.
+    // Normalize only the first 1000 scalars. No keyword or node list is that long, and the token may be a very large value.
     var scalars: String.UnicodeScalarView = Keyword.folded(String(text.unicodeScalars.prefix(1000))).unicodeScalars
     while let last: Unicode.Scalar = scalars.last, ",;.:".unicodeScalars.contains(last) { scalars.removeLast() }
     keyword = String(scalars)
@@ -29,14 +29,14 @@ extension Token {
     "\"": "\"", "“": "\"", "”": "\"", "\\": "\\", "n": "\n", "r": "\r", "t": "\t",
   ]
 
-  /// Splits a line into words. `#` at the start of a word begins a comment.
+  /// Splits a command line into tokens. A `#` at the start of a token begins a comment.
   ///
   /// Text in "straight" or “curly” double quotes may contain escapes. Text in ‘curly’ single quotes is literal, because that is how the
   /// program prints values.
   package static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     var tokens: [Token] = []
     var rest: Scalars = Scalars(line.unicodeScalars).drop { SourceText.isSpace($0) || SourceText.isInvisible($0) }
-    // Remembering these keeps parsing linear for a line full of unclosed quotes.
+    // The opening quotes already known to have no closing quote. Not searching for them again keeps parsing linear.
     var unclosed: Set<Unicode.Scalar> = []
     while let first: Unicode.Scalar = rest.first, first != "#" {
       if tokens.count == InputLimits.wordsPerLine {
@@ -60,9 +60,9 @@ extension Token {
     return tokens
   }
 
-  /// The words of a command, without a prompt, bullet or list number that was copied along with it.
+  /// Splits a command line into tokens, dropping any prompt, bullet or list number that was pasted along with it.
   package static func commandWords(of line: String) throws(CommandSyntaxError) -> [Token] {
-    // A comment in another language's style, or the fence of a Markdown code block.
+    // Ignore a line that is a `//` comment or the fence of a Markdown code block.
     if ["//", "```"].contains(where: { line.unicodeScalars.drop(while: SourceText.isSpace).starts(with: $0.unicodeScalars) }) { return [] }
     var words: [Token] = Array(try words(of: withoutBackticks(line)).drop(while: \.isLinePrefix))
     if let first: Token = words.first, !first.isQuoted, first.text.unicodeScalars.first == ":" {
@@ -84,7 +84,8 @@ extension Token {
     return isListNumber || [">", ":", "$", "•", "-", "*"].contains(text)
   }
 
-  /// The index of the quote that closes the one at the start. A curly quote must end a word, which distinguishes it from an apostrophe.
+  /// Returns the index of the quote that closes the opening quote at the start of `text`. A closing curly quote must be at the end of a
+  /// token, which distinguishes it from an apostrophe.
   private static func closingQuote(in text: Scalars) -> Int? {
     func first(of quotes: String, endingWord: Bool, skippingEscapes: Bool = true) -> Int? {
       var index: Int = text.startIndex + 1
@@ -131,7 +132,7 @@ extension Token {
 
   private static func string(_ scalars: Scalars) -> String { SourceText.string(scalars) }
 
-  /// Why an unquoted value may not be what its author meant. It is still read as written.
+  /// Returns a warning if an unquoted value looks like a mistake, such as a stray quote or trailing comma. The value is still used as is.
   static func warning(forBare value: String) -> String? {
     guard let first: Unicode.Scalar = value.unicodeScalars.first, let last: Unicode.Scalar = value.unicodeScalars.last else { return nil }
     if "'`´«»‹“”„‘’‚".unicodeScalars.contains(first) { return "its quote is part of the value" }
@@ -142,7 +143,7 @@ extension Token {
   }
 }
 
-/// A value written so that the tokenizer reads back the same scalars, without a warning.
+/// Quotes and escapes a value if necessary, so that the tokenizer reads it back unchanged and without a warning.
 func quoted(_ value: String) -> String {
   func needsCode(_ scalar: Unicode.Scalar) -> Bool {
     scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) || SourceText.isRareLineBreak(scalar) || SourceText.isInvisible(scalar)

@@ -2,7 +2,8 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// Consumes the words of a line. Keywords, numbers, nodes and links are read in any common spelling; values are read exactly.
+/// A cursor over the tokens of a command line. It accepts any common spelling of keywords, numbers, nodes and links, but reads keys and
+/// values exactly as written.
 package struct TokenReader {
   private static let synonyms: [String: [String]] = [
     "on": ["true", "yes", "enabled"], "off": ["false", "no", "disabled"], "none": ["nobody"], "up": ["alive"],
@@ -11,15 +12,17 @@ package struct TokenReader {
 
   private var tokens: [Token]
   private var position: Int = 0 { didSet { attempted = [] } }
-  /// The keywords that did not match the current word. Suggestions come from them.
+  /// The keywords that were tried against the current token and did not match. They are the candidates for a "did you mean" hint.
   private var attempted: [String] = []
   private let usage: String
-  /// Values that were read as written, but may be mistakes.
+  /// Warnings about values that were accepted as written but may be mistakes.
   package private(set) var warnings: [String] = []
   /// The total size of the keys and values read so far.
   private(set) var valueByteCount: Int = 0
 
-  /// - Parameter usage: The syntax of the command. Errors include it if it is short.
+  /// Creates a reader positioned at the first token.
+  ///
+  /// - Parameter usage: The command's syntax, which is included in error messages if it is short.
   package init(_ tokens: [Token], usage: String = "") {
     self.tokens = tokens
     self.usage = usage
@@ -27,7 +30,7 @@ package struct TokenReader {
 
   package var isAtEnd: Bool { position == tokens.count }
 
-  /// The next word in folded form, unless it is quoted.
+  /// The next token, normalized for keyword matching. Nil if it is quoted or there are no tokens left.
   var keyword: String? { keyword(at: 0) }
 
   private func keyword(at offset: Int) -> String? { position + offset < tokens.count ? tokens[position + offset].keyword : nil }
@@ -54,12 +57,12 @@ package struct TokenReader {
     return false
   }
 
-  /// Consumes the next word if it is one of these filler words.
+  /// Consumes the next token if it is one of the given optional filler words, such as `to` or `is`.
   mutating func skip(_ words: String...) {
     if words.contains(keyword ?? "") { position += 1 }
   }
 
-  /// An error about the next word.
+  /// Returns a syntax error reporting that the next token, or the end of the line, is not what was expected.
   package func unexpected(_ expected: String) -> CommandSyntaxError {
     let expected: String = usage.isEmpty || usage.count > 90 ? expected : "\(expected): \(usage)"
     guard !isAtEnd else { return CommandSyntaxError("incomplete line", expected: expected) }
@@ -75,9 +78,9 @@ package struct TokenReader {
     }
   }
 
-  /// Splits the remaining words at `separators`. Call it only where no value can follow.
+  /// Splits the remaining tokens at `separators`. Call this only if the rest of the line cannot contain a user's value.
   ///
-  /// - Parameter groupEnds: Separators that leave a `|` in their place.
+  /// - Parameter groupEnds: Additional separators, each of which is replaced by a `|` token.
   package mutating func split(at separators: String = ",(){}[]", groupEnds: String = "") {
     let rest: [Token] = tokens[position...].flatMap { (token: Token) -> [Token] in
       guard !token.isQuoted else { return [token] }
@@ -89,7 +92,7 @@ package struct TokenReader {
     tokens = tokens[..<position] + rest
   }
 
-  /// The remaining words as written.
+  /// The text of the remaining tokens, as written.
   var remainingWords: [String] { tokens[position...].map(\.text) }
 }
 
@@ -100,7 +103,7 @@ extension TokenReader {
     "s": 1_000_000, "sec": 1_000_000, "second": 1_000_000, "seconds": 1_000_000,
   ]
 
-  /// A key or a value.
+  /// Reads the next token as a key or a value, exactly as written.
   package mutating func text(_ expected: String) throws(CommandSyntaxError) -> String {
     guard let token: Token = next() else { throw unexpected(expected) }
     let size: Int = token.text.utf8.count
@@ -112,7 +115,7 @@ extension TokenReader {
     return token.text
   }
 
-  /// A value, or nil for an unquoted `none`. Letter case matters here, because `None` is a valid value.
+  /// Reads a value, or returns nil for an unquoted `none`. The match is case-sensitive, because `None` is a valid value.
   mutating func textOrNone(_ expected: String) throws(CommandSyntaxError) -> String? {
     if keyword != nil && tokens[position].text == "none" {
       position += 1
@@ -122,9 +125,9 @@ extension TokenReader {
     return try text(expected)
   }
 
-  /// Replaces a block that was pasted from a log, such as `[ x t1 ]`, `( x )` or `x t1 ✓`, by its value.
+  /// If the next tokens are a log entry pasted from the screen, such as `[ x t1 ]`, `( x )` or `x t1 ✓`, replaces them with its value.
   ///
-  /// A block of one word, such as `(x)`, is a valid value and stays as it is.
+  /// A single token such as `(x)` is a valid value and is left unchanged.
   mutating func unwrapLogBlock() {
     let words: [String] = tokens[position...].prefix(6).prefix { !$0.isQuoted && $0.text.utf8.count < 1000 }.map(\.text)
     guard words.count > 1,
@@ -145,7 +148,7 @@ extension TokenReader {
     warnings.append("\(SourceText.excerpt(token.text)) is read as written: \(reason). Use double quotes to be explicit")
   }
 
-  /// A whole number, which may have its thousands grouped and may be followed by `unit`.
+  /// Reads an integer, which may contain thousands separators and may be followed by one of `units`.
   package mutating func number(
     _ expected: String, in range: ClosedRange<Int> = 0...Int.max, units: [String] = []
   ) throws(CommandSyntaxError) -> Int {
@@ -164,7 +167,7 @@ extension TokenReader {
     return LogIndex(try number(expected, in: 1...Int.max))
   }
 
-  /// A duration such as `80`, `80ms` or `0.5 s`, as a whole number of `unit`.
+  /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as a whole number of `unit`.
   ///
   /// - Parameter unit: The unit of a bare number and of the result, in microseconds.
   mutating func duration(_ expected: String, unit: UInt64, in range: ClosedRange<UInt64>) throws(CommandSyntaxError) -> UInt64 {
@@ -208,23 +211,23 @@ extension TokenReader {
     return id
   }
 
-  /// Consumes a range such as `S2-S5` if it comes next.
+  /// Consumes a range of nodes, such as `S2-S5`, if one comes next.
   mutating func nodeRange() -> [NodeSelector]? {
     guard let nodes: [NodeSelector] = keyword.flatMap({ NodeSelector.range(keyword: $0[...]) }) else { return nil }
     position += 1
     return nodes
   }
 
-  /// Consumes `1>2` or `1>all` if it comes next.
+  /// Consumes a one-way link, such as `1>2` or `1>all`, if one comes next.
   mutating func oneWayLink() -> LinkSelector? {
     guard let found = nextLink, found.link.isOneWay else { return nil }
     position += found.wordCount
     return found.link
   }
 
-  /// `1 2` for both directions between two nodes, or any number of `1-2` and `1>2`.
+  /// Reads a list of links: either `1 2` for both directions between two nodes, or any number of `1-2` and `1>2`.
   ///
-  /// - Parameter endsLine: Whether the links are the last argument.
+  /// - Parameter endsLine: Whether the links are the command's last argument.
   mutating func links(endsLine: Bool = false) throws(CommandSyntaxError) -> [LinkSelector] {
     _ = take("link") || take("between")
     if take("from") {
@@ -232,13 +235,13 @@ extension TokenReader {
       guard take("to") else { throw unexpected("to and a node") }
       return [LinkSelector(from: from, to: try node(), isOneWay: true)]
     }
-    // In `loss 1>2,30` the 30 is the next argument, not a node.
+    // Read `1>2,3` as a list of receivers only if no argument is missing after it. In `loss 1>2,30`, the 30 is the loss percentage.
     let isComplete: Bool = endsLine || keyword(at: 1).map { $0.first?.isNumber == true || MessageNames.kind($0) != nil } == true
     if isComplete, let routed: [LinkSelector] = keyword.flatMap(LinkSelector.links(ofRoute:)) {
       position += 1
       return routed
     }
-    // Stop splitting after the links, so that a following number such as 1,5 stays whole and is rejected.
+    // Do not split a trailing number at its commas, so that a malformed number such as `1,5` stays one token and is rejected.
     let tail: [Token] =
       tokens.count - position > 1 && tokens.last?.keyword?.first?.isNumber == true && !endsInLink ? [tokens.removeLast()] : []
     split()
@@ -259,7 +262,7 @@ extension TokenReader {
 
   private var endsInLink: Bool { tokens.last?.keyword?.contains(where: "<->".contains) == true }
 
-  /// The link that comes next, which may have spaces around its arrow.
+  /// The link that comes next and the number of tokens it spans, without consuming it. The arrow may have spaces around it.
   var nextLink: (link: LinkSelector, wordCount: Int)? {
     var text: String = ""
     for offset in 0..<3 {

@@ -6,7 +6,7 @@ struct JournalReader {
   private var reader: ByteReader
   private var pending: (steps: CountedSteps, count: UInt64)?
 
-  /// `input` is nil if the bytes are malformed.
+  /// The result of decoding one input. `input` is nil if the bytes are malformed.
   struct Read {
     var input: Input?
   }
@@ -15,7 +15,7 @@ struct JournalReader {
     reader = ByteReader(bytes)
   }
 
-  /// The next input, given the state at the run's cursor. Returns nil at the end.
+  /// Decodes the next input, which is interpreted relative to the state at the run's cursor. Returns nil at the end of the journal.
   mutating func next(_ run: Run) -> Read? {
     if pending == nil {
       if reader.isAtEnd { return nil }

@@ -1,14 +1,15 @@
 import Raft
 import RaftSimulation
 
-/// Encodes the inputs of a branch compactly. Runs of default steps are stored as a count, and messages by their position in the queue.
+/// Encodes the inputs of a branch compactly. Consecutive inputs that plain stepping or playing would produce are stored as a count, and
+/// messages are stored by their position in the delivery queue.
 struct JournalWriter {
   private var writer = ByteWriter()
   private var pending: (steps: CountedSteps, count: UInt64)?
 
   package var bytes: [UInt8] { writer.bytes }
 
-  /// Writes the whole current branch.
+  /// Encodes all inputs of the run's current branch.
   mutating func write(_ run: Run) {
     var replay = run
     replay.seek(to: 0)
@@ -49,12 +50,12 @@ struct JournalWriter {
   }
 }
 
-/// The default steps that a journal stores as a count. Their raw values share the opcode space with the verbs' codes, and are part of the
-/// token format.
+/// The two ways to advance a run automatically. An encoded journal stores consecutive steps of one kind as a count. The raw values are
+/// opcodes in the share token format, so they must not change or collide with the verbs' opcodes.
 enum CountedSteps: UInt8, CaseIterable {
-  /// ``Run/stepForward()``
+  /// The input that ``Run/stepForward()`` would apply.
   case step = 0
-  /// ``Run/playForward()``
+  /// The input that ``Run/playForward()`` would apply.
   case play = 1
 
   func nextInput(of run: Run) -> Input {

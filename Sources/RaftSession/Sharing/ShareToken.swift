@@ -2,15 +2,16 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// A run as one line of text, which reproduces the same run and cursor anywhere.
+/// A run encoded as one line of text, from which the same run and cursor can be reproduced on any machine.
 ///
-/// The prefix `fastraft1.` is followed by base64url: the format and behaviour versions, the settings, the cursor, a digest of the state
-/// there, the journal of the current branch, and a checksum. Default steps are stored as counts, so many thousands of events fit.
+/// The prefix `fastraft1.` is followed by base64url data: the format and behaviour versions, the settings, the cursor, a digest of the
+/// state at the cursor, the journal of the current branch, and a checksum. Consecutive automatic steps are stored as a count, so many
+/// thousands of events fit in a token.
 public struct ShareToken: Hashable, Sendable {
   public static let characterCountMax = 4096
   static let formatVersion: UInt64 = 1
-  /// Incremented when the digest of a state changes. Tokens of another version still open, but their digest is not checked. A protocol
-  /// change goes behind a setting instead.
+  /// The version of the state digest, incremented whenever the same state would get a different digest. Tokens of another version still
+  /// open, but their digest is not checked. To change protocol behavior, add a setting instead of incrementing this.
   package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]
@@ -18,14 +19,14 @@ public struct ShareToken: Hashable, Sendable {
 
   public let text: String
 
-  /// Replays the whole current branch.
+  /// Encodes a run as a token. This replays the whole current branch.
   ///
   /// - Throws: ``ShareTokenError/tooLarge(characterCount:)``.
   public init(_ run: Run) throws(ShareTokenError) {
     try self.init(run, digest: run.stateDigest())
   }
 
-  /// Lets tests supply a wrong digest.
+  /// Encodes a run with the given state digest, so that tests can supply a wrong one.
   package init(_ run: Run, digest: UInt64) throws(ShareTokenError) {
     var writer = ByteWriter()
     writer.write(number: Self.formatVersion)
@@ -42,24 +43,25 @@ public struct ShareToken: Hashable, Sendable {
 
   public struct Opened: Sendable {
     public var run: Run
-    /// A message if the state differs from the shared one. Nil if it matches or can't be compared.
+    /// A warning if the reproduced state differs from the state that was shared. Nil if they match or cannot be compared.
     public var difference: String?
-    /// Whether the token's digest is of another version, and so was not checked.
+    /// Whether the token was made with a different `behaviourVersion`, in which case its digest was not checked.
     public var isOfOtherVersion: Bool
   }
 
-  /// Opens the first intact token in the text.
+  /// Finds the first intact token in `text` and reproduces its run.
   public static func open(_ text: String) throws(ShareTokenError) -> Opened {
     try open(bytes: try payload(in: text))
   }
 
-  /// The bare token, if the text contains an intact one.
+  /// Returns the first intact token in `text` without the text around it, or nil if there is none.
   public static func find(in text: String) -> String? { (try? payload(in: text)).map(Self.text(of:)) }
 
   /// Finds a token in surrounding text, and returns its bytes without the checksum.
   ///
-  /// Mail programs and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
-  /// cannot be part of a token is dropped, and the checksum decides at which of these gaps the token ends.
+  /// Mail programs and terminals may wrap a token and insert quote marks or borders between its lines, and prose may follow it. So every
+  /// character that cannot be part of a token is dropped. Each place where one was dropped is then tried as the end of the token, until the
+  /// checksum matches.
   private static func payload(in text: String) throws(ShareTokenError) -> [UInt8] {
     var letters: [UInt8] = []
     var gaps: [Int] = []
@@ -147,6 +149,6 @@ public enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible 
 }
 
 extension ClusterSettings {
-  /// The `cluster` line for these settings.
+  /// These settings formatted as the `cluster` line of a scenario file.
   public var line: String { ScenarioSettings.text(of: self) }
 }

@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// Client requests.
+/// The commands that make client requests.
 extension Command {
   static let clients: [any Verb] = [propose, put, read, contend]
 

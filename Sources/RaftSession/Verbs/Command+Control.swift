@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Leadership and time.
+/// The commands that control leadership and advance time.
 extension Command {
   static let control: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
 

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Node and disk faults.
+/// The commands that inject node and disk faults.
 extension Command {
   static let faults: [any Verb] = [crash, restart, persist, stall, lie, backup, wipe, rollback, apply, clock, configure]
 

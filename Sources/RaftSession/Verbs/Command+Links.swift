@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Network faults.
+/// The commands that inject and heal network faults.
 extension Command {
   static let links: [any Verb] = [cut, mend, block, unblock, loss, latency, partition, isolate, heal]
 

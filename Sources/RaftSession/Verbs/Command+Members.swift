@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Snapshots and membership changes.
+/// The commands for snapshots and membership changes.
 extension Command {
   static let members: [any Verb] = [snapshot, compact, add, remove, learner, joint, leave]
 

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Actions on messages in flight.
+/// The commands that act on individual messages in flight.
 extension Command {
   static let messages: [any Verb] = [deliver, drop, duplicate, hold, release, reorder, delay]
 

@@ -1,15 +1,15 @@
 import RaftSimulation
 import TextFormats
 
-/// A verb with its arguments: one line of the language that the palette, scenarios and lessons share.
+/// A verb with its arguments: one line of the command language that the command palette, scenarios and lessons share.
 ///
-/// Each verb is a static member that can be called to make a command: `Command.crash(.leader, .now)`.
+/// Each verb is a static member that can be called to make a command, as in `Command.crash(.leader, .now)`.
 public struct Command: Sendable {
   /// How a command acts on a run.
   package enum Behavior: Sendable {
-    /// Resolves to a list of inputs. If that fails, the run is unchanged.
+    /// The command resolves to a list of inputs, which are then applied. If resolving fails, the run is unchanged.
     case inputs(@Sendable (Run) throws(CommandFailure) -> [Input])
-    /// Drives the run itself, and may return a note.
+    /// The command operates on the run directly, and may return a message for the user.
     case operation(@Sendable (inout Run) throws(CommandFailure) -> String?)
   }
 
@@ -19,7 +19,7 @@ public struct Command: Sendable {
   package let behavior: Behavior
   /// Likely mistakes in the line that this command was parsed from.
   public private(set) var warnings: [String] = []
-  /// The size of the keys and values in that line.
+  /// The total size in bytes of the keys and values in the line that this command was parsed from.
   private(set) var valueByteCount: Int = 0
   private let text: String
 
@@ -30,27 +30,28 @@ public struct Command: Sendable {
     self.behavior = behavior
   }
 
-  /// The claim, if this is an `expect` command.
+  /// The expectation to check if this is an `expect` command, and nil otherwise.
   public var claim: Expectation? { Self.expect.arguments(of: self) }
 }
 
 extension Command: CustomStringConvertible {
-  /// The canonical line. Parsing it gives an equal command.
+  /// The command in canonical form. Parsing this text gives an equal command.
   public var description: String { text }
 }
 
 extension Command: Hashable {
-  /// Compares the canonical lines byte by byte.
+  /// Compares two commands by their canonical text, byte by byte.
   public static func == (left: Command, right: Command) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(text) }
 }
 
 extension Command {
-  /// Returns nil for a blank line or a comment.
+  /// Parses one command line. Returns nil for a blank line or a comment.
   public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
 
-  /// The screen prints message numbers as `#14`. That is not a comment after a verb that needs a message.
+  /// Splits a command line into tokens. The screen prints message numbers as `#14`, so after a verb that takes a message, such a `#` does
+  /// not start a comment.
   static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     let words: [Token] = try Token.commandWords(of: line)
     guard words.count == 1, let verb: any Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name }),
@@ -84,7 +85,8 @@ extension Command {
     return command
   }
 
-  /// The verb of a line, and the words after it. The arguments of `cut`, `mend` and `heal` can select a related verb.
+  /// Returns a line's verb and its argument tokens. For `cut`, `mend` and `heal`, the arguments can select a related verb. For example,
+  /// `cut 1>3 MsgApp` means `block`.
   private static func resolveVerb(in words: [Token]) -> (verb: any Verb, arguments: [Token])? {
     guard let name: String = words[0].keyword else { return nil }
     let arguments: [Token] = Array(words.dropFirst())
@@ -105,7 +107,7 @@ extension Command {
     return arguments.contains { $0.keyword != "" } ? (mend, arguments) : (verb, arguments)
   }
 
-  /// Rewrites `NODE KEY=VALUE`, as the screen prints a put, and `NODE KEY = VALUE`.
+  /// Rewrites the arguments of `put` from `NODE KEY=VALUE` or `NODE KEY = VALUE` to `NODE KEY VALUE`. The screen prints a put with `=`.
   private static func splittingAssignment(in words: [Token]) -> [Token] {
     guard words.first?.keyword.flatMap({ NodeSelector(keyword: $0[...]) }) != nil else { return words }
     if words.count == 4 && words[2] == Token("=") && words[3].keyword != "" && !words[3].text.hasPrefix("//") {
@@ -120,15 +122,15 @@ extension Command {
 }
 
 extension Command {
-  /// The command for an input. Messages are identified by number.
+  /// Creates the command that produces `input`. Messages are identified by number.
   public init(for input: Input) { self.init(for: input, stableIn: nil) }
 
-  /// If `run` is the state before the input, messages are identified by pattern.
+  /// Creates the command that produces `input`. If `run`, the state before the input, is given, messages are identified by pattern.
   init(for input: Input, stableIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, stableIn: run) } }
 }
 
 extension MessageNames {
-  /// A command line with its message kinds in this scheme. A line that contains a key or a value is returned unchanged.
+  /// Rewrites the message kinds in a command line to use this naming scheme. A line that contains a key or a value is returned unchanged.
   package func translating(command line: String) -> String {
     guard self != .etcd, (try? Command.parse(line))?.valueByteCount == 0, let words: [Token] = try? Token.words(of: line),
       words.contains(where: { replacements[$0.text] != nil })

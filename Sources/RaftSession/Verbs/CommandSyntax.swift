@@ -20,7 +20,7 @@ struct CommandSyntax<each Part: Parameter> {
     return words
   }
 
-  /// The line for these arguments, without the omitted ones.
+  /// Formats the command line for these arguments, leaving out optional arguments that are absent.
   func text(_ arguments: repeat (each Part).Written) -> String {
     var words = [name]
     for (parameter, argument) in repeat (each parameters, each arguments) { words.append(parameter.text(argument)) }

@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// A verb that maps to one kind of ``Input``. Parsing, resolving, printing and encoding all follow from its parameters.
+/// A verb that maps to one kind of ``Input``. Its list of parameters determines how it is parsed, resolved, printed and encoded.
 package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package let name: String
   package let help: String
@@ -13,11 +13,14 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   private let held: @Sendable (Input) -> (repeat (each Part).Resolved)?
   private let condition: (@Sendable (Run, repeat (each Part).Resolved) throws(CommandFailure) -> Bool)?
 
+  /// Declares a verb and its mapping to and from ``Input``.
+  ///
   /// - Parameters:
-  ///   - codes: The opcodes in a journal, which are part of the token format. A ``ChoiceParameter`` selects among several.
+  ///   - codes: The verb's opcodes in an encoded journal, which are part of the share token format. A ``ChoiceParameter`` selects among
+  ///     several.
   ///   - input: Builds the input from the resolved arguments.
-  ///   - condition: An extra precondition. It returns false if there is nothing to do.
-  ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other.
+  ///   - condition: An extra precondition, which returns false if there is nothing to do.
+  ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other input.
   init(
     _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, isSpontaneous: Bool = false,
     input: @escaping @Sendable (repeat (each Part).Resolved) -> Input,
@@ -49,7 +52,8 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self(repeat try (each parameters).parse(&reader))
   }
 
-  /// Builds the inputs. An argument can resolve to several values: the longest list sets the number of inputs, and shorter lists repeat.
+  /// Builds the command's inputs. An argument such as `all` can resolve to several values. The argument with the most values determines the
+  /// number of inputs, and the values of the other arguments are repeated.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
     let resolved = (repeat try (each parameters).resolve(each arguments, in: run))
     var count = 1

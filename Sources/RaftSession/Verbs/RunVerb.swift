@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// A verb without an input of its own: it expands to other inputs, advances the run, or checks a claim.
+/// A verb with no ``Input`` case of its own. It expands to other verbs' inputs, advances the run, or checks an expectation.
 package struct RunVerb<each Part: Parameter>: Verb {
   package let name: String
   package let help: String
@@ -8,7 +8,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   private let parameters: (repeat each Part)
   private let behavior: @Sendable (repeat (each Part).Written) -> Command.Behavior
 
-  /// A verb that expands to the inputs of other verbs.
+  /// Creates a verb that expands to the inputs of other verbs.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     inputs: @escaping @Sendable (Run, repeat (each Part).Written) throws(CommandFailure) -> [Input]
@@ -18,7 +18,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
     }
   }
 
-  /// A verb that drives the run, and may return a note.
+  /// Creates a verb that operates on the run directly, and may return a message for the user.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     operation: @escaping @Sendable (inout Run, repeat (each Part).Written) throws(CommandFailure) -> String?
@@ -43,7 +43,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
       verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments), behavior: behavior(repeat each arguments))
   }
 
-  /// Nil if the command has another verb.
+  /// Returns the command's parsed arguments, or nil if the command has a different verb.
   package func arguments(of command: Command) -> (repeat (each Part).Written)? {
     command.verb.name == name ? command.arguments as? (repeat (each Part).Written) : nil
   }

@@ -4,37 +4,38 @@ import RaftSimulation
 /// and the journal all use that declaration.
 package protocol Verb: Sendable {
   var name: String { get }
-  /// The syntax of the whole line.
+  /// The syntax of the whole command, as shown in the help.
   var usage: String { get }
-  /// A one-line description.
+  /// A one-line description of the command, as shown in the help.
   var help: String { get }
-  /// What to complete at each position after the verb. The last entry repeats.
+  /// The kind of autocompletion to offer for each token after the verb. The last element also applies to any further tokens.
   var words: [WordKind] { get }
-  /// Whether the verb refers to individual messages or to one track. If so, it can't be applied to both runs of a race.
+  /// Whether the verb refers to individual messages or to one track. Such a verb can't be used in a race, which applies each command to
+  /// both a classic Raft run and a Fast Raft run.
   var isForOneRun: Bool { get }
 
-  /// Parses the words after the verb.
+  /// Parses the tokens after the verb into a command.
   func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command
 }
 
-/// A verb with its own kind of input, which journals store.
+/// A verb that has its own kind of ``Input``, and so can be encoded in a journal.
 package protocol RecordedVerb: Verb {
-  /// Its opcodes in a journal.
+  /// The opcodes that identify this verb's inputs in an encoded journal.
   var codes: [UInt8] { get }
-  /// Whether its inputs also occur without user action, as ticks and deliveries do. Undo skips these and reverts the user's last input.
+  /// Whether this verb's inputs also occur without user action, as ticks and deliveries do. Undo skips them to reach the user's last input.
   var isSpontaneous: Bool { get }
 
   /// Whether the input belongs to this verb.
   func produces(_ input: Input) -> Bool
 
-  /// Nil if the input belongs to another verb.
+  /// Returns the command that produces `input`, or nil if the input belongs to another verb.
   ///
-  /// - Parameter run: The state before the input, if the command must survive edits to earlier events.
+  /// - Parameter run: The state before the input. Pass it to get a command that stays valid when earlier events are edited.
   func command(for input: Input, stableIn run: Run?) -> Command?
 
-  /// Returns false if the input belongs to another verb.
+  /// Encodes the input's arguments. Returns false if the input belongs to another verb.
   func encode(_ input: Input, to record: inout InputRecord) -> Bool
 
-  /// Returns nil for malformed bytes.
+  /// Decodes an input of this verb. Returns nil if the bytes are malformed.
   func decode(_ record: inout InputReader) -> Input?
 }

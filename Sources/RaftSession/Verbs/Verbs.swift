@@ -1,14 +1,14 @@
 import RaftSimulation
 import TextFormats
 
-/// The table of verbs.
+/// The registry of all verbs in the command language.
 package enum Verbs {
-  /// In the order of the help.
+  /// All verbs, in the order in which the help lists them.
   package static let all =
     Command.clients + Command.messages + Command.faults + Command.links + Command.control + Command.members + Command.recordings
     + Command.claims
 
-  /// Other words that are accepted for a verb.
+  /// The alternative names accepted for each verb, keyed by the verb's canonical name.
   package static let synonyms: [String: [String]] = [
     "propose": ["submit"], "put": ["set"], "read": ["get"], "drop": ["lose", "discard"], "duplicate": ["dup"], "crash": ["kill", "stop"],
     "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
@@ -22,13 +22,14 @@ package enum Verbs {
   private static let recorded = all.compactMap { $0 as? any RecordedVerb }
   private static let byCode = Dictionary(uniqueKeysWithValues: recorded.flatMap { verb in verb.codes.map { ($0, verb) } })
 
-  /// Accepts synonyms and any letter case.
+  /// Looks up a verb by its name or a synonym, ignoring case.
   package static func named(_ name: String) -> (any Verb)? { byName[Keyword.key(name)] }
 
-  /// The verb with this opcode.
+  /// Looks up a verb by its opcode in an encoded journal.
   static func coded(_ code: UInt8) -> (any RecordedVerb)? { byCode[code] }
 
-  /// The first non-nil result over all verbs. A test checks that every input has a verb.
+  /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if there is none, but a test checks
+  /// that every input has a verb.
   package static func find<Result>(for input: Input, _ result: (any RecordedVerb) -> Result?) -> Result {
     for verb in recorded {
       if let found = result(verb) { return found }

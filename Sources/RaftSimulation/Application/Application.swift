@@ -2,9 +2,9 @@ import Raft
 
 /// The replicated state machine: a key-value store with client sessions for deduplicating requests.
 ///
-/// Its state is persisted atomically with its applied index. Real stores do this, and it is the harder case for the fast track: after a
-/// crash the application may be ahead of the durable commit index (rule R15). A cluster can instead be configured to lose the state in a
-/// crash and restart from the latest snapshot.
+/// Its state is persisted atomically with its applied index, as in real stores. This is the harder case for the fast track, because after a
+/// crash the application may be ahead of the durable commit index (rule R15). A cluster can instead be configured so that the application
+/// loses its state in a crash and restarts from the latest snapshot.
 public struct Application: Hashable, Sendable {
   public private(set) var appliedIndex: LogIndex = 0
   /// The stored pairs, sorted by key.
@@ -13,7 +13,7 @@ public struct Application: Hashable, Sendable {
   public private(set) var history: UInt64 = 0
   private(set) var sessions: [ClientSession] = []
 
-  /// Creates a placeholder for a real node's application, whose state is unknown.
+  /// Creates a placeholder for the application of a real node that is replayed from a recording. Recordings omit application state.
   init(unknownAt index: LogIndex) {
     appliedIndex = index
     history = Self.unknownHistory
@@ -31,7 +31,7 @@ public struct Application: Hashable, Sendable {
     self.sessions = sessions
   }
 
-  /// Advances the applied index without interpreting the entry, for a real node's application.
+  /// Advances the applied index without interpreting the entry. Used when replaying a real node, whose commands are opaque.
   mutating func skip(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     return .foreign
@@ -41,7 +41,7 @@ public struct Application: Hashable, Sendable {
     pairs.first { $0.key == key }?.value
   }
 
-  /// Applies an entry. The term is ignored because it may differ between nodes (rule R15).
+  /// Applies a committed entry. The checksum omits the entry's term, which may differ between nodes after a fast commit (rule R15).
   public mutating func apply(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     if history != Self.unknownHistory {

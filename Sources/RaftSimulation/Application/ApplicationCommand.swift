@@ -9,7 +9,7 @@ public struct ApplicationCommand: Hashable, Sendable {
   public var operation: Operation
 
   public enum Operation: Hashable, Sendable {
-    /// An opaque value that is only recorded.
+    /// Records an opaque value without changing any key.
     case record(String)
     /// Stores a value under a key.
     case put(key: String, value: String)

@@ -2,9 +2,9 @@
 public enum Effect: Hashable, Sendable {
   /// The entry carries no application payload.
   case none
-  /// An opaque value was recorded.
+  /// The entry carried an opaque value, which was recorded without changing any key.
   case recorded(String)
-  /// A key was written.
+  /// The entry stored this value under its key.
   case stored(KeyValue)
   /// The request had already been applied, so this duplicate was ignored.
   case duplicate(RequestID)

@@ -1,4 +1,3 @@
-/// A key-value pair in the store.
 public struct KeyValue: Hashable, Sendable {
   public var key: String
   public var value: String

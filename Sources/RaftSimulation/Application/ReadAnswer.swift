@@ -7,6 +7,6 @@ public struct ReadAnswer: Hashable, Sendable {
   public var value: String?
   /// The node's applied index when it served the read.
   public var applied: LogIndex
-  /// The event in which the read was served.
+  /// The number of the event in which the read was served.
   public var event: Int
 }

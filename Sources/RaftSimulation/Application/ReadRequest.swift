@@ -7,14 +7,14 @@ public struct ReadRequest: Hashable, Sendable {
   /// The node that the client sent the read to.
   public var node: NodeID
   public var key: String
-  /// The event in which the read was requested.
+  /// The number of the event in which the client requested the read.
   public var event: Int
   /// The read index, once known.
   public var index: LogIndex?
-  /// Whether the read index came from the lease of a leader that had already been superseded. Leases assume bounded clock drift and message
-  /// delay and guarantee nothing otherwise, so such a read is not checked for linearizability.
+  /// Whether the read index came from a leader that relied on its lease after a newer leader was elected. Such a read is not checked for
+  /// linearizability, because leases guarantee nothing once clock drift or message delay exceeds its assumed bound.
   public internal(set) var isBeyondLease = false
-  /// The ticks since the client last sent the read. Reads can be lost, and retrying is the client's job.
+  /// The number of ticks since the client last sent the read. Read requests can be lost, so the client retries after a timeout.
   var ticksWaited = 0
 
   /// The request context passed to `readIndex`.

@@ -11,11 +11,11 @@ public struct RequestID: Hashable, Comparable, Sendable, CustomStringConvertible
     self.number = number
   }
 
-  /// Orders by client, then number.
+  /// Orders request IDs by client, then by request number.
   public static func < (left: RequestID, right: RequestID) -> Bool {
     (left.client, left.number) < (right.client, right.number)
   }
 
-  /// Formatted as `S3's request 2`.
+  /// The request ID as text, such as `S3's request 2`.
   public var description: String { "\(nodeName(client))'s request \(number)" }
 }

@@ -1,6 +1,6 @@
-/// Checks one safety property incrementally, one observation at a time.
+/// Checks one safety property incrementally, as each state change in the cluster is reported.
 protocol Checker: Sendable {
-  /// The name used in `expect violation NAME`.
+  /// The checker's name, as written in the scenario command `expect violation NAME`.
   static var name: String { get }
   /// The protocol rules that the property depends on.
   static var rule: String { get }

@@ -18,7 +18,7 @@ struct DurablePromises: Checker {
   static let rule = "R11, R15, R18"
   static let claim = "A message is sent only after the state that it depends on is on disk."
 
-  /// The known part of a leader's log.
+  /// The part of a leader's log that this checker has observed.
   private struct LeaderLog: Sendable {
     let leader: NodeID
     let firstIndex: LogIndex
@@ -29,7 +29,7 @@ struct DurablePromises: Checker {
     }
   }
 
-  /// A candidate's slots at the start of its campaign.
+  /// The self-approved entries that a candidate held when it started its campaign.
   private struct Campaign: Sendable {
     let term: Term
     let slots: [Entry]
@@ -82,7 +82,8 @@ struct DurablePromises: Checker {
 // MARK: - Elections
 
 extension DurablePromises {
-  /// Rule R18. If a later term is on disk, the node can never campaign in this term again, so the request is harmless.
+  /// Checks that the state behind a vote request is on disk (rule R18). If a later term is on disk, the node can never campaign in the
+  /// request's term again, so the request is harmless.
   private func violation(toRequest message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
@@ -90,7 +91,7 @@ extension DurablePromises {
       return "asks for votes in term \(message.term), but its own vote in it is not on its disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // A request that claims a slot as the end of the log violates R8 (`slotsCountAsLog`), not durability.
+    // If the request's last log index refers to a slot, the node breaks rule R8 (the `slotsCountAsLog` mutant) but not durability.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log up to \(message.index) of term \(message.logTerm), which is not on its disk"
     }

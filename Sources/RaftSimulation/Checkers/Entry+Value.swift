@@ -6,13 +6,14 @@ extension Entry {
   package func hasSameValue(as other: Entry) -> Bool {
     guard content == other.content, kind == other.kind else { return false }
     if lacksPayload == other.lacksPayload { return data == other.data && payloadDigest == other.payloadDigest }
-    // One of the entries is a vote by content ID (rule E2), so compare digests. Redacted recordings have only a placeholder digest.
+    // Only one entry has its payload. The other came from a vote by content ID (rule E2), so compare payload digests. In a redacted
+    // recording the digest is a placeholder, which matches any payload.
     let (digest, payload): (UInt32, [UInt8]) = lacksPayload ? (payloadDigest, other.data) : (other.payloadDigest, data)
     return digest == PayloadDigest.placeholder || digest == PayloadDigest.computed.of(payload)
   }
 
-  /// Returns a short label for the value. If a different value in `other` has the same label, as two no-ops do, adds the content ID or
-  /// term.
+  /// Returns a short label for this entry's value. If `other` holds a different value with the same label, as with two no-ops, the content
+  /// ID or term is appended to tell them apart.
   func tag(beside other: Entry) -> String {
     let tag = EntryValue(self).quoted
     if tag != EntryValue(other).quoted || hasSameValue(as: other) { return tag }

@@ -1,6 +1,7 @@
 import Raft
 
-/// Checks exactly-once application (rule L2). Plain proposals are at-least-once, so the state machine must deduplicate them.
+/// Checks that each client request takes effect exactly once (rule L2). A classic proposal may commit more than once, so the state machine
+/// must deduplicate requests.
 struct ExactlyOnce: Checker {
   static let name = "exactly-once"
   static let rule = "L2"

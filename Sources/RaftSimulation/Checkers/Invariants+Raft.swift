@@ -1,5 +1,5 @@
 extension Invariants {
-  /// Returns the classic Raft rules that a property depends on, which are cited when the fast track is disabled.
+  /// Returns the classic Raft rules that a checker's property depends on. Violations cite these when the fast track is disabled.
   static func rulesOfRaft(behind checker: String) -> String {
     switch checker {
     case ElectionSafety.name: "one vote a term, majority, durability"

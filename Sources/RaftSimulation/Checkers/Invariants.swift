@@ -1,4 +1,4 @@
-/// Runs all the safety checkers.
+/// The set of all safety checkers, which are run together on every observed state change.
 public struct Invariants: Sendable {
   private var electionSafety = ElectionSafety()
   private var oneVote = OneVote()
@@ -60,7 +60,7 @@ public struct Invariants: Sendable {
 
 /// Describes a safety property.
 public struct InvariantDescription: Hashable, Sendable {
-  /// The name used in `expect violation NAME`.
+  /// The property's name, as written in the scenario command `expect violation NAME`.
   public var name: String
   /// The protocol rules that the property depends on.
   public var rule: String

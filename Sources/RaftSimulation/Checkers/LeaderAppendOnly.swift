@@ -6,7 +6,7 @@ struct LeaderAppendOnly: Checker {
   static let rule = "R4, R10"
   static let claim = "A leader only appends to its log."
 
-  /// The known suffix of a leader's log.
+  /// The suffix of a leader's log that this checker has observed.
   private struct LeaderLog: Sendable {
     let term: Term
     let firstIndex: LogIndex
@@ -30,7 +30,8 @@ struct LeaderAppendOnly: Checker {
 
   private mutating func note(_ node: NodeID, _ term: Term, firstIndex: LogIndex, _ entries: [Entry]) -> String? {
     guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
-      // If the new log starts at a lower index in the same term, keep it and check the previously seen entries against it.
+      // Start tracking these entries. If they are from the same term but start at a lower index, check the earlier observation against
+      // them.
       let before = leaderLogs[node]
       leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
       guard let before, before.term == term else { return nil }

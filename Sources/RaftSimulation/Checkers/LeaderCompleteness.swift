@@ -1,7 +1,7 @@
 import Raft
 
-/// Checks leader completeness (Raft thesis, figure 3.2), comparing values only: a value committed in one term is in the log of every later
-/// leader from the moment it is elected. For fast commits, recovery ensures this (rule R10).
+/// Checks leader completeness (Raft thesis, figure 3.2): a value committed in one term is in the log of every later leader from the moment
+/// it is elected. Entry terms are not compared. For fast commits, the new leader's recovery step ensures this (rule R10).
 struct LeaderCompleteness: Checker {
   static let name = "leader-completeness"
   static let rule = "R5, R8, R9, R10"
@@ -35,7 +35,8 @@ struct LeaderCompleteness: Checker {
     }
   }
 
-  /// A deposed leader may learn of a commit after its successor is elected. The successor must already have the entry.
+  /// Records a committed entry. A deposed leader may learn of a commit after its successor is elected, so this also checks that the
+  /// successor already has the entry.
   private mutating func note(_ entry: Entry, _ term: Term) -> String? {
     indexLast = max(indexLast, entry.index)
     if let before = committed[entry.index] {

@@ -3,9 +3,9 @@ import Raft
 /// A state change reported to the checkers. Observations are incremental, so the cost of checking an event is proportional to what it
 /// changed.
 public enum Observation: Sendable {
-  /// A node started with its application at index `applied`.
+  /// A node started. `applied` is the last index that its application has already applied.
   case started(NodeID, applied: LogIndex)
-  /// A node halted or cannot continue.
+  /// A node halted, or cannot continue because of an error such as a failed disk write.
   case halted(NodeID, reason: String)
   /// A node persisted its hard state.
   case hardState(NodeID, HardState)
@@ -15,11 +15,11 @@ public enum Observation: Sendable {
   case slotFilled(NodeID, Entry)
   /// A node started a campaign with these self-approved entries in its slots.
   case campaigned(NodeID, term: Term, slots: [Entry])
-  /// A node is about to send a message, and its disk has these contents.
+  /// A node is about to send a message that relies on durable state. `disk` is the node's storage at that time.
   case promised(Message, disk: MemoryStorage)
   /// A node's commit index or fast frontier changed.
   case frontiers(NodeID, commit: LogIndex, fast: LogIndex)
-  /// A node in this term learned that the entry is committed.
+  /// A node learned that the entry is committed. `term` is the node's current term.
   case committed(NodeID, Entry, term: Term)
   /// A node applied an entry. `frontier` is the highest index that it knew was committed, and `history` is the checksum of everything it
   /// has applied.
@@ -28,14 +28,14 @@ public enum Observation: Sendable {
   case restored(NodeID, application: Application, index: LogIndex)
   /// The leader of this term appended entries, which are not yet durable.
   case led(NodeID, term: Term, [Entry])
-  /// A client request took effect when a node applied this index.
+  /// A client request took effect when a node applied the entry at `index`.
   case tookEffect(NodeID, RequestID, index: LogIndex)
   /// A node became leader with this log, which starts at `firstIndex`.
   case elected(NodeID, term: Term, firstIndex: LogIndex, log: [Entry])
 }
 
 extension Observation {
-  /// The node that was observed.
+  /// The node whose state change this observation reports.
   var node: NodeID {
     switch self {
     case .started(let node, _), .halted(let node, _), .hardState(let node, _), .appended(let node, _, _), .slotFilled(let node, _),

@@ -1,7 +1,7 @@
 import Raft
 
-/// Checks that a fast proposal is committed at no more than one index (rules L1, L2). Plain proposals are exempt: they have no content ID
-/// and are at-least-once.
+/// Checks that a fast proposal is committed at no more than one index (rules L1, L2). Classic proposals are exempt, because they have no
+/// content ID and may commit more than once.
 struct OneIndex: Checker {
   static let name = "one-index"
   static let rule = "L1, L2"

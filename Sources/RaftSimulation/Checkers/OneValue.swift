@@ -1,7 +1,7 @@
 import Raft
 
-/// Checks state machine safety (Raft thesis, figure 3.2), comparing values only: all nodes commit and apply the same value at an index, in
-/// every term.
+/// Checks state machine safety (Raft thesis, figure 3.2): all nodes commit and apply the same value at each index. Entry terms are not
+/// compared.
 struct OneValue: Checker {
   static let name = "one-value"
   static let rule = "R2, R4, R5, R10"

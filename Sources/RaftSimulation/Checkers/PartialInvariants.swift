@@ -1,7 +1,7 @@
 import Raft
 
-/// Runs the checkers on another program's trace, where any part of a node's state may be unknown. Values are given as numbers that are
-/// equal if the values are. Each method returns whether its property still holds.
+/// Runs safety checkers on another Raft implementation's trace, where any part of a node's state may be unknown. Each entry value is
+/// represented by a number, and equal values have equal numbers. Each method returns whether its property still holds.
 package struct PartialInvariants: Sendable {
   private var electionSafety: ElectionSafety = ElectionSafety()
   private var appliedValues: OneValue = OneValue()

@@ -6,7 +6,7 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
   public var rule: String
   /// A description of what was observed.
   public var explanation: String
-  /// The event in which the violation was detected.
+  /// The number of the event in which the violation was detected.
   public var event: Int
 
   /// A description of any earlier disk faults. If set, the violation is blamed on the disk rather than the protocol.
@@ -19,6 +19,6 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
     self.event = event
   }
 
-  /// Formatted as `one-value (R5, R10): …`.
+  /// The checker, rules and explanation on one line, such as `one-value (R5, R10): …`.
   public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", caused by a disk fault: \($0)" } ?? "") }
 }

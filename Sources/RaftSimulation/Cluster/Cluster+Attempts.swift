@@ -1,21 +1,21 @@
 import Raft
 
 extension Cluster {
-  /// Records why the input is not applicable.
+  /// Records in the current event that its input could not be applied, and why.
   mutating func noteImpossible(_ reason: String) { draft.add(.impossible(reason: reason)) }
 
-  /// Returns the node's position in `nodes`. If there is no such node, records that and returns nil.
+  /// Returns the node's position in `nodes`. If the node does not exist, records that the input could not be applied and returns nil.
   mutating func knownPosition(of id: NodeID) -> Int? {
     let position = position(of: id)
     if position == nil { noteImpossible("there is no \(nodeName(id))") }
     return position
   }
 
-  /// Passes an input to a node and processes the resulting Readys. If the node throws, the error is recorded as a fact and the run
-  /// continues.
+  /// Passes an input to a node and processes each resulting `Ready`. If the node throws, the error is recorded in the current event and the
+  /// simulation continues.
   ///
   /// - Parameters:
-  ///   - message: The message being stepped, if the input is one.
+  ///   - message: The message that `input` steps, if any.
   ///   - bytes: The size of the proposed payload, if the input is not a message.
   mutating func attempt(
     at position: Int, with message: Message? = nil, proposing bytes: UInt64 = 0,

@@ -1,10 +1,11 @@
 import Raft
 
 extension Cluster {
-  /// Proposes an operation from the node's client.
+  /// Proposes an operation on behalf of the client attached to node `id`.
   mutating func propose(_ operation: ApplicationCommand.Operation, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
-    // Grow the array for recorded nodes, whose IDs can be higher. No node has ID 0, so element 0 still holds the initial count.
+    // Nodes from a recording can have higher IDs than simulated ones, so grow the array as needed. Element 0 is never incremented, because
+    // no node has ID 0, so it supplies the initial count.
     while requestCounts.count <= Int(id) { requestCounts.append(requestCounts[0]) }
     requestCounts[Int(id)] += 1
     let command = ApplicationCommand(request: RequestID(client: id, number: requestCounts[Int(id)]), operation: operation)
@@ -19,7 +20,7 @@ extension Cluster {
     if draft.facts.count == count { noteForwarding(of: .propose, at: position) }
   }
 
-  /// Retries a proposal that got no response. Used only for measurements; no journal input does this.
+  /// Retries a proposal that got no response. Only measurement code calls this; no `Input` triggers it.
   package mutating func proposeAgain(_ data: [UInt8], at id: NodeID) {
     guard let position = position(of: id), nodes[position].isAlive else { return }
     eventCount += 1
@@ -29,7 +30,7 @@ extension Cluster {
     draft = EventDraft()
   }
 
-  /// Starts a linearizable read from the node's client.
+  /// Starts a linearizable read on behalf of the client attached to node `id`.
   mutating func read(_ key: String, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     readCount += 1
@@ -65,7 +66,7 @@ extension Cluster {
     }
   }
 
-  /// Flags the read if this response comes from a superseded leader that is relying on its lease.
+  /// Marks a pending read as unprotected by the lease if its read index response comes from a leader that has already been superseded.
   mutating func noteLease(_ answer: Message, at position: Int) {
     guard isDeposed(at: position), let reader = self.position(of: answer.to) else { return }
     for which in nodes[reader].reads.indices where nodes[reader].reads[which].context == answer.entries.first?.data {

@@ -54,7 +54,7 @@ extension Cluster {
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)
   }
 
-  /// Resolves the target of a leader-only request: the given node, or the current leader if nil.
+  /// Returns the ID and array position of the node that should handle a leader-only request: `id`, or the current leader if `id` is nil.
   private mutating func asked(_ id: NodeID?) -> (NodeID, Int)? {
     if let id { return runningPosition(of: id).map { (id, $0) } }
     guard let leader, let position = position(of: leader) else {
@@ -79,7 +79,7 @@ extension Cluster {
     let (count, bytes) = (draft.facts.count, UInt64(confChange.encoded().data.count))
     attempt(at: place, proposing: bytes) { node throws(RaftError) in try node.proposeConfChange(confChange) }
     if draft.facts.count == count { noteForwarding(of: .propose, at: place) }
-    // A rejected change is never appended to the log.
+    // Report the change as redundant only if the leader accepted it. A rejected change is never appended to the log.
     let isAppended = draft.facts[count...].contains {
       if case .decision(leader, .appended(_, _, _, .confChange)) = $0 { true } else { false }
     }
@@ -88,7 +88,7 @@ extension Cluster {
 
   /// Returns whether the configuration already matches the changes and no other change is pending.
   private mutating func isRedundantChange(_ changes: [MemberChange], at position: Int) -> Bool {
-    // A follower's configuration may be stale, and the proposal is forwarded to the leader anyway.
+    // Only the leader can tell: a follower's configuration may be stale, and it forwards the proposal to the leader anyway.
     guard settings.recordsDecisions, let replica = inspect(position, { $0.replica }), replica.role == .leader else { return false }
     let (config, log) = (replica.tracker.config, replica.log)
     let isUnderWay =

@@ -1,7 +1,7 @@
 import Raft
 
-/// Records outcomes for which the Raft core records no decision, such as a request being forwarded, rejected or ignored. These are used
-/// only for explanations.
+/// Records outcomes that the Raft core does not report as a `Decision`, such as a request being forwarded, rejected or ignored. They are
+/// used only to explain events to the user.
 extension Cluster {
   /// A node's state just before it steps a message.
   struct Arrival {
@@ -25,7 +25,7 @@ extension Cluster {
     }
   }
 
-  /// Records the outcome of a message if no decision already explains it.
+  /// Records what a delivered message did, unless a `Decision` from the Raft core already explains it.
   mutating func noteConsequence(of message: Message, _ before: Arrival, at position: Int) {
     let id = nodes[position].id
     guard nodes[position].isAlive else { return }
@@ -36,8 +36,8 @@ extension Cluster {
       draft.insert(.progressed(id, message.from, from: was, to: now), at: before.factCount)
       return
     }
-    // A stale leader steps down on hearing from its successor but still rejects the conflicting entries, so check even if facts were
-    // recorded.
+    // An append can both make a stale leader step down and be rejected for conflicting entries. So check for a conflict even if the event
+    // already has other facts.
     if message.kind == .append, let differing = mismatch(of: message, at: position), !hasDenied(since: before.factCount) {
       draft.add(.denied(id, differing))
     }
@@ -60,7 +60,8 @@ extension Cluster {
     draft.facts[count...].contains { if case .denied = $0 { true } else { false } }
   }
 
-  /// Records what a node did with a request that it cannot serve immediately: confirm it with a quorum, forward it or drop it.
+  /// Records how a node handled a request that it could not serve immediately. A leader confirms a read with a quorum, and any other node
+  /// forwards the request or drops it.
   mutating func noteForwarding(of kind: MessageKind, at position: Int) {
     guard settings.recordsDecisions, nodes[position].isAlive, let replica = inspect(position, { $0.replica }) else { return }
     let id = nodes[position].id

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster: StateEncodable {
-  /// A fingerprint of all state that can affect future behavior, stable across machines. Data that is only observed is excluded.
+  /// A hash of all state that can affect the cluster's future behavior. It is the same on every machine and excludes recorded history.
   public var digest: UInt64 { fingerprint().high }
 
   package func encode(into encoder: inout StateEncoder) {

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Stalls or resumes a slow disk.
+  /// Stalls or resumes a node's disk. This requires slow disks, which queue their writes.
   mutating func stallDisk(_ id: NodeID, _ isStalled: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isDiskStalled != isStalled else {
@@ -14,7 +14,8 @@ extension Cluster {
     draft.mark(isStalled ? .fault : .heal)
   }
 
-  /// Saves a copy of a node's disk. If `isLying`, the next crash reverts the disk to that copy.
+  /// Saves a copy of a node's disk. If `isLying`, the disk stops persisting the writes it acknowledges, so the next crash reverts it to
+  /// that copy.
   mutating func saveDiskCopy(_ id: NodeID, isLying: Bool) {
     guard let position = knownPosition(of: id) else { return }
     nodes[position].keptDisk = nodes[position].copyOfDisk
@@ -45,7 +46,7 @@ extension Cluster {
     note(DiskFault(node: id, kind: kind, event: eventCount, before: former, after: nodes[position].copyOfDisk))
   }
 
-  /// Records the first event in which a lying disk acknowledges a write that other nodes will rely on.
+  /// Records the first event in which a node's disk acknowledged, without persisting, a write that other nodes rely on.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].keptDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)
@@ -53,7 +54,8 @@ extension Cluster {
     nodes[position].firstLieEvent = eventCount
   }
 
-  /// Returns the latest disk fault of each of these nodes or, if they have had none, of every node.
+  /// Returns the latest disk fault of each of the given nodes. If none of them has had a fault, returns the latest fault of every other
+  /// node.
   func diskFaults(concerning ids: [NodeID]) -> [DiskFault] {
     let latest = diskFaults.indices.filter { position in !diskFaults[(position + 1)...].contains { $0.node == diskFaults[position].node } }
       .map { diskFaults[$0] }
@@ -84,7 +86,6 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Whether a copy of the disk has been saved.
   package var hasKeptDisk: Bool { keptDisk != nil }
 
   var copyOfDisk: SavedDisk { SavedDisk(storage: disk, application: application, confState: confState) }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Captures the part of the event's context that precedes it.
+  /// Records the cluster's state before the current event, which is later used to explain the event.
   mutating func captureContextBefore() {
     guard settings.recordsDecisions else { return }
     for position in nodes.indices {
@@ -14,7 +14,7 @@ extension Cluster {
     draft.context.newestLeader = newestLeader
   }
 
-  /// Captures the rest of the context once the event has been processed.
+  /// Records the cluster's state after the current event, which is later used to explain the event.
   mutating func captureContextAfter() {
     guard settings.recordsDecisions else { return }
     if nodes.indices.contains(where: { nodes[$0].isDiskLying }) { draft.context.lies = lies }
@@ -36,7 +36,7 @@ extension Cluster {
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 
-  /// The writes that lying disks have acknowledged but would lose in a crash.
+  /// One fault for each disk that has acknowledged writes without persisting them, describing what a crash would lose.
   var lies: [DiskFault] {
     nodes.indices.compactMap { position in
       guard nodes[position].isDiskLying, let event = nodes[position].firstLieEvent, let kept = nodes[position].keptDisk else { return nil }

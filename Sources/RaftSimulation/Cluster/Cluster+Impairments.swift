@@ -1,6 +1,6 @@
 import Raft
 
-/// Degraded conditions short of failure: lossy or slow links, clock skew and per-node settings.
+/// Faults that degrade the cluster without stopping it: lossy or slow links, clock skew and settings that differ between nodes.
 extension Cluster {
   mutating func setLoss(_ links: [Link], percent: Int) {
     let changed = network.setLoss(links, percent: percent)
@@ -11,7 +11,6 @@ extension Cluster {
     draft.mark(percent == 0 ? .heal : .fault)
   }
 
-  /// Sets the minimum latency of links.
   mutating func setLatency(_ links: [Link], microseconds: UInt64) {
     let changed = links.filter { network.ownLatencyMicroseconds(on: $0) ?? 0 != microseconds }
     guard !changed.isEmpty else {

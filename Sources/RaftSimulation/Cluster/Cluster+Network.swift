@@ -1,11 +1,11 @@
 import Raft
 
 extension Cluster {
-  /// Delivers a message and advances time to when it was due.
+  /// Delivers a message and advances simulated time to the message's scheduled delivery time.
   mutating func deliver(_ number: MessageNumber) {
     guard let item = network.message(number) else { return noteImpossible("message \(number) is not in flight") }
     var receiver: String { nodeName(item.message.to) }
-    // A held message can be delivered explicitly, but not over a cut link or to a crashed node.
+    // A message that the user has held back can still be delivered explicitly, but not over a cut link or to a crashed node.
     switch network.linkStatus(of: item) {
     case .cutOff: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) is cut")
     case .receiverDown: noteImpossible("\(receiver) is down")
@@ -102,7 +102,6 @@ extension Cluster {
     }
   }
 
-  /// Cuts or heals links.
   mutating func setCut(_ links: [Link], _ isCut: Bool) {
     let changed = network.setCut(links, isCut)
     guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is already cut" : "no link is cut") }

@@ -12,7 +12,7 @@ extension Cluster {
     if !settings.fastPath {
       for position in found.indices { found[position].rule = Invariants.rulesOfRaft(behind: found[position].checker) }
     }
-    // If a rule is disabled, the violation cannot be blamed on a disk fault alone.
+    // With a protocol rule disabled, the violation may be due to that rule, so do not blame it on a disk fault.
     if settings.mutants.isEmpty {
       for position in found.indices { found[position].diskFault = diskFaultDescription(behind: node) }
     }
@@ -30,13 +30,13 @@ extension Cluster {
 
   /// Checks the entries that a leader appends, before they are durable.
   mutating func checkLeaderAppend(_ entries: [Entry], at position: Int) {
-    // Register the values now: explanations need them before a slow disk finishes the write.
+    // Register the entries' values now, because event explanations need them before a slow disk finishes the write.
     for entry in entries { values.learn(entry) }
     guard !entries.isEmpty, let status = inspect(position, { $0.basicStatus }), status.softState.role == .leader else { return }
     check(.led(nodes[position].id, term: status.hardState.term, entries))
   }
 
-  /// Checks the effect of an applied entry and completes the request if its client is at this node.
+  /// Reports an applied client request to the checkers. If the client is attached to this node, also marks the request as complete.
   mutating func noteEffect(_ effect: Effect, of entry: Entry, at position: Int) {
     let isEffective: Bool
     switch effect {
@@ -50,7 +50,7 @@ extension Cluster {
     if request.client == id { clientHistory.end(request, event: eventCount) }
   }
 
-  /// Checks a write that has just become durable.
+  /// Reports a write that has just become durable to the safety checkers.
   mutating func noteWritten(_ write: StorageWrite, at position: Int) {
     let id = nodes[position].id
     if let state = write.hardState { check(.hardState(id, state)) }
@@ -79,7 +79,7 @@ extension Cluster {
     check(.campaigned(nodes[position].id, term: term, slots: raft.replica.slots.entries))
   }
 
-  /// Checks an outgoing message: everything that it promises must already be on disk (rules R11 and R18).
+  /// Checks that the state that an outgoing message relies on is already on the sender's disk (rules R11 and R18).
   mutating func checkOutgoing(_ message: Message, at position: Int) {
     if message.kind == .fastProposal { for entry in message.entries { values.learn(entry) } }
     guard message.kind.isCheckedAgainstDisk && !message.reject else { return }
@@ -114,7 +114,7 @@ extension Cluster {
     }
   }
 
-  /// Reports the election if the node has just become leader.
+  /// If the node has just become leader, reports its election to the safety checkers.
   mutating func noteRole(at position: Int) {
     let known = nodes[position].observed.leaderTerm
     guard inspect(position, { $0.replica.role == .leader && $0.replica.term != known }) == true, let raft = nodes[position].raft else {
@@ -128,12 +128,12 @@ extension Cluster {
     check(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: log.allEntries))
   }
 
-  /// Tracks the leader with the highest term.
+  /// Records the node as the newest leader if its term is the highest so far.
   mutating func noteLeader(_ id: NodeID, of term: Term) {
     if term > leaderTermLast { newestLeader = EventContext.Leader(node: id, term: term) }
   }
 
-  /// Reports to the checkers if the node has halted.
+  /// If the node has halted, reports that to the safety checkers.
   mutating func noteHalt(at position: Int) {
     guard let halted = inspect(position, { $0.haltReason }), let reason = halted else { return }
     check(.halted(nodes[position].id, reason: withNodeNames(reason)))
@@ -141,7 +141,7 @@ extension Cluster {
 }
 
 extension MessageKind {
-  /// Whether messages of this kind make promises that can be checked against the sender's disk.
+  /// Whether messages of this kind rely on durable state that can be checked against the sender's disk.
   fileprivate var isCheckedAgainstDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true

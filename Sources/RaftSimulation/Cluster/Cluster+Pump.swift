@@ -1,7 +1,8 @@
 import Raft
 
 extension Cluster {
-  /// Accesses a running node in place. This triggers copy-on-write, so use it only for nodes that the event modifies anyway.
+  /// Calls `look` with a node's `RawNode`, or returns nil if the node is down. The access triggers copy-on-write, so use it only for nodes
+  /// that the current event modifies anyway.
   @inline(__always)
   mutating func inspect<Value>(_ position: Int, _ look: (inout RawNode<MemoryStorage>) -> Value) -> Value? {
     nodes[position].isAlive ? look(&nodes[position].raft!.raw) : nil
@@ -13,11 +14,13 @@ extension Cluster {
     return nodes[position].disk
   }
 
-  /// Not inlined, because the recorded state would then be copied for every message, even in clusters without recordings.
+  /// Returns whether the node is replaying a recording. Inlining this would copy the replay state for every message, even in clusters
+  /// without recordings.
   @inline(never)
   func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
-  /// Whether the node uses asynchronous storage writes. Recorded nodes can differ, because a cluster is upgraded one node at a time.
+  /// Returns whether the node uses asynchronous storage writes. Nodes from recordings can differ in this, because a real cluster is
+  /// upgraded one node at a time.
   mutating func writesAsynchronously(_ position: Int) -> Bool {
     settings.isRecorded ? inspect(position) { $0.replica.config.asyncStorageWrites } == true : settings.hasSlowDisks
   }
@@ -61,12 +64,12 @@ extension Cluster {
     if settings.recordsDecisions { nodes[position].observed.summary = inspect(position) { NodeStateSummary($0.replica) } }
   }
 
-  /// Persists a Ready. Returns false if the node crashed at this write.
+  /// Writes a `Ready`'s state and entries to the node's disk. Returns false if an injected crash occurred at this write.
   private mutating func write(_ ready: Ready, at position: Int) -> Bool {
     write(ready.storageWrite, at: position)
   }
 
-  /// Persists a write. Returns false if the node crashed at this write.
+  /// Performs a write on the node's disk. Returns false if an injected crash occurred at this write.
   package mutating func write(_ write: StorageWrite, at position: Int) -> Bool {
     guard !write.isEmpty else {
       traceWrite(at: position)
@@ -93,7 +96,7 @@ extension Cluster {
   }
 
   private mutating func traceWrite(at position: Int) {
-    // Reading a simulated disk cannot fail.
+    // `traceWrite` throws only if it cannot read the disk, which never happens with a simulated disk.
     if traceLogger != nil { try? nodes[position].raft?.raw.traceWrite() }
   }
 
@@ -134,7 +137,7 @@ extension Cluster {
     let id = nodes[position].id
     let frontier = nodes[position].observed.frontier
     for entry in entries {
-      // The effect of an entry on a real application is unknown.
+      // A node replayed from a recording runs an unknown application, so its entries cannot be interpreted.
       let isForeign = nodes[position].recorded?.isFollowing == true
       let effect = isForeign ? nodes[position].application.skip(entry) : nodes[position].application.apply(entry)
       check(.applied(id, entry, history: nodes[position].application.history, frontier: frontier))
@@ -142,7 +145,7 @@ extension Cluster {
       draft.add(.applied(id, entry.index, effect))
       guard entry.kind.isConfChange else { continue }
       if nodes[position].recorded?.isFollowing == true {
-        // The recording determines when the change is applied.
+        // Defer the configuration change until the recording shows that the real node applied it.
         nodes[position].recorded?.unappliedChanges.append(entry)
       } else {
         applyConfChange(entry, at: position)

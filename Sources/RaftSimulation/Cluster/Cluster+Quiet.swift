@@ -6,8 +6,8 @@ extension SimulatedNode {
 }
 
 extension Cluster {
-  /// The input for a single step: complete the oldest queued write, otherwise deliver the next deliverable message, otherwise tick all
-  /// clocks.
+  /// The input that advances the simulation by one step. It completes a queued disk write if there is one, or else delivers the next
+  /// deliverable message, or else ticks all clocks.
   package var nextStepInput: Input {
     if let firstWriting { return .persist(firstWriting) }
     return network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil)
@@ -21,7 +21,7 @@ extension Cluster {
     one == other || !(network.losesEverything(on: Link(from: one, to: other)) || network.losesEverything(on: Link(from: other, to: one)))
   }
 
-  /// Returns the live nodes connected to this one, including itself, sorted by ID.
+  /// Returns the live nodes that can exchange messages with node `id`, including that node itself, sorted by ID.
   func reach(of id: NodeID) -> [NodeID] {
     nodes.filter { $0.isAlive && isConnected(id, $0.id) }.map(\.id)
   }
@@ -46,8 +46,9 @@ extension Cluster {
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
-    // Ignore follower slots that the leader does not know about. They occur when the proposer crashed and the vote was lost or came from a
-    // learner, and may stay filled until the log covers them. A proposer that is still waiting for one fails the check below.
+    // Only the leader's slots and vote tallies matter here. A follower can hold a slot that the leader never heard of, if the proposer
+    // crashed and the vote was lost or came from a learner. That slot may stay filled until the log grows past it. A proposer that is still
+    // waiting for such a slot fails the check below.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in
@@ -63,7 +64,7 @@ extension Cluster {
     let last = leader.replica.log.lastPosition
     let knowsLeader = raft.replica.term == leader.replica.term && raft.replica.leader == leader.replica.id
     let holdsAll = log.lastPosition == last && log.committed == last.index
-    // A paused application, like a held message, waits until it is explicitly resumed.
+    // A paused application cannot catch up until it is explicitly resumed, so do not wait for it.
     let hasApplied = node.isApplicationHeld || node.application.appliedIndex == last.index && node.reads.isEmpty
     return knowsLeader && holdsAll && hasApplied && raft.replica.proposer.pending.isEmpty
   }

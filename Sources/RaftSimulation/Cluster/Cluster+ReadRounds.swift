@@ -1,6 +1,6 @@
 import Raft
 
-/// A heartbeat round that confirmed a read. It is saved for the UI because the leader discards it immediately.
+/// A round of heartbeats that confirmed a read. The leader discards this information immediately, so the simulation keeps it for display.
 package struct ReadRound: Sendable {
   package let request: ReadRequest
   package let event: Int
@@ -9,7 +9,7 @@ package struct ReadRound: Sendable {
 }
 
 extension Cluster {
-  /// Saves the quorum if the event was a heartbeat response that confirmed a read.
+  /// If the event delivered a heartbeat response that confirmed a read, saves which nodes had responded.
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {

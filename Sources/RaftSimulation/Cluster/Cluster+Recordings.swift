@@ -1,7 +1,7 @@
 import Raft
 
-/// Replays recordings. Each node receives the same inputs as the real node and calls `ready` and `advance` at the same points. The
-/// simulation initiates nothing.
+/// Replays recordings of real nodes. Each node receives the same inputs as the real node did, and calls `ready` and `advance` at the same
+/// points. The simulation generates no inputs of its own.
 extension Cluster {
   /// How long a message may stay in flight before it is presumed lost, in microseconds.
   private static let patience: UInt64 = 2_000_000
@@ -23,7 +23,7 @@ extension Cluster {
         return noteImpossible("\(nodeName(step.node)) has no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
-      // Report ticks only if they triggered work or the step contains nothing else.
+      // Add the leading ticks to the event log only if they triggered work or the step contains no other input.
       if tickCount > 0 && (tickCount == inputs.count || inputs[tickCount].isFollowUp(at: step.node)) {
         draft.add(tickCount > 1 ? .recorded(step.node, .ticked(tickCount)) : .ticked(step.node))
       }
@@ -68,7 +68,8 @@ extension Cluster {
     check(.started(id, applied: applied))
   }
 
-  /// Applies a recorded link command. Another client may have made the same change already, so a no-op is not reported as an error.
+  /// Applies a link fault command from a recording. Another client may already have made the same change, so it is not an error if nothing
+  /// changes.
   private mutating func applyRecordedLinkChange(_ input: Input) {
     let before = draft
     execute(input)
@@ -85,7 +86,7 @@ extension Cluster {
     draft.mark(.fault)
   }
 
-  /// Records the fact that describes an input, before the input is processed.
+  /// Adds a description of a recorded input to the current event. Call this before the node processes the input.
   private mutating func replay(_ input: NodeInput, at position: Int) {
     let id = nodes[position].id
     switch input {
@@ -102,7 +103,7 @@ extension Cluster {
     case .reportSnapshot(let other, let succeeded): draft.add(.snapshotReported(id, to: other, succeeded: succeeded))
     case .step(let message) where !input.isFollowUp(at: id): arrive(message, at: id)
     case .compacted(let first): draft.add(.compacted(id, first - 1))
-    // Report follow-up inputs only if the event has no other facts yet.
+    // The remaining inputs only complete earlier work, so report them only if the event has nothing else to show.
     case .applyConfChange(let change): if draft.facts.isEmpty { draft.add(.recorded(id, .appliedChange(Self.value(of: change)))) }
     case .snapshotRead(let snapshot): if draft.facts.isEmpty { draft.add(.recorded(id, .snapshotRead(snapshot.index))) }
     case .ready, .advance, .step: if draft.facts.isEmpty { draft.add(.recorded(id, .worked)) }
@@ -114,11 +115,11 @@ extension Cluster {
     return EntryValue(Entry(kind: kind, data: data))
   }
 
-  /// Removes a delivered message from the network if its send was recorded.
+  /// Records the arrival of a message. If the sender's recording shows it being sent, also removes it from the simulated network.
   private mutating func arrive(_ message: Message, at id: NodeID) {
     let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
-      // A response can arrive before its sender has recorded the end of the write that released it.
+      // The sender may record that a write finished only after the response that waited for it has arrived. Complete that write now.
       finishWrites(answeredBy: message, at: sender)
     }
     guard let item: InFlightMessage = network.messages.first(where: isSame) else { return draft.add(.recorded(id, .arrived(message))) }
@@ -185,12 +186,12 @@ extension Cluster {
   /// Completes the queued writes up to and including the one that produced this response.
   private mutating func finishWrites(answeredBy answer: Message, at position: Int) {
     guard let last = nodes[position].waitingWrites.firstIndex(where: { $0.responses.contains(answer) }) else { return }
-    // A write can have several self-addressed responses, each a separate input. The first one shows that the write is complete.
+    // A write can produce several responses to the node itself, each recorded as a separate input. The first proves that the write is done.
     for _ in 0...last { finishWrite(at: position) }
     finishUnansweredWrites(at: position)
   }
 
-  /// Completes queued writes that have no self-addressed response as soon as all earlier writes are complete.
+  /// Completes the writes at the front of the queue that produce no response to the node itself. No recorded input marks their completion.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }
@@ -204,7 +205,7 @@ extension Cluster {
     send(message.responses.filter { $0.to != id }, from: position)
   }
 
-  /// Observes a node's state after it has processed a step's inputs.
+  /// Reports a replayed node's commits, role and halt status to the checkers after it has processed a recorded step.
   private mutating func settleRecorded(at position: Int) {
     guard nodes[position].isAlive else { return }
     noteFrontiers(at: position)

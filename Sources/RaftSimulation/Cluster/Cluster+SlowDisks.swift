@@ -19,7 +19,7 @@ extension Cluster {
     send(ready.messages.filter { $0.kind != .storageAppend && $0.kind != .storageApply }, from: position)
     noteFrontiers(at: position)
     if let applying {
-      // Entries handed out for application are already on disk, so they need not wait for queued writes.
+      // Entries that are ready to apply are already on disk, so they need not wait for queued writes.
       nodes[position].waitingApplies.append(applying)
       if !nodes[position].isApplicationHeld { applyWaiting(at: position) }
     }
@@ -43,7 +43,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Pauses or resumes the application of committed entries.
+  /// Pauses or resumes a node's state machine. While it is paused, committed entries are queued instead of applied.
   mutating func holdApplication(_ id: NodeID, _ isHeld: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isApplicationHeld != isHeld else {
@@ -67,11 +67,12 @@ extension Cluster {
     }
   }
 
-  /// Steps a storage thread's self-addressed responses and sends the rest.
+  /// Delivers the responses of the append or apply thread. The node steps those addressed to itself, and the rest are sent over the
+  /// network.
   private mutating func answer(_ responses: [Message], at position: Int) {
     let id = nodes[position].id
     for response in responses where response.to == id {
-      // The node rejects stale responses, which is expected.
+      // Ignore errors: the node is expected to reject stale responses.
       try? nodes[position].raft?.raw.step(response)
     }
     collectDecisions(at: position)
@@ -80,7 +81,7 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Returns a queued write without the hard state fields that are unchanged from the previous write or the disk.
+  /// Returns the queued write at `position`, omitting the hard state fields that it leaves unchanged.
   package func news(inWrite position: Int) -> StorageWrite {
     var write = waitingWrites[position].storageWrite
     let before = waitingWrites[..<position].last { $0.storageWrite.hardState != nil }?.storageWrite.hardState ?? disk.hardState

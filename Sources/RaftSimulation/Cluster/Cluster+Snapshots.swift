@@ -42,7 +42,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Captures the application's state at its applied index as an unpublished snapshot.
+  /// Snapshots the application's state at its applied index. The snapshot is not stored until `publishSnapshot` is able to publish it.
   mutating func takeSnapshot(at position: Int, _ cause: SnapshotCause) {
     let node = nodes[position]
     guard node.application.appliedIndex > node.disk.snapshot().index else { return }
@@ -50,7 +50,7 @@ extension Cluster {
       index: node.application.appliedIndex, data: node.application.encoded, confState: node.confState, cause: cause)
   }
 
-  /// Publishes the pending snapshot once the classic commit index has reached it (rule R15).
+  /// Writes the pending snapshot to storage once the classic commit index has reached the snapshot's index (rule R15).
   mutating func publishSnapshot(at position: Int) {
     guard let waiting = nodes[position].unpublishedSnapshot else { return }
     guard waiting.index > nodes[position].disk.snapshot().index else {

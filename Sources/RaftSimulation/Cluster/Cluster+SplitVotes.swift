@@ -1,8 +1,8 @@
 import Raft
 
 extension Cluster {
-  /// Tallies the votes for a candidate in a term, for each half of the configuration. A voter counts against the candidate if it voted for
-  /// another node or has moved to a higher term.
+  /// Tallies the votes for a candidate in a term, separately for each half of a joint configuration. A voter counts against the candidate
+  /// if it voted for another node or has moved to a higher term.
   package func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID] = []) -> QuorumCount? {
     votes(for: candidate, in: term, ignoring: fresh, hardStates)
   }
@@ -28,7 +28,7 @@ extension Cluster {
 
   /// Records a split vote if the votes cast in this event made the term unwinnable.
   mutating func noteSplitVote() {
-    // If a rule is disabled, the usual vote count does not predict who can win.
+    // With a protocol rule disabled, the usual vote count does not predict who can win, so skip the check.
     guard settings.recordsDecisions, settings.mutants.isEmpty else { return }
     var term: Term = 0
     var fresh: [NodeID] = []
@@ -52,7 +52,7 @@ extension Cluster {
   private func isWinnable(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
     func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
-    // Fast path: the first candidate can usually still win, which avoids a tally for every node.
+    // Try the first candidate first. It can usually still win, which avoids tallying the votes for every node.
     let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
     return first.map(canWin) == true || nodes.indices.contains(where: canWin)
   }

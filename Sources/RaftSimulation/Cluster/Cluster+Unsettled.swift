@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Describes why the cluster has not settled, node by node. Empty if it has.
+  /// The reasons why the cluster is not yet quiescent, one per problem. Empty if the cluster is quiescent.
   package var unsettledReasons: [String] {
     let writing = nodes.filter(\.isWriting)
     if !writing.isEmpty { return writing.map { "\(nodeName($0.id)) has \(counted($0.waitingWrites.count, "write")) waiting for its disk" } }
@@ -28,7 +28,7 @@ extension Cluster {
       + (stalled.count == 1 ? "is stalled" : "are stalled")
   }
 
-  /// Describes the one-way cuts and the blocked message kinds.
+  /// A description of each link that is cut in only one direction, and of each blocked message kind.
   private var obstructions: [String] {
     let oneWay = network.cutLinks.filter { !network.isCut($0.reversed) }
       .map { "the link from \(nodeName($0.from)) to \(nodeName($0.to)) is cut" }

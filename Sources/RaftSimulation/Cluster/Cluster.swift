@@ -16,7 +16,7 @@ public struct Cluster: Sendable {
   /// Whether nodes make new fast proposals.
   public internal(set) var fastProposalsOn = true
   public internal(set) var commits = CommitHistory()
-  /// The values of the entries that recorded decisions refer to.
+  /// Maps content IDs to entry values, so that explanations can show the values that decisions refer to.
   @Boxed package internal(set) var values = ValueRegistry()
   /// The clients' proposals, in order.
   package internal(set) var requests = PagedArray<Request>()
@@ -28,31 +28,31 @@ public struct Cluster: Sendable {
   public internal(set) var violations: [Violation] = []
   /// The disk faults so far, in order.
   public internal(set) var diskFaults: [DiskFault] = []
-  /// Violations of properties that the protocol does not guarantee, namely stale lease reads, in order.
+  /// The stale lease reads so far, in order. They are kept apart from `violations` because the protocol does not promise to prevent them.
   public internal(set) var unpromised: [Violation] = []
   public internal(set) var elections = ElectionHistory()
   /// The reads and writes as observed by clients, for linearizability checking.
   @Boxed package internal(set) var clientHistory = ClientHistory()
   @Boxed package internal(set) var invariants = Invariants()
 
-  /// The time of the next global tick in play mode, in microseconds.
+  /// The simulated time at which all clocks next tick when the simulation plays automatically, in microseconds.
   package var nextTickAt: UInt64
   package var readCount = 0
   /// The leader elected in the highest term so far.
   var newestLeader: EventContext.Leader?
-  /// The state of each node before the last event. Most events leave it unchanged, so their records share one array.
+  /// The state of each node before the last event. Most events leave it unchanged, so consecutive event records share this array's storage.
   var summaries: [EventContext.NodeState] = []
   /// The number of requests made by each node's client, cached because recounting would get slower as the run grows.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)
   /// The effects of the current event so far.
   var draft = EventDraft()
-  /// The causal chain that the current event belongs to.
+  /// The client request that led to the current event, and the number of message delays since that request.
   var cause = Cause.input
 
   package let randomness: Randomness
-  /// Receives the nodes' trace events. Copies of the cluster share it, so set it only for a private replay.
+  /// Receives the nodes' trace events. Copies of the cluster share the logger, so set it only on a cluster that will not be branched.
   let traceLogger: (any TraceLogger)?
-  /// Creates the input recorder for a node each time it starts. Also shared by copies of the cluster.
+  /// Creates an input recorder for a node each time the node starts. Copies of the cluster share this closure.
   let recorder: (@Sendable (NodeID) -> any InputRecorder)?
 
   /// Creates a cluster with all nodes running and no leader. Logs are empty, except for the entries added by ``ClusterSettings/bootstrap``.
@@ -110,7 +110,7 @@ public struct Cluster: Sendable {
 }
 
 extension Cluster {
-  /// The first node with a write to complete. Iterates by index to avoid copying nodes.
+  /// The first node that has a queued disk write ready to complete. Iterates by index to avoid copying nodes.
   var firstWriting: NodeID? { nodes.indices.first { nodes[$0].isWriting }.map { nodes[$0].id } }
 
   /// The next input in simulated time: a write, a message delivery or a tick.
@@ -125,7 +125,7 @@ extension Cluster {
     position(of: id).map { nodes[$0] }
   }
 
-  /// Returns the node's Raft state machine, or nil if it is down.
+  /// Returns the node's in-memory Raft state, or nil if the node is down.
   package func running(_ id: NodeID) -> RunningNode? { position(of: id).flatMap { nodes[$0].raft } }
 
   func position(of id: NodeID) -> Int? {
@@ -168,7 +168,7 @@ extension Cluster {
     return record
   }
 
-  /// Any input that is not a recorded step ends the replay. From then on the cluster is simulated.
+  /// Ends the replay of recordings if `input` is not a recorded step. From then on the cluster is simulated.
   private mutating func stopReplay(for input: Input) {
     if case .recorded = input { return }
     stopReplay()

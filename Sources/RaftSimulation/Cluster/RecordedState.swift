@@ -6,9 +6,9 @@ package struct RecordedState: Sendable {
   package internal(set) var isKnown = false
   /// Whether the contents of its disk are known.
   var hasDisk = false
-  /// Whether the node is still replaying its recording. After the first user input it is simulated instead.
+  /// Whether the node is still replaying its recording. The user's first input ends the replay, and the node is simulated from then on.
   var isFollowing = false
-  /// The real node's configuration.
+  /// The Raft `Config` that the real node was running with.
   var config: Config?
   /// Configuration changes that were handed to the application but not yet applied.
   var unappliedChanges: [Entry] = []

@@ -1,14 +1,14 @@
 import Raft
 
-/// The Raft state machine of a running node. It is boxed because unwrapping an optional copies the value. The accessors are inlined so that
-/// reading one field does not copy the whole node.
+/// The `RawNode` of a running node. It is boxed because unwrapping an optional would otherwise copy the whole node. For the same reason,
+/// the accessors are inlined.
 @usableFromInline
 package struct RunningNode: Sendable {
   @usableFromInline var box: Boxed<RawNode<MemoryStorage>>
 
   init(raw: RawNode<MemoryStorage>) { box = Boxed(wrappedValue: raw) }
 
-  /// Uses `_read` and `_modify` because a property wrapper's getter would copy the node.
+  /// The wrapped node. The accessors are `_read` and `_modify` because a property wrapper's getter would copy the node.
   @inlinable package var raw: RawNode<MemoryStorage> {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
@@ -26,7 +26,7 @@ package struct RunningNode: Sendable {
 
   package var role: Role { raw.replica.state.role }
   package var term: Term { raw.replica.term }
-  /// Equivalent to `log.frontier`, which would copy the log.
+  /// The highest index known to be committed on either track. It is computed here because calling `log.frontier` would copy the log.
   package var frontier: LogIndex { max(raw.replica.log.committed, raw.replica.log.fast) }
   package var basicStatus: BasicStatus { raw.basicStatus }
   package var fastStatus: FastStatus { raw.fastStatus }

@@ -1,12 +1,12 @@
 import Raft
 
-/// A simulated node: its disk, its application and, while it is running, its Raft state machine.
+/// A simulated node: its disk, its application and, while it is running, its in-memory Raft state.
 public struct SimulatedNode: Sendable {
   public let id: NodeID
-  /// The Raft state machine, or nil while the node is down. Its storage serves as the disk.
+  /// The in-memory Raft state, or nil while the node is down. While the node runs, this also holds its disk.
   package internal(set) var raft: RunningNode?
   @Boxed package internal(set) var application = Application()
-  /// The configuration that the application has applied.
+  /// The cluster membership as of the last entry that the application has applied.
   @Boxed package internal(set) var confState: ConfState
   /// The number of times the node has started.
   public internal(set) var startCount = 0
@@ -25,13 +25,13 @@ public struct SimulatedNode: Sendable {
   public internal(set) var isDiskLying = false
   /// The clock rate as a percentage of normal.
   public internal(set) var clockPercent = 100
-  /// The accumulated fraction of a tick, in percent.
+  /// The fraction of a tick, in percent, that a fast or slow clock carries over to the next tick.
   var clockRemainder = 0
   /// The setting overrides to use at the next start, sorted by name.
   public internal(set) var ownSettings: [NodeSetting] = []
   /// The first event in which the disk acknowledged a write without persisting it.
   var firstLieEvent: Int?
-  /// A saved copy of the disk.
+  /// A saved copy of the disk, which a disk fault can later restore.
   @Boxed var keptDisk: SavedDisk?
   /// The event in which `keptDisk` was saved.
   var keptDiskEvent: Int?
@@ -55,14 +55,14 @@ public struct SimulatedNode: Sendable {
   /// Whether the node's state is unknown because no recording covers the current time.
   public var isUnknown: Bool { recorded?.isKnown == false }
 
-  /// The node's durable state.
+  /// The node's durable state, whether the node is running or down.
   public var disk: MemoryStorage {
     raft?.storage ?? diskWhileDown
   }
 }
 
 extension SimulatedNode {
-  /// Starts the Raft state machine from the disk. `seed` differs for each start.
+  /// Creates the in-memory Raft state from the node's disk. `seed` randomizes the election timeouts and differs for each start.
   mutating func start(
     settings: ClusterSettings, seed: UInt64, fastProposalsSuspended: Bool, traceLogger: (any TraceLogger)?
   ) throws {
@@ -88,7 +88,7 @@ extension SimulatedNode {
     confState = kept.confState
   }
 
-  /// Adopts the initial state from a recording. Recordings do not include the application's data.
+  /// Replaces the node's state with the state at the start of a recording. Recordings do not include the application's data.
   mutating func follow(_ node: RawNode<MemoryStorage>, isSameLife: Bool) {
     raft = RunningNode(raw: node)
     raft?.storage.appliedConfState = node.replica.tracker.confState
@@ -183,7 +183,7 @@ package struct ObservedState: Hashable, Sendable {
   var fast: LogIndex = 0
   var leaderTerm: Term = 0
   var candidateTerm: Term = 0
-  /// Set only when decisions are recorded.
+  /// The node's role, term and related state. Nil unless the cluster records decisions.
   var summary: NodeStateSummary?
 
   /// The highest index known to be committed on either track.
@@ -207,7 +207,7 @@ extension SimulatedNode: StateEncodable {
     encoder.encode(waitingWrites)
     encoder.encode(waitingApplies)
     encoder.encode(unpublishedSnapshot)
-    // The start count seeds the randomized election timeouts.
+    // Include the start count, because it seeds the node's randomized election timeouts.
     if !encoder.omits(.counts) { encoder.encode(startCount) }
   }
 }

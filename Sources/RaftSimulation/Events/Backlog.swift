@@ -1,6 +1,6 @@
 import Raft
 
-/// The state of a node that has committed but unapplied entries at the end of an event.
+/// How far a node has written and applied its log, when it ends an event with committed entries that are not yet applied.
 public struct Backlog: Hashable, Sendable {
   /// The last applied index.
   public var applied: LogIndex

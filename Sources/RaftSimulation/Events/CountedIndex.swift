@@ -1,14 +1,14 @@
 import Raft
 
-/// The leader's state, at the end of an event, for an index at which it counted fast votes.
+/// A log index for which a leader counted fast votes during an event, and the state of that index at the end of the event.
 public struct CountedIndex: Hashable, Sendable {
   /// Why a leader cannot act on the votes, regardless of how many it has.
   public enum Blocker: Hashable, Sendable {
-    /// This earlier index is still undecided.
+    /// The leader has not yet chosen a value for this earlier index.
     case undecided(LogIndex)
     /// This earlier index is still uncommitted.
     case uncommitted(LogIndex)
-    /// A leadership transfer is in progress, during which the leader decides nothing.
+    /// A leadership transfer is in progress, during which the leader chooses no new values.
     case handingOver(to: NodeID)
     /// The leader has reached its limit on uncommitted entries.
     case tailFull
@@ -24,7 +24,7 @@ public struct CountedIndex: Hashable, Sendable {
 }
 
 extension CountedIndex {
-  /// Returns nil if the node is no longer the leader.
+  /// Captures the state of `index` at the leader. Returns nil if the node is no longer the leader.
   init?(_ index: LogIndex, at leader: Replica) {
     guard leader.role == .leader else { return nil }
     (self.leader, self.index) = (leader.id, index)
@@ -42,7 +42,7 @@ extension CountedIndex {
     }
   }
 
-  /// Whether the leader knows the values at `index` only by their content IDs (rule E2).
+  /// Returns whether the leader has only the content IDs of the values proposed for `index`, and none of their payloads (rule E2).
   private static func awaitsPayload(at index: LogIndex, _ leader: Replica) -> Bool {
     leader.slots.entry(at: index) == nil
       && leader.leadership?.fast.possibleEntries.tally(at: index)?.values.allSatisfy(\.lacksPayload) == true

@@ -13,15 +13,16 @@ public struct DiskFault: Hashable, Sendable {
 
   public var node: NodeID
   public var kind: Kind
-  /// The last log index before the fault.
+  /// The node's last log index before the fault.
   public var lastBefore: LogIndex
-  /// The last log index after the fault.
+  /// The node's last log index after the fault.
   public var last: LogIndex
-  /// The event in which the fault occurred. For a lying disk, this is the first event with a falsely acknowledged write.
+  /// The event in which the fault occurred. If the disk acknowledged writes without persisting them, this is the event of the first such
+  /// write.
   public var event: Int
   /// The lost fast votes: entries that were in slots and are now in neither a slot nor the log.
   public var lostSlots: [Entry]
-  /// The previous hard state, if the vote in it was lost.
+  /// The node's hard state before the fault, or nil if the fault did not erase a vote.
   public var lostVote: HardState?
   /// The terms in which the node may have cast a vote that it no longer remembers, or nil if there are none.
   public var doubtfulTerms: ClosedRange<Term>?
@@ -64,7 +65,7 @@ public struct DiskFault: Hashable, Sendable {
     return "\(deed(in: event)); \(losses.joined(separator: "; "))"
   }
 
-  /// Describes the fault alone: `S2's disk came back empty (event 12)`.
+  /// Describes the fault without listing what was lost, such as `S2's disk came back empty (event 12)`.
   ///
   /// - Parameter told: The event being described. The fault's event number is omitted if it is the same.
   package func deed(in told: Int) -> String {

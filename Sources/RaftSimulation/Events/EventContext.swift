@@ -1,7 +1,7 @@
 import Raft
 
-/// The context needed to explain an event, such as the current leader, any lying disks and the messages sent. Collected only when decisions
-/// are recorded.
+/// The cluster state needed to explain an event, such as the current leader, any faulty disks and the messages sent. It is collected only
+/// when decisions are recorded.
 public struct EventContext: Hashable, Sendable {
   /// A message sent during the event.
   public struct Sending: Hashable, Sendable {
@@ -27,7 +27,7 @@ public struct EventContext: Hashable, Sendable {
   public internal(set) var newestLeader: Leader?
   /// The nodes whose disks were acknowledging writes without persisting them when the event began.
   public internal(set) var lyingDisks: [NodeID] = []
-  /// The writes that those disks have acknowledged but not persisted by the end of the event. The next crash loses them.
+  /// The writes that the disks in `lyingDisks` have acknowledged but not persisted by the end of the event. The next crash loses them.
   public internal(set) var lies: [DiskFault] = []
   /// The messages sent during the event, in order.
   public internal(set) var sent: [Sending] = []
@@ -45,7 +45,7 @@ public struct EventContext: Hashable, Sendable {
   /// Returns the node's state before the event, or nil if it was down.
   public func summary(of node: NodeID) -> NodeStateSummary? { summaries.first { $0.node == node }?.summary }
 
-  /// Returns the newest leader if it is another node and its term is higher than this node's.
+  /// Returns the newest leader if it has superseded `node`, meaning that it is a different node with a higher term.
   public func successor(of node: NodeID) -> Leader? {
     guard let newestLeader, newestLeader.node != node, let term = summary(of: node)?.term, newestLeader.term > term else { return nil }
     return newestLeader

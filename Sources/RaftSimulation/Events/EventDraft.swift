@@ -14,7 +14,7 @@ struct EventDraft: Sendable {
     facts.append(fact)
   }
 
-  /// Inserts a fact before its already recorded consequences.
+  /// Inserts a fact at an earlier position, so that it precedes consequences that were already recorded.
   mutating func insert(_ fact: Fact, at position: Int) {
     facts.insert(fact, at: position)
   }

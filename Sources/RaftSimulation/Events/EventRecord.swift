@@ -9,7 +9,7 @@ public struct EventRecord: Hashable, Sendable {
   public var time: UInt64
   /// What happened, in order. The first fact describes the input itself.
   public var facts: [Fact] = []
-  /// The entries written by any node.
+  /// The log entries and slots that any node wrote during the event.
   public var touched: [TouchedEntry] = []
   /// The timeline markers for the event, without duplicates.
   public var milestones: [MilestoneKind] = []
@@ -34,7 +34,7 @@ public struct EventRecord: Hashable, Sendable {
   }
 }
 
-/// An entry that a node wrote during an event.
+/// The node and log index of an entry that was written during an event.
 public struct TouchedEntry: Hashable, Sendable {
   public var node: NodeID
   public var index: LogIndex

@@ -8,9 +8,9 @@ public enum Fact: Hashable, Sendable {
   case readAsked(ReadRequest)
   case delivered(InFlightMessage)
   case dropped(InFlightMessage)
-  /// A message was duplicated. The payload is the copy.
+  /// A message was duplicated. The associated value is the copy.
   case duplicated(InFlightMessage)
-  /// A message was held back.
+  /// A message was held back, and will not be delivered automatically until it is released.
   case held(InFlightMessage)
   /// A held message was released.
   case released(InFlightMessage)
@@ -21,15 +21,14 @@ public enum Fact: Hashable, Sendable {
   case lost(InFlightMessage, MessageStatus)
   /// One node's clock ticked, or all clocks if nil.
   case ticked(NodeID?)
-  /// A node will crash at its next write.
+  /// A crash was scheduled for a node's next disk write.
   case crashArmed(NodeID, CrashPoint)
   case crashed(NodeID, CrashPoint)
-  /// A node restarted with its application at index `applied`.
+  /// A node restarted. `applied` is the last index that its application has already applied.
   case restarted(NodeID, applied: LogIndex)
   /// A new node started with an empty log.
   case joined(NodeID)
   case linksCut([Link])
-  /// Cut links were healed.
   case linksHealed([Link])
   /// A message kind was blocked (true) or unblocked (false) on these links.
   case kindBlocked([Link], MessageKind, Bool)
@@ -37,7 +36,7 @@ public enum Fact: Hashable, Sendable {
   case everythingPasses
   /// A node's slow disk stalled (true) or resumed (false).
   case diskStalled(NodeID, Bool)
-  /// A copy of a node's disk was saved. If `isLying`, the next crash reverts the disk to that copy.
+  /// A copy of a node's disk was saved. If `isLying`, later writes are acknowledged but not persisted, so the next crash restores the copy.
   case diskKept(NodeID, isLying: Bool)
   /// The loss rate of these links changed.
   case lossSet([Link], percent: Int)
@@ -47,7 +46,7 @@ public enum Fact: Hashable, Sendable {
   case linksRestored
   /// A node's clock rate changed, as a percentage of normal.
   case clockSet(NodeID, percent: Int)
-  /// A skewed clock ticked this many times during one normal tick.
+  /// A node's fast or slow clock ticked `ticks` times during one normal tick.
   case clockRan(NodeID, ticks: Int)
   /// A setting was overridden for one node, effective from its next start.
   case configured(NodeID, NodeSetting, isUp: Bool)
@@ -80,28 +79,28 @@ public enum Fact: Hashable, Sendable {
   /// A node's application was paused (true) or resumed (false).
   case applicationHeld(NodeID, Bool)
   case snapshotTaken(NodeID, LogIndex, SnapshotCause)
-  /// A node has a snapshot that it may not publish yet (rule R15).
+  /// A node took a snapshot but cannot use it until the classic commit index reaches the snapshot's index (rule R15).
   case snapshotWaits(NodeID, LogIndex, commit: LogIndex)
   /// A node compacted its log up to an index.
   case compacted(NodeID, LogIndex)
   /// The outcome of a snapshot transfer was reported to its sender.
   case snapshotReported(NodeID, to: NodeID, succeeded: Bool)
-  /// A node's state just before the decision that follows.
+  /// A node's state just before the decision in the next fact.
   case was(NodeID, NodeStateSummary)
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
-  /// The last index of the leader whose entries cause the log truncation in the decision that follows.
+  /// A leader's last log index. It precedes the decision in which that leader's entries truncate a follower's log.
   case leaderReaches(NodeID, LogIndex)
   /// A node's Raft core recorded a decision.
   case decision(NodeID, Decision)
   /// A node committed a different value at an index that was already committed, which is a safety violation.
   case committedOtherwise(NodeID, LogIndex, EntryValue)
-  /// An application applied an entry.
+  /// A node's application applied the entry at this index.
   case applied(NodeID, LogIndex, Effect)
   /// An application's state was restored from a snapshot.
   case applicationRestored(NodeID, LogIndex)
   case readAnswered(ReadAnswer)
-  /// The read was served under the lease of a leader that had already been superseded.
+  /// A read was served under the lease of a leader that had already been superseded.
   case leaseOverrun(LeaseOverrun)
   /// A node crashed with pending reads, which will never be answered.
   case readsLost(NodeID, [ReadRequest])
@@ -127,6 +126,6 @@ public enum Fact: Hashable, Sendable {
   case refused(NodeID, reason: String)
   /// The input was not applicable, so nothing changed.
   case impossible(reason: String)
-  /// A fact taken from the node's recording.
+  /// Something that happened on a real node, according to its recording.
   case recorded(NodeID, RecordedFact)
 }

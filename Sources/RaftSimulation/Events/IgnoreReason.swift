@@ -2,13 +2,13 @@ import Raft
 
 /// Why a message or request had no effect.
 public enum IgnoreReason: Hashable, Sendable {
-  /// A vote response arrived after the campaign ended. The payload is the node's current role and term.
+  /// A vote response arrived after the campaign ended. `role` and `term` describe the receiver when the response arrived.
   case answer(role: Role, term: Term)
   /// An append or heartbeat response reached a node that is not the leader. `hasLed` is true if it was the leader earlier in the same term.
   case acknowledgement(role: Role, term: Term, hasLed: Bool)
   /// The configuration already matches the requested membership change.
   case membership
-  /// The receiver has already committed all the entries.
+  /// The receiver of an append or snapshot has already committed all the entries in it.
   case entries(commit: LogIndex)
   /// An append rejection at `index` is stale. `progress` is what the leader now knows about the follower.
   case refusal(index: LogIndex, by: NodeID, progress: ProgressSummary)

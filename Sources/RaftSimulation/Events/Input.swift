@@ -2,11 +2,11 @@ import Raft
 
 /// An action on a cluster. Each input becomes one event in the journal, and inputs are the only way to change a cluster.
 public enum Input: Hashable, Sendable {
-  /// Proposes an opaque value from the node's client.
+  /// Proposes an opaque value on behalf of the client attached to the node.
   case propose(node: NodeID, value: String)
-  /// Writes a key from the node's client.
+  /// Writes a key on behalf of the client attached to the node.
   case put(node: NodeID, key: String, value: String)
-  /// Requests a linearizable read from the node's client.
+  /// Starts a linearizable read on behalf of the client attached to the node.
   case read(node: NodeID, key: String)
   case deliver(MessageNumber)
   case drop(MessageNumber)
@@ -66,7 +66,7 @@ public enum Input: Hashable, Sendable {
   case leaveJoint
   /// Completes the oldest write queued for the node's slow disk.
   case persist(NodeID)
-  /// Stalls (true) or resumes (false) the node's slow disk. Time still passes while it is stalled.
+  /// Stalls (true) or resumes (false) the node's disk. While it is stalled, writes queue up and the node's clock keeps ticking.
   case stallDisk(NodeID, Bool)
   /// Makes the node's disk acknowledge writes without persisting them. The next crash loses all of those writes.
   case lyingDisk(NodeID)
@@ -76,7 +76,7 @@ public enum Input: Hashable, Sendable {
   case copyDisk(NodeID)
   /// Replaces the disk of a crashed node with the saved copy.
   case oldDisk(NodeID)
-  /// Pauses (true) or resumes (false) the application of committed entries at the node.
+  /// Pauses (true) or resumes (false) the node's state machine. While it is paused, committed entries are not applied.
   case holdApplication(NodeID, Bool)
   /// Replays a step from a recording of a real node.
   case recorded(RecordedStep)

@@ -29,7 +29,7 @@ public struct JointChange: Hashable, Sendable {
 }
 
 extension ConfChangeTransition {
-  /// The keyword in the command language.
+  /// The keyword for this transition in the command language.
   package var word: String {
     switch self {
     case .auto: "auto"

@@ -6,9 +6,9 @@ public struct LeaseOverrun: Hashable, Sendable {
   public var leader: NodeID
   /// The newer leader's term.
   public var term: Term
-  /// How the newer leader was elected despite the lease.
+  /// Why the old leader's lease did not prevent the newer leader's election.
   public var way: Way
-  /// The latest write to the key that was committed before the read began and that the read missed, or nil if the read was not stale.
+  /// The latest write to the key that the read missed even though it was committed before the read began. Nil if the read was not stale.
   public var missed: Missed?
 
   /// How a node can be elected before the old leader's lease expires.
@@ -25,7 +25,7 @@ public struct LeaseOverrun: Hashable, Sendable {
   public struct Missed: Hashable, Sendable {
     public var index: LogIndex
     public var value: String
-    /// The event in which the write was committed.
+    /// The number of the event in which the write was committed.
     public var event: Int
   }
 }

@@ -3,10 +3,10 @@ import Raft
 /// A membership change to propose at the leader.
 public struct MemberChange: Hashable, Sendable {
   public enum Kind: String, Hashable, Sendable, CaseIterable {
-    /// Adds the node as a voter, or promotes it.
+    /// Adds the node as a voter, or promotes it if it is a learner.
     case add
     case remove
-    /// Adds the node as a learner, or demotes it.
+    /// Adds the node as a learner, or demotes it if it is a voter.
     case learner
   }
 

@@ -12,7 +12,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   case commitClassic
   /// A fault was injected, such as a crash or a cut link.
   case fault
-  /// A fault ended, such as by a restart or a healed link.
+  /// A fault ended, for example because a node restarted or a link was healed.
   case heal
   /// A node took or restored a snapshot.
   case snapshot
@@ -21,7 +21,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   /// An invariant was violated or a node halted.
   case violation
 
-  /// A short display name.
+  /// The name shown for this kind of milestone, such as `fast commit`.
   public var name: String {
     switch self {
     case .commitFast: "fast commit"

@@ -41,7 +41,7 @@ extension NodeStateSummary {
     }
   }
 
-  /// Updates the state to reflect one of the node's decisions.
+  /// Updates this summary with the role or membership change in one of the node's decisions.
   mutating func follow(_ decision: Decision, of node: NodeID) {
     switch decision {
     case .roleChanged(let role, let term, let leader): (self.role, self.term, self.leader) = (role, term, leader ?? noNode)
@@ -52,9 +52,9 @@ extension NodeStateSummary {
     }
   }
 
-  /// Returns whether this state is needed to explain the decision.
+  /// Returns whether explaining the decision requires this summary of the node's previous state.
   ///
-  /// - Parameter isBroken: Whether any rules are disabled, in which case a leader may commit entries from earlier terms.
+  /// - Parameter isBroken: Whether any protocol rules are disabled, in which case a leader may commit entries from earlier terms.
   func explains(_ decision: Decision, isBroken: Bool) -> Bool {
     switch decision {
     case .committedClassic: isBroken

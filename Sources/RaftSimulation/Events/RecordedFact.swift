@@ -32,13 +32,13 @@ public enum RecordedFact: Hashable, Sendable {
   case snapshotRead(LogIndex)
   /// The node's disk or application finished pending work.
   case worked
-  /// The real nodes executed the fault command with this text.
+  /// The real cluster executed a fault injection command. The associated value is the command's text.
   case faultApplied(String)
   /// This many messages did not arrive in time and are presumed lost.
   case lost(count: Int, to: NodeID)
 
-  /// Whether this is routine background activity. That includes `unreachable`, which is reported for every heartbeat to a node that is
-  /// down.
+  /// Whether this fact is routine background activity. `unreachable` counts as routine because it is reported for every heartbeat to a node
+  /// that is down.
   public var isRoutine: Bool {
     switch self {
     case .ticked, .worked, .unreachable: true

@@ -9,11 +9,11 @@ public struct RecordedStep: Hashable, Sendable {
     case takes([NodeInput])
     /// The recording ends for the given reason.
     case ends(String)
-    /// The nodes executed the fault command with this text. If it changes links, `links` makes the same change in the simulation.
+    /// The real cluster executed a fault injection command, given as text. If it affects links, `links` is the equivalent simulation input.
     indirect case faultApplied(String, links: Input?)
   }
 
-  /// How a recording begins.
+  /// How a recording relates to the node's previous recording, if there is one.
   package enum Beginning: UInt8, Hashable, Sendable, CaseIterable {
     /// This is the node's earliest available recording.
     case first
@@ -37,7 +37,7 @@ public struct RecordedStep: Hashable, Sendable {
 
 /// A node's state at the start of its recording. This is a class so that all copies of the step share it.
 package final class RecordedNode: Hashable, Sendable {
-  /// The node, including its storage.
+  /// The Raft node, including its storage.
   package let node: RawNode<MemoryStorage>
 
   package init(_ node: RawNode<MemoryStorage>) { self.node = node }

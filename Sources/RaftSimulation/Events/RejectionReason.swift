@@ -8,10 +8,10 @@ public enum RejectionReason: Hashable, Sendable {
   case handingOver(to: NodeID)
   /// The node is still the leader but has been removed from the configuration.
   case removed
-  /// The proposal would take the size of the leader's uncommitted or unapplied entries (`bytes`) over the limit. `committed` is the part
-  /// that is only waiting for the application, which may be paused.
+  /// The proposal would exceed the limit on the leader's uncommitted or unapplied entries, which currently total `bytes`. Of those,
+  /// `committed` bytes are committed and only wait to be applied. `isHeld` is true if the application is paused.
   case tailFull(bytes: UInt64, committed: UInt64, isHeld: Bool, proposed: UInt64, bytesMax: UInt64)
-  /// The node is already the leader.
+  /// The node was asked to campaign or to take over leadership, but is already the leader.
   case leads(term: Term)
   /// The node is a learner and cannot be elected.
   case learner(NodeID)
@@ -29,13 +29,13 @@ public enum RejectionReason: Hashable, Sendable {
   case unappliedChange(applied: LogIndex, commit: LogIndex)
   /// A leadership transfer to this node is already in progress.
   case underWay(NodeID)
-  /// The node is the leader itself, so it has no leader to forget.
+  /// The node was asked to forget its leader, but is the leader itself.
   case followsItself(term: Term)
   /// The node has no known leader to forget.
   case forgetsNobody
-  /// Lease-based reads are enabled, and they rely on followers not forgetting their leader.
+  /// The node may not forget its leader, because lease-based reads rely on followers remembering it.
   case leaseHolds
-  /// Nothing has been applied since the node's latest snapshot.
+  /// No new snapshot is needed, because nothing has been applied since the node's latest snapshot.
   case snapshotCurrent(LogIndex)
   /// A committed configuration change has no effect because it would remove all voters.
   case noVoterLeft(index: LogIndex)

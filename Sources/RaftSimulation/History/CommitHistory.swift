@@ -2,7 +2,7 @@ import Raft
 
 /// The committed indexes and how each was committed.
 public struct CommitHistory: Sendable {
-  /// The records, sorted by index. Array positions are offset from log indexes because nothing is known before the first record.
+  /// The commit records, sorted by log index. The first record may be for any index, so array positions do not equal log indexes.
   package private(set) var records = PagedArray<CommitRecord>()
 
   public subscript(index: LogIndex) -> CommitRecord? {

@@ -7,13 +7,13 @@ public struct CommitRecord: Hashable, Sendable {
   public var entry: Entry
   public var track: CommitTrack
   public var committedBy: NodeID
-  /// The event in which it was committed.
+  /// The number of the event in which the index was first committed.
   public var event: Int
-  /// The quorum that the leader counted, for each half of the configuration. Nil if the node learned of the commit from another node.
+  /// The quorum that the leader counted, for each half of a joint configuration. Nil if the node learned of the commit from another node.
   public var count: QuorumCount?
   /// The client request that proposed the value, if any.
   public var request: RequestID?
-  /// The number of message delays from proposal to commit, if a single causal chain connects them.
+  /// The number of message delays from proposal to commit. Nil if the commit was triggered by a message unrelated to the proposal.
   public var delaysAtLeader: Int?
   /// The number of message delays from the proposal until each node learned of the commit.
   public var delaysAtNodes: [NodeDelay] = []
@@ -27,6 +27,6 @@ public struct CommitRecord: Hashable, Sendable {
 
   public var value: EntryValue { EntryValue(entry) }
 
-  /// A short label for the value.
+  /// A short label for the committed value.
   public var tag: String { value.tag }
 }

@@ -5,9 +5,9 @@ public struct Election: Hashable, Sendable {
   public enum Outcome: Hashable, Sendable {
     /// The candidate is waiting for responses.
     case running
-    /// The candidate became leader in this event.
+    /// The candidate became leader in the event with this number.
     case won(event: Int)
-    /// The campaign ended unsuccessfully in this event.
+    /// The candidate lost, or gave up its campaign, in the event with this number.
     case lost(event: Int, reason: LossReason)
   }
 
@@ -27,13 +27,13 @@ public struct Election: Hashable, Sendable {
   /// A vote response received by the candidate.
   public struct Answer: Hashable, Sendable {
     public var voter: NodeID
-    /// The message, or nil for the candidate's own vote.
+    /// The number of the response message, or nil for the candidate's own vote.
     public var message: MessageNumber?
-    /// The event in which the response arrived.
+    /// The number of the event in which the response arrived.
     public var event: Int
     /// Whether the response is a grant, or one part of a grant split across messages.
     public var isGrant: Bool
-    /// The entries reported by the voter (rule R9).
+    /// The entries that the voter reported with its vote, from which the winner recovers fast commits (rule R9).
     public var entries: [Entry]
     /// Whether the response arrived after the election was decided and was therefore ignored (rule R10).
     public var isLate: Bool
@@ -42,13 +42,13 @@ public struct Election: Hashable, Sendable {
     public var indexes: [LogIndex] { entries.map(\.index) }
   }
 
-  /// A value recovered by the winner, as recorded by its Raft core.
+  /// A value that the new leader recovered from its voters' reports, because it may have been committed on the fast track.
   public struct Recovery: Hashable, Sendable {
     public var index: LogIndex
     public var content: ContentID
-    /// The reports from the voters whose grants were counted.
+    /// What each counted voter reported for this index.
     public var reports: [HintReport]
-    /// Whether a strict majority of those voters reported the value.
+    /// Whether a strict majority of the counted voters reported the value.
     public var isByMajority: Bool
 
     package init(index: LogIndex, content: ContentID, reports: [HintReport], isByMajority: Bool) {
@@ -67,19 +67,19 @@ public struct Election: Hashable, Sendable {
 
   public var candidate: NodeID
   public var term: Term
-  /// The event in which the campaign began.
+  /// The number of the event in which the campaign began.
   public var event: Int
   /// The end of the candidate's leader-approved log.
   public var logEnd: EntryPosition
   /// The responses, in order of arrival.
   public var answers: [Answer] = []
-  /// The voters whose grants were counted, in that order.
+  /// The voters whose votes the candidate counted, in the order it counted them.
   public var grants: [NodeID] = []
   /// The voters whose rejections were counted.
   public var refusals: [NodeID] = []
   /// The reasons recorded by the rejecting voters, in order of rejection.
   public var refusalReasons: [RefusalReason] = []
-  /// The candidate's tally after the last counted response, for each half of the configuration.
+  /// The candidate's tally after the last counted response. Each half of a joint configuration is counted separately.
   public var count: QuorumCount?
   /// The number of grants needed to win, as computed by the Raft core.
   public var quorum = 0
@@ -90,7 +90,7 @@ public struct Election: Hashable, Sendable {
   public var outcome = Outcome.running
   /// Whether the election was started by a leadership transfer, which bypasses leases.
   public var isTransfer = false
-  /// The voters that granted their vote after restarting and before hearing from a leader, and so had forgotten any lease.
+  /// The nodes that voted for the candidate after restarting and before hearing from a leader. The restart made them forget any lease.
   public var forgetfulVoters: [NodeID] = []
 
   public var isRunning: Bool { outcome == .running }

@@ -72,7 +72,7 @@ extension Mutant {
       "a proposal whose messages were lost never gets an outcome"),
   ]
 
-  /// These have an effect only with the ``FastTrackOptions`` that they belong to.
+  /// Mutants of the optional fast track extensions. Each has an effect only if its option in ``FastTrackOptions`` is enabled.
   static let extensionGuards: [Mutant] = [
     Mutant(
       rule: "R5", .eagerLeaderCountsAnyVote, nodes: 3, "an eager leader counts votes for other values",

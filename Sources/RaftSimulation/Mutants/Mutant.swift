@@ -10,15 +10,15 @@ public struct Mutant: Hashable, Sendable {
     case safeWhereSearched
     /// The mutant is safe, but progress may be very slow or stop entirely.
     case livenessOnly
-    /// The mutant is harmless among correct nodes. The guard protects against faulty peers or bounds memory use.
+    /// The mutant is harmless as long as all nodes are correct. The disabled check protects against faulty peers or bounds memory use.
     case robustnessOnly
   }
 
-  /// The catalogue number, such as `M4`, if any.
+  /// The mutant's number, such as `M4`, or nil if it is unnumbered.
   public let number: String?
   /// An identifier for the injected bug, such as `cutEntriesDropped`.
   public let fault: String
-  /// The catalogue number if there is one, otherwise ``fault``.
+  /// The mutant's number if it has one, otherwise ``fault``.
   public var name: String { number ?? fault }
   /// The rules that the mutant breaks, such as `R7`.
   public let rule: String
@@ -27,9 +27,9 @@ public struct Mutant: Hashable, Sendable {
   /// A description of what goes wrong as a result.
   public let consequence: String
   public let verdict: Verdict
-  /// The smallest cluster size at which the mutant fails or, if it never does, at which it was searched.
+  /// The smallest cluster size at which the mutant fails. If it never fails, this is the cluster size that was searched.
   public let nodeCountMin: Int
-  /// The hooks in the Raft core that the mutant enables.
+  /// The rules that this mutant disables in the Raft core.
   package let rules: [BrokenRule]
 
   /// Creates a numbered mutant from the fast track design.
@@ -58,7 +58,8 @@ public struct Mutant: Hashable, Sendable {
     self.consequence = consequence
   }
 
-  /// The name of the built-in scenario that demonstrates the failure, if one exists: `break-m4`, `break-slot-overwritten`.
+  /// The name of the built-in scenario that demonstrates this mutant's failure, such as `break-m4` or `break-slot-overwritten`. Not every
+  /// mutant has a scenario.
   public var scenarioName: String {
     if let number { return "break-\(number.lowercased())" }
     return "break-" + fault.reduce(into: "") { $0 += $1.isUppercase ? "-\($1.lowercased())" : "\($1)" }
@@ -72,9 +73,9 @@ public struct Mutant: Hashable, Sendable {
 }
 
 extension [Mutant] {
-  /// The union of the mutants' hooks.
+  /// The set of all rules that these mutants disable.
   package var broken: BrokenRules { reduce(into: []) { set, mutant in for rule in mutant.rules { set.insert(rule) } } }
 
-  /// The comma-separated names, as accepted by `break=`.
+  /// The mutants' names separated by commas, as accepted by the scenario setting `break=`.
   package var names: String { map(\.name).joined(separator: ",") }
 }

@@ -1,4 +1,4 @@
-/// The causal chain that an event belongs to: the request that started it and its length in message delays.
+/// Links an event to the client request that led to it, and counts the message delays since that request.
 struct Cause: Hashable, Sendable {
   var request: RequestID?
   var delay: Int

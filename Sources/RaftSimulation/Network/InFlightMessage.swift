@@ -9,21 +9,22 @@ public struct InFlightMessage: Hashable, Sendable {
   public var message: Message
   /// The send time, in microseconds.
   public var sentAt: UInt64
-  /// The delivery time in play mode, in microseconds.
+  /// The simulated time at which the message is scheduled to arrive, in microseconds.
   public var dueAt: UInt64
   public var sentByEvent: Int
-  /// The message's depth in its causal chain: 1 if an input caused it directly, otherwise one more than that of the message that caused it.
+  /// The number of message delays since the input that led to this message. It is 1 if the input caused the message directly, and otherwise
+  /// one more than the `delay` of the message that triggered it.
   public var delay: Int
-  /// The client request that started the causal chain, if any.
+  /// The client request that led to this message, if any.
   public var request: RequestID?
   /// Whether the message is held back until released.
   public var isHeld = false
   /// Whether a lossy link dropped the message, so that it will never arrive.
   public var isSwallowed = false
-  /// The original message, if this one is a duplicate.
+  /// The number of the original message, if this message is a duplicate.
   public var copyOf: MessageNumber?
-  /// The actual sender, if it differs from `message.from`. In a forwarded request `from` is the original requester, and in a leadership
-  /// transfer it is the transferee.
+  /// The node that sent the message, if it differs from `message.from`. In a forwarded request, `from` names the original requester. In a
+  /// leadership transfer request, it names the transferee.
   public var passedOnBy: NodeID?
 
   /// The node that actually sent the message.

@@ -12,10 +12,10 @@ public struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   public var reversed: Link { Link(from: to, to: from) }
 
-  /// Formatted as `S1>S2`.
+  /// The link as text, such as `S1>S2`.
   public var description: String { "\(nodeName(from))>\(nodeName(to))" }
 
-  /// Orders by sender, then receiver.
+  /// Orders links by sender, then by receiver.
   public static func < (left: Link, right: Link) -> Bool {
     (left.from, left.to) < (right.from, right.to)
   }

@@ -1,13 +1,13 @@
 import Raft
 
-/// A value per link. Clusters are small, so a dense matrix is the cheapest representation.
+/// Stores one value for each link between nodes. Clusters are small, so a dense matrix is the cheapest representation.
 package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
   /// The matrix dimension: the highest simulated node ID plus one.
   static var side: Int { ClusterSettings.nodeCountMax + 1 }
 
-  /// The matrix. No link starts at node 0, so the first element always has the initial value.
+  /// The matrix in row-major order. No node has ID 0, so the first element always holds the initial value.
   private var values: [Value]
-  /// The links of recorded nodes with higher IDs, if their value is not the initial one.
+  /// The values for links that do not fit in the matrix, because nodes from recordings can have higher IDs. Initial values are not stored.
   private var others: [Link: Value] = [:]
 
   package init(repeating value: Value) {

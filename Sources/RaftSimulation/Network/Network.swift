@@ -5,15 +5,15 @@ import Raft
 /// The network is passive: the cluster removes messages in response to inputs. Messages are kept in delivery order, sorted by due time and
 /// then by send order.
 public struct Network: Hashable, Sendable {
-  /// The messages in flight, in the order in which play mode would deliver them.
+  /// The messages in flight, in their scheduled delivery order.
   public private(set) var messages: [InFlightMessage] = []
   /// The number of messages sent in the run, including lost messages and duplicates.
   public private(set) var sentCount = 0
 
   private var latency: Latency
-  /// The number of messages sent on each link, used as the ordinal for its random draws.
+  /// The number of messages sent on each link. It indexes the random numbers that determine the next message's latency and loss.
   private var carried = LinkTable<UInt64>(repeating: 0)
-  /// The due time of the last message on each link. Links are FIFO unless the user or a schedule reorders messages.
+  /// The scheduled arrival time of the last message sent on each link. It keeps links FIFO unless an input reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)
   private var cuts = LinkTable<Bool>(repeating: false)
   /// The loss rate of each link, in percent.
@@ -33,7 +33,7 @@ extension Network {
   /// The cut links, sorted.
   public var cutLinks: [Link] { cuts.changedLinks }
 
-  /// Returns whether the message is deliverable now and, if not, why. Being held takes precedence over other reasons.
+  /// Returns whether the message is deliverable now and, if not, why. A held message is reported as held even if its link is also down.
   public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : linkStatus(of: message) }
 
   /// Like `status(of:)`, but ignores whether the message is held. Returns ``MessageStatus/inFlight``, ``MessageStatus/swallowed``,
@@ -51,7 +51,7 @@ extension Network {
     position(of: number).map { messages[$0] }
   }
 
-  /// The message that play mode would deliver next. Takes time linear in the number of undeliverable messages.
+  /// The earliest message that can be delivered now. Takes time linear in the number of undeliverable messages.
   public var nextDeliverable: InFlightMessage? {
     messages.first { status(of: $0) == .inFlight }
   }
@@ -84,7 +84,6 @@ extension Network {
     position(of: number).map { messages.remove(at: $0) }
   }
 
-  /// Removes a message without returning it.
   mutating func remove(_ number: MessageNumber) {
     if let position = position(of: number) { messages.remove(at: position) }
   }
@@ -102,7 +101,6 @@ extension Network {
     return copy
   }
 
-  /// Holds or releases a message.
   mutating func setHeld(_ number: MessageNumber, _ isHeld: Bool) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     messages[position].isHeld = isHeld
@@ -198,7 +196,8 @@ extension Network {
     return lost
   }
 
-  /// Not inlined: inside a mutating caller, the network would be copied for every message examined.
+  /// Returns the positions of the overdue messages that cannot be delivered. Inlining this into a mutating caller would copy the network
+  /// for every message examined.
   @inline(never)
   private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
     messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && linkStatus(of: messages[$0]) != .inFlight }
@@ -217,7 +216,7 @@ public struct BlockedKind: Hashable, Comparable, Sendable {
   public var link: Link
   public var kind: MessageKind
 
-  /// Orders by link, then kind.
+  /// Orders by link, then by message kind.
   public static func < (left: BlockedKind, right: BlockedKind) -> Bool {
     left.link == right.link ? left.kind.rawValue < right.kind.rawValue : left.link < right.link
   }

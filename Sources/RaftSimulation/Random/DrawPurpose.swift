@@ -1,4 +1,4 @@
-/// What a random number is used for. The purpose is part of the draw's key, so draws for one purpose never affect those for another.
+/// What a random number is used for. The purpose is an input to the generator, so drawing numbers for one purpose never affects another.
 public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   /// The fixed latency of a link.
   case linkLatency = 1
@@ -12,10 +12,10 @@ public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   case action
   /// The node, link or message that the action applies to.
   case target
-  /// Which messages are lost in race mode.
+  /// Which messages are lost in a race between classic Raft and Fast Raft.
   case raceLoss = 32
   /// Which messages a lossy link drops.
   case linkLoss = 33
-  /// The faults and proposals of a differential trial.
+  /// The faults and proposals of a differential test, which runs the same faults with and without the fast track.
   case differential = 34
 }

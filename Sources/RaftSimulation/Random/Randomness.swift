@@ -2,8 +2,8 @@ import Raft
 
 /// A stateless, keyed source of random numbers.
 ///
-/// Each draw is a pure function of (seed, purpose, subject, ordinal), so an extra message or node does not shift later draws. This keeps
-/// race mode, branches and shrunk schedules comparable.
+/// Each number is a pure function of (seed, purpose, subject, ordinal), so an extra message or node does not shift later numbers. Two runs
+/// that differ slightly, such as two branches or a schedule and its shrunk version, therefore stay comparable.
 public struct Randomness: Hashable, Sendable {
   public var seed: UInt64
 

@@ -10,7 +10,7 @@ package struct RunningChecksum {
     value = Randomness.mix(value ^ number)
   }
 
-  /// Combines the byte count, then the bytes.
+  /// Adds a byte array to the checksum, preceded by its length.
   package mutating func combine(bytes: [UInt8]) {
     combine(UInt64(bytes.count))
     var word: UInt64 = 0
@@ -21,7 +21,7 @@ package struct RunningChecksum {
     if bytes.count % 8 != 0 { combine(word) }
   }
 
-  /// Combines the UTF-8 bytes of a string.
+  /// Adds the UTF-8 bytes of a string to the checksum.
   package mutating func combine(text: String) {
     combine(bytes: Array(text.utf8))
   }

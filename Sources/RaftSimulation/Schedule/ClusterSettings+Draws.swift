@@ -15,23 +15,23 @@ extension ClusterSettings {
     leadsWhenRemoved = happens(.leadsWhenRemoved, 300)
     yieldsUnderContention = fastPath && happens(.yieldsUnderContention, 500)
     if !bootstrap && nodeCount < Self.nodeCountMax && happens(.learner, 150) { learnerCount = 1 }
-    // With one entry per message, a new leader's recovered entries are replicated piecemeal.
+    // A limit of 0 allows one entry per message, so a new leader replicates its recovered entries one at a time.
     if happens(.entryPerMessage, 250) { messageBytesMax = 0 } else if happens(.smallMessages, 150) { messageBytesMax = 64 }
     limits = NodeLimits(drawnFrom: randomness, messageBytesMax: Int(messageBytesMax))
   }
 }
 
 extension NodeLimits {
-  /// Keys for the random draws. Add new keys at the end so that existing seeds keep their values.
+  /// Identifies the random number drawn for each limit. Add new cases at the end so that existing seeds keep their values.
   private enum DrawKey: UInt64 {
     case fastWindow = 1
     case fastProposalsMax, fastVoteRepeatsMax, fastDecisionTicks, fastRetransmitTicks, fastBackOffTicksMax, inflightMessagesMax,
       uncommittedBytesMax, inflightBytesMax
   }
 
-  /// Creates random limits for a schedule.
+  /// Creates random limits for the nodes of a random schedule.
   init(drawnFrom randomness: Randomness, messageBytesMax: Int) {
-    /// Returns one of `others` for `permille` out of 1000 seeds, and `usual` for the rest.
+    /// Returns a random element of `others` with a probability of `permille` / 1000, and `usual` otherwise.
     func draw(_ key: DrawKey, _ usual: Int, _ permille: UInt64, _ others: [Int]) -> Int {
       let ordinal = key.rawValue
       guard randomness.happens(.limits, ordinal: 2 * ordinal, permille: permille) else { return usual }
@@ -45,7 +45,8 @@ extension NodeLimits {
     fastBackOffTicksMax = draw(.fastBackOffTicksMax, fastBackOffTicksMax, 300, [1, 1, 2, 100])
     inflightMessagesMax = draw(.inflightMessagesMax, inflightMessagesMax, 300, [1, 1, 2, 5])
     uncommittedBytesMax = draw(.uncommittedBytesMax, uncommittedBytesMax, 300, [1, 12, 24, 100])
-    // The limit must fit at least one message. With the default message size, these clusters would never reach any valid limit.
+    // The in-flight limit must be at least one message. These small clusters would never reach such a limit with the default message size,
+    // so set it only when messages are small.
     let room = max(messageBytesMax, 1)
     inflightBytesMax = draw(.inflightBytesMax, inflightBytesMax, 300, room <= 1 << 10 ? [room, room + 20, 4 * room + 40] : [0])
   }

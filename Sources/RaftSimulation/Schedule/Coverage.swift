@@ -4,7 +4,7 @@ import Raft
 public struct Coverage: Hashable, Sendable {
   private var counts = Array(repeating: 0, count: Sometimes.allCases.count)
   private var outcomes = Array(repeating: 0, count: GuardOutcome.allCases.count)
-  /// The number of distinct guard outcomes seen.
+  /// The number of distinct `GuardOutcome` cases seen so far.
   public private(set) var outcomesMet = 0
 
   private var decidedByVotes: Set<LogIndex> = []

@@ -1,8 +1,8 @@
-/// The random choices that a schedule makes for an event, used as the subject of ``DrawPurpose/target``.
+/// Identifies each random choice that a schedule makes while generating an event. Passed as the subject of ``DrawPurpose/target``.
 ///
-/// The raw values are part of each draw's key, so changing one changes the schedule of every seed.
+/// The raw values are inputs to the random number generator, so changing one changes the schedule of every seed.
 enum EventDraw: UInt64 {
-  // The target of an event.
+  // Choices of the node, message, key or link that an event acts on.
   case node = 0
   case message = 1
   case key = 2
@@ -22,14 +22,14 @@ enum EventDraw: UInt64 {
   /// Which side of a partition a node is on. The node ID is added to the raw value.
   case partitionSide = 100
 
-  // Message order.
+  // Choices that affect the order of message delivery.
   case isReordered = 10
   case reorderedMessage = 11
   case isStalledMessageSpared = 12
-  /// Whether a message in an exchange is delivered. The message number is added to the raw value.
+  /// Whether `exchange` delivers a given message. The message number is added to the raw value.
   case isExchanged = 1_048_576
 
-  // Membership changes.
+  // Choices for membership changes.
   case changedMember = 20
   case memberChangeKind = 21
   case firstJointMember = 22
@@ -38,7 +38,7 @@ enum EventDraw: UInt64 {
   case secondJointKind = 25
   case jointTransition = 26
 
-  // An election right after a fast commit, and the reads that follow it.
+  // Choices for an election right after a fast commit, and for the reads that follow it.
   case isElectionAfterFastCommit = 14
   case isOldLeaderCrashed = 15
   case candidateAfterFastCommit = 16
@@ -48,7 +48,7 @@ enum EventDraw: UInt64 {
   case otherReader = 29
   case isElectionBesideMemberChange = 44
 
-  // Crashes after a promise, and campaigns repeated after a restart.
+  // Choices for crashing a node right after it sends a vote or acknowledgement, and for repeating a campaign after a restart.
   case isCrashAfterPromise = 30
   case isCommittedBeside = 31
   case isFirstCampaignDurable = 32
@@ -60,16 +60,16 @@ enum EventDraw: UInt64 {
   case promise = 38
   case isRestartedAfterPromise = 39
 
-  // A short-lived leader.
+  // Choices for electing a leader that is then isolated and replaced.
   case risingNode = 45
   case successor = 46
   case proposalsAlone = 47
 
-  // Duels.
+  // Choices for testing quorum intersection: a minimal quorum commits a value, then another minimal quorum elects a rival.
   case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
-  /// Whether the leader proposes and, if not, which node does.
+  /// Whether the leader makes the proposal and, if it does not, which node does.
   case proposer = 62
   case isDuellingLeaderCrashed = 63
   case isDuellingLeaderRestarted = 64

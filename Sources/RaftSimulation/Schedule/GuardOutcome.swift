@@ -1,7 +1,7 @@
 import Raft
 
-/// The outcome of a guard in the Raft core. This is the most important coverage measure for random schedules, because a missing guard can
-/// only be detected in a run where it would have made a difference.
+/// The result of one of the Raft core's protocol checks, such as granting or refusing a vote. This is the most important coverage measure
+/// for random schedules, because a missing check can only be detected in a run where it would have made a difference.
 public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   // Elections.
   case voteGranted
@@ -43,19 +43,19 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A node accepted a snapshot that did not match its log (rule R15).
   case snapshotRebased
   // The fast track.
-  /// A proposal filled an empty slot (rule R2).
+  /// A fast proposal filled an empty slot (rule R2).
   case slotFilled
-  /// A proposal's slot was already taken (rule R2).
+  /// A fast proposal found its slot already holding another value (rule R2).
   case slotTaken
-  /// A proposal's index was already in the log.
+  /// A fast proposal was rejected because the receiver's log already has an entry at its index.
   case slotCovered
   /// A proposal was rejected because the receiver's log is not known to match the leader's (rule R2).
   case slotGateClosed
-  /// A proposal's index was beyond the window (rule L5).
+  /// A fast proposal was rejected because its index was too far beyond the end of the log (rule L5).
   case slotBeyondWindow
   /// A proposal used the classic track because the proposer's log is not known to match the leader's (rule R2).
   case classicGateClosed
-  /// A proposal used the classic track because the window was full (rule L5).
+  /// A proposal used the classic track because the limit on outstanding fast proposals was reached (rule L5).
   case classicWindowFull
   /// A leader counted a fast vote.
   case fastVoteCounted
@@ -63,15 +63,15 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case fastVoteOfStranger
   /// A leader ignored a duplicate fast vote.
   case fastVoteRepeated
-  /// A leader ignored a fast vote for an index that is already settled or beyond the window.
+  /// A leader ignored a fast vote because its index is already settled or is too far beyond the end of the log.
   case fastVoteOutOfRange
-  /// A leader decided an index from a quorum of votes (rule R4).
+  /// A leader chose the value for an index after a quorum had voted (rule R4).
   case decidedByQuorum
-  /// A leader decided an index on its own after a timeout (rule L3).
+  /// A leader chose the value for an index without a quorum of votes, after a timeout (rule L3).
   case decidedOverdue
-  /// A leader decided an index on its own in order to append a classic entry after it (rule L3).
+  /// A leader chose the value for an index without a quorum of votes, so that it could append a classic entry after it (rule L3).
   case decidedForClassic
-  /// A leader decided an index on its own because the fast track was closed (rule R14.2).
+  /// A leader chose the value for an index without a quorum of votes, because the fast track was closed (rule R14.2).
   case decidedWhileClosed
   /// A leader's fast track opened.
   case trackOpened
@@ -86,7 +86,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A read had to wait for the leader's no-op (rule R16).
   case readPostponed
 
-  /// A short description for reports.
+  /// A short description of the outcome, for coverage reports.
   public var name: String {
     switch self {
     case .voteGranted: "votes granted"
@@ -134,7 +134,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
 }
 
 extension GuardOutcome {
-  /// Creates the outcome for a recorded decision. Returns nil if the decision involved no guard.
+  /// Creates the outcome that corresponds to a recorded decision. Returns nil if there is none.
   init?(_ decision: Decision) {
     switch decision {
     case .voteGranted(_, _, let isPreVote, _, _, _): self = isPreVote ? .preVoteGranted : .voteGranted
@@ -174,7 +174,7 @@ extension GuardOutcome {
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened
-    // The other reasons apply to a new leader whose fast track has not opened yet, or to a leader that stepped down.
+    // Count only this reason. The others mean that a new leader's fast track has not opened yet, or that the leader stepped down.
     case .fastTrackClosed(.confChangePending): self = .trackClosed
     default: return nil
     }

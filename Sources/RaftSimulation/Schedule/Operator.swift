@@ -1,7 +1,7 @@
 import Raft
 
-/// Simulates a human operator after all faults have ended. Every manual intervention that the protocol needs in order to make progress is
-/// here.
+/// Simulates a human operator who helps the cluster recover once fault injection has ended. This type contains every manual intervention
+/// that the protocol needs in order to make progress.
 ///
 /// Each intervention documents why it is needed, and none is made while the cluster could still recover on its own.
 package struct Operator: Sendable {
@@ -10,9 +10,9 @@ package struct Operator: Sendable {
 
   /// Whether the membership has ever changed. If not, no intervention is needed.
   private var hasMembershipChanged = false
-  /// Whether the operator is forcing elections to raise the cluster's term above that of a member.
+  /// Whether the operator is forcing elections until the leader's term catches up with a member that has a higher term.
   private var isOvertaking = false
-  /// The node that was stopped in order to restart it.
+  /// The node that the operator has just stopped and will restart next, or `noNode`.
   private var restarting: NodeID = noNode
 
   package init() {}
@@ -45,16 +45,17 @@ package struct Operator: Sendable {
 }
 
 extension Operator {
-  /// Leaves a joint configuration that will not end automatically, or transfers leadership away from a leader that is no longer a voter,
-  /// which otherwise keeps leading as in etcd/raft.
+  /// Returns the input that finishes a membership change, if one is needed. It leaves a joint configuration that will not end
+  /// automatically. It also transfers leadership away from a leader that is no longer a voter, which would otherwise keep leading as in
+  /// etcd/raft.
   private func membershipIntervention(_ cluster: Cluster) -> Input? {
     guard let leader = cluster.leader.flatMap(cluster.node), let replica = leader.raft?.replica else { return nil }
     let config = replica.tracker.config
     if config.voters.isJoint {
-      // Wait until the whole log is committed and applied. Before that, the change would be rejected and replaced by an empty entry.
+      // Wait until the whole log is committed and applied. Until then, a request to leave would be rejected and replaced by an empty entry.
       let isBusy = replica.log.committed < replica.log.lastIndex || replica.log.applied < replica.log.committed
-      // A leader leaves automatically when it applies an entry, but not during a leadership transfer (etcd/raft's `appliedTo`). If the
-      // transfer fails, the configuration stays joint until another entry is applied.
+      // A leader leaves a joint configuration automatically when it applies an entry, but not during a leadership transfer (see etcd/raft's
+      // `appliedTo`). If the transfer fails, the configuration stays joint until another entry is applied.
       let isLeaving = config.autoLeave && replica.transferee != noNode
       return isLeaving || isBusy ? nil : .leaveJoint
     }
@@ -85,10 +86,12 @@ extension Operator {
 }
 
 extension Operator {
-  /// Forces an election when terms keep racing. A voter that missed a membership change may request votes only from removed nodes. It then
-  /// raises its term as fast as the electable node does, and ignores that node's requests while their term is lower. Which of the two is
-  /// ahead is a random walk that may take arbitrarily long, so the operator makes the node with the most up-to-date log campaign until it
-  /// wins. PreVote keeps terms from rising and makes this unnecessary.
+  /// Forces an election when two nodes keep outbidding each other's terms.
+  ///
+  /// A voter that missed a membership change may request votes only from removed nodes. It then raises its term as fast as the node that
+  /// could win, and ignores that node's requests while their term is lower. Which node is ahead is a random walk that may take arbitrarily
+  /// long, so the operator makes the node with the most up-to-date log campaign until it wins. PreVote keeps terms from rising and makes
+  /// this unnecessary.
   private func electionIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard cluster.leader == nil, !cluster.settings.preVote, isOvertaking || hasStalledTooLong(cluster, settling) else { return nil }
     return Self.mostUpToDateVoter(of: cluster, besides: noNode).map { .campaign($0) }

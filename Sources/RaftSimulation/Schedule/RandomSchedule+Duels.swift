@@ -1,10 +1,11 @@
 import Raft
 
-/// A duel tests quorum intersection. A value is committed by a minimal quorum, then a node that lacks it is elected by another minimal
-/// quorum, preferring voters that also lack it. In the correct protocol the two quorums share a node that has the value. With a rule
-/// disabled they may not overlap, or that node's copy may be ignored.
+/// Tests quorum intersection with a pattern called a duel. A minimal quorum commits a value. Then another minimal quorum, chosen from nodes
+/// that lack the value where possible, elects a node that also lacks it. In the correct protocol the two quorums share a node that has the
+/// value. With a rule disabled they may not overlap, or that node's copy may be ignored.
 extension RandomSchedule {
-  /// Runs a duel between the leader and a rival. Returns nil if there is no leader or no possible rival, or if the schedule has failed.
+  /// Commits a value with a minimal quorum, then tries to elect a rival that lacks it. Returns the next input, or nil if there is no
+  /// leader, there is no possible rival, or the schedule has failed.
   mutating func duel() -> Input? {
     guard let leader = cluster.leader, isAlive(leader) else { return nil }
     if swarm.member > 0 && happens(.isMemberChangedFirst, 300) {
@@ -36,7 +37,7 @@ extension RandomSchedule {
   private mutating func commitWithMinimalQuorum(_ input: Input, with leader: NodeID) {
     let frontier = frontier(of: leader)
     add(input)
-    // Whether the leader's own writes complete during the exchange.
+    // Choose at random whether the leader's own disk writes complete while these messages are delivered.
     let writes = happens(.isLeaderDurable, 700)
     if writes { persistAll(of: leader) }
     let nodes = liveNodesLaggingFirst(.committingOrder).filter { $0 != leader }
@@ -57,7 +58,7 @@ extension RandomSchedule {
     add(.campaign(rival))
     persistAll(of: rival)
     let voters = liveNodesLaggingFirst(.votingOrder).filter { $0 != rival }
-    // A second round is needed after a pre-vote.
+    // With PreVote, the first round delivers only the pre-vote, so the real vote needs a second round.
     for _ in 0..<Self.rounds {
       for voter in voters where !leads(rival) {
         deliverAll(nil, from: rival, to: voter)
@@ -66,7 +67,7 @@ extension RandomSchedule {
     }
   }
 
-  /// The number of round trips per node. The first may be used up by log catch-up or a pre-vote.
+  /// The number of message round trips with each node. Two are needed because log catch-up or a pre-vote may use up the first.
   private static let rounds = 2
 
   /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.
@@ -93,7 +94,7 @@ extension RandomSchedule {
     return replica.log.lastIndex >= index || replica.slots.entry(at: index) != nil
   }
 
-  /// Picks a rival, usually one that lacks the last committed entry.
+  /// Picks a node to campaign against the leader, usually one that lacks the last committed entry.
   private func rival(of leader: NodeID) -> NodeID? {
     let others = liveNodesLaggingFirst(.rivalOrder).filter { $0 != leader }
     return others.isEmpty ? nil : happens(.isRivalLeastUpToDate, 800) ? others[0] : any(others, .anyRival)

@@ -26,7 +26,7 @@ extension RandomSchedule {
     return delivery()
   }
 
-  /// The number of events in a phase.
+  /// The number of events in each phase of a schedule. A phase can be free of faults, or can delay certain kinds of message.
   private static let phaseLength: UInt64 = 50
 
   private var phase: UInt64 { ordinal / Self.phaseLength }
@@ -65,15 +65,16 @@ extension RandomSchedule {
 
   package var ordinal: UInt64 { UInt64(inputs.count) }
 
-  /// Returns a random number in `0..<bound`, keyed by the current event, the purpose and optionally a node or message (`element`).
+  /// Returns a random number in `0..<bound`. It is determined by the event number, `draw` and `element`, which is an optional node ID or
+  /// message number.
   func drawn(_ draw: EventDraw, below bound: UInt64, of element: UInt64 = 0) -> UInt64 {
     randomness.draw(.target, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// Returns a random element, keyed like ``drawn(_:below:of:)``.
+  /// Returns a random element of `elements`, determined by the event number and `draw`.
   func any<Element>(_ elements: [Element], _ draw: EventDraw) -> Element { elements[Int(drawn(draw, below: UInt64(elements.count)))] }
 
-  /// Returns true with a probability of `permille` / 1000, keyed like ``drawn(_:below:of:)``.
+  /// Returns true with a probability of `permille` / 1000. The result is determined by the event number, `draw` and `element`.
   func happens(_ draw: EventDraw, _ permille: UInt64, of element: UInt64 = 0) -> Bool { drawn(draw, below: 1000, of: element) < permille }
 
   private func anyLive(_ draw: EventDraw = .node) -> NodeID? {
@@ -114,8 +115,8 @@ extension RandomSchedule {
     return .crash(victim, any(CrashPoint.allCases, .crashPoint))
   }
 
-  /// Forces an election right after a fast commit, before most nodes know of it. The leader either is partitioned or crashes, usually
-  /// losing its in-flight messages.
+  /// Forces an election right after a fast commit, before most nodes know of the commit. The leader is either partitioned or crashed. After
+  /// a crash, its in-flight messages are usually dropped.
   private mutating func electionAfterFastCommit() -> Input? {
     guard happens(.isElectionAfterFastCommit, swarm.electionAfterFastCommit), let leader = cluster.leader
     else {
@@ -139,7 +140,7 @@ extension RandomSchedule {
     return failure == nil ? .campaign(candidate) : nil
   }
 
-  /// Returns a read, usually at the newly elected leader.
+  /// Sometimes returns a read request to follow an election. The read usually goes to the new leader.
   private func readAfterElection() -> Input? {
     guard happens(.isReadAfterElection, swarm.readAfterElection), let leader = cluster.leader else {
       return nil
@@ -148,7 +149,7 @@ extension RandomSchedule {
     return .read(node: isElsewhere ? anyLive(.otherReader) ?? leader : leader, key: key())
   }
 
-  /// Completes a write at a random node, often skipping the node with the slowest disk.
+  /// Returns an input that completes a disk write at a random node. The node with the slowest disk is often skipped.
   private func persist() -> Input? {
     let laggard = cluster.nodes[Int(randomness.draw(.slowestDisk, ordinal: 0, below: UInt64(cluster.nodes.count)))].id
     let passesOver = !isCalm && happens(.isSlowestDiskSkipped, swarm.laggard)
@@ -220,10 +221,11 @@ extension RandomSchedule {
     return links.isEmpty ? nil : .cut(links.sorted())
   }
 
-  /// With this many messages in flight, stalled kinds are delivered normally so that they cannot pile up without bound.
+  /// Once this many messages are in flight, the schedule stops delaying any kind of message, so that they cannot pile up without bound.
   private static let patienceMax = 100
 
-  /// Delivers the next message or a random one, usually skipping stalled kinds. Ticks all clocks if nothing is deliverable.
+  /// Returns an input that delivers the next message or a random one, usually skipping the kinds that this phase delays. If no message is
+  /// deliverable, the input ticks all clocks.
   private mutating func delivery() -> Input {
     let isReordered = !isCalm && happens(.isReordered, swarm.reorder)
     let isPatient =
@@ -251,7 +253,7 @@ extension RandomSchedule {
 private struct WeightedChoice {
   var rest: UInt64
 
-  /// Returns whether the number falls in the next range of width `share`.
+  /// Returns whether the random number selects the next option, which has a weight of `share`.
   mutating func selects(_ share: UInt64) -> Bool {
     if rest < share { return true }
     rest -= share

@@ -27,7 +27,7 @@ extension RandomSchedule {
   }
 
   /// Elects a follower whose own proposal reached no other node, isolates it while it accepts more proposals, then elects another leader.
-  /// The first proposal loses its index, and a long log suffix is truncated and moved to slots (rules R7, L1, L5).
+  /// As a result, another value takes the first proposal's index, and a long log suffix is truncated and moved to slots (rules R7, L1, L5).
   mutating func isolatedLeader() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }
@@ -86,7 +86,7 @@ extension RandomSchedule {
     exchange(.append) { $0.from == node }
   }
 
-  /// Crashes a node that sent a promise in the last event, and usually restarts it immediately.
+  /// Crashes a node that sent a vote, vote request or acknowledgement in the last event, and usually restarts it immediately.
   mutating func crashAfterPromise() -> Input? {
     let event = cluster.eventCount
     let promises = cluster.network.messages.filter { $0.sentByEvent == event && $0.message.kind.isPromise && isAlive($0.message.from) }
@@ -98,7 +98,8 @@ extension RandomSchedule {
     return failure == nil ? .restart(node) : nil
   }
 
-  /// Delivers most of the matching deliverable messages and completes the writes of each receiver except `spared`.
+  /// Delivers each in-flight message that has this kind and satisfies `matches`, with a probability of 80%. Then completes the receiver's
+  /// disk writes, unless the receiver is `spared`.
   private mutating func exchange(_ kind: MessageKind, sparing spared: NodeID = noNode, where matches: (Message) -> Bool) {
     for item in cluster.network.messages where item.message.kind == kind && matches(item.message) {
       guard failure == nil, cluster.network.status(of: item) == .inFlight, happens(.isExchanged, 800, of: UInt64(item.number)) else {

@@ -9,21 +9,21 @@ public struct RandomSchedule: Sendable {
   public internal(set) var coverage = Coverage()
   /// The failure that ended the schedule, if any.
   public private(set) var failure: ScheduleFailure?
-  /// The mix of faults chosen by the seed.
+  /// The kinds and rates of faults to inject, as determined by the seed.
   public let swarm: Swarm
 
   package let randomness: Randomness
   var valueCount = 0
-  /// Performs the manual interventions that the protocol needs.
+  /// The simulated human operator, who intervenes when the cluster cannot recover on its own.
   private var supervisor = Operator()
   private var patience: SlotDeadlineChecker
   /// Whether the last event was a fast commit, or a non-leader applying one.
   var isFastCommitNews = false
-  /// Whether the last event produced a guard outcome not seen before in this schedule.
+  /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
   var hasNews = false
   /// The checkers whose violations are ignored, so that their downstream effects can be observed.
   private let passedOver: [String]
-  /// The event at which the burst of reads after the latest election ends.
+  /// Reads are more frequent after an election. This is the event number at which that period ends.
   var readAfterElectionEnd = 0
 
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
@@ -99,7 +99,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Interventions may come back to back, but more than one per node would mean that they are having no effect.
+      // Allow several interventions in a row, but at most one per node. More would mean that they are having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

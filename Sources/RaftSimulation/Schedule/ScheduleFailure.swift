@@ -9,11 +9,11 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   /// A value proposed after all faults were removed was not committed everywhere.
   case unresolved(value: String)
 
-  /// A leader had a slot or a vote for an index for this many ticks without deciding it (rule L3).
+  /// A leader held a slot or a fast vote for an index for `ticks` ticks without choosing its value (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
-  /// A proposer reported that its proposal won or lost an index, and the commit history disagrees (rules L1, E3).
+  /// A proposer reported that its proposal was or was not committed at an index, and the commit history disagrees (rules L1, E3).
   case wrongOutcome(node: NodeID, index: LogIndex)
-  /// Classic Raft committed the value, but under the same faults the fast track had no outcome for it an election timeout later.
+  /// Classic Raft committed the value. Under the same faults, the fast proposal still had no outcome an election timeout later.
   case stalled(value: String)
 
   public var description: String {

@@ -1,30 +1,31 @@
-/// The random choices made once per seed or once per phase, used as the subject of ``DrawPurpose/swarm``.
+/// Identifies each random choice that is made once per seed or once per phase of a schedule. Passed as the subject of
+/// ``DrawPurpose/swarm``.
 ///
-/// The raw values are part of each draw's key, so changing one changes the schedule of every seed.
+/// The raw values are inputs to the random number generator, so changing one changes the schedule of every seed.
 enum SeedDraw: UInt64 {
-  /// The rate of each fault and action.
+  /// How often each kind of fault and action occurs.
   case disturbances = 0
-  /// The cluster settings.
+  /// The values of the cluster settings.
   case settings = 1
-  /// Whether a phase is free of faults.
+  /// Whether a given phase of the schedule is free of faults.
   case calm = 3
-  /// The node with the fast clock.
+  /// Which node has a fast clock throughout the run.
   case fastestClock = 4
-  /// The node with the slowest disk.
+  /// Which node has the slowest disk throughout the run.
   case slowestDisk = 5
-  /// The nodes' size limits and timeouts.
+  /// The values of the nodes' size limits and timeouts.
   case limits = 6
-  /// Whether a message kind is delayed in a phase. The kind's raw value is added to this one.
+  /// Whether a message kind is delayed during a given phase of the schedule. The kind's raw value is added to this case's raw value.
   case stalledKind = 1000
 }
 
 extension Randomness {
-  /// Returns a random number in `0..<bound` for the seed's `ordinal`-th phase or choice.
+  /// Returns a random number in `0..<bound` for a per-seed choice. `ordinal` is the number of the phase or of the setting being chosen.
   func draw(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// Returns true with a probability of `permille` / 1000 for the seed's `ordinal`-th phase or choice.
+  /// Returns true with a probability of `permille` / 1000. `ordinal` is the number of the phase or of the setting being chosen.
   func happens(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
     self.draw(draw, of: element, ordinal: ordinal, below: 1000) < permille
   }

@@ -1,4 +1,4 @@
-/// The randomized cluster settings, used as the ordinals of ``SeedDraw/settings``.
+/// Identifies each cluster setting that a random schedule chooses. The raw value is passed as the ordinal of ``SeedDraw/settings``.
 enum SettingDraw: UInt64 {
   case nodeCount = 0
   case preVote = 1

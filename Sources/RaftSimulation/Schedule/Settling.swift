@@ -14,21 +14,22 @@ package struct Settling: Sendable {
     case end(End)
   }
 
-  /// The maximum number of election timeouts without progress.
+  /// The number of election timeouts without progress after which the cluster is considered stuck.
   ///
   /// Raft makes long leaderless periods unlikely but does not rule them out. Every vote request with a higher term restarts the receiver's
   /// randomized timeout (etcd/raft's `becomeFollower`), even if the candidate cannot win. The worst case is four nodes with four different
-  /// logs: only two of them can get three votes, and 54% of rounds fail, counting ties. A round lasts 10 to 19 ticks, 11.4 on average. One
-  /// such wait in 500 exceeds 12 timeouts, but at most one in 10¹¹ exceeds 64, or about 55 rounds. The tests measure this.
+  /// logs: only two of them can get three votes, and 54% of election rounds fail, counting ties. A round lasts 10 to 19 ticks, 11.4 on
+  /// average. One such leaderless period in 500 exceeds 12 timeouts, but at most one in 10¹¹ exceeds 64 timeouts, which is about 55 rounds.
+  /// The tests measure this.
   package static let timeoutsWithoutProgressMax = 64
 
   /// The number of deliveries between progress checks.
   private static let deliveriesBetweenLooks = 512
-  /// Detects message loops. Between two ticks, this many deliveries without progress are allowed, plus four per in-flight message. The
-  /// allowance scales because retransmitting proposals on every tick can leave about 20,000 messages in flight when the faults end.
+  /// The number of deliveries without progress allowed between two ticks before a message loop is assumed. Four more are allowed for each
+  /// in-flight message, because retransmitting proposals on every tick can leave about 20,000 messages in flight when the faults end.
   private static let idleDeliveriesMax = 2048
 
-  /// The maximum total number of election timeouts. Leaders that keep replacing each other make progress but never settle.
+  /// The total number of election timeouts allowed, even with progress. Leaders that keep replacing each other commit but never settle.
   private static let timeoutsMax = 10 * timeoutsWithoutProgressMax
 
   var ticksWithoutProgress: Int { ticks }

@@ -1,7 +1,7 @@
 import Raft
 
-/// Checks that no index stays undecided at a leader for longer than rule L3 allows. This needs its own check because a cluster that decides
-/// late still makes progress.
+/// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check would
+/// miss this, because a cluster that decides late still makes progress.
 package struct SlotDeadlineChecker: Sendable {
   /// The number of ticks for which a leader has had a slot or a vote at each undecided index.
   private struct Watch: Sendable {
@@ -22,7 +22,8 @@ package struct SlotDeadlineChecker: Sendable {
   /// - Returns: A failure if an index is overdue.
   package mutating func observe(_ record: EventRecord, in cluster: Cluster) -> ScheduleFailure? {
     guard case .tick(let ticked) = record.input else { return nil }
-    // The uncommitted size limit can legitimately block decisions, and only the Raft core knows when it does.
+    // The limit on uncommitted bytes can legitimately delay a decision, and only the Raft core knows when. Skip the check if that limit is
+    // set.
     guard cluster.settings.fastPath, cluster.settings.limits.uncommittedBytesMax == 0 else { return nil }
     for position in cluster.nodes.indices {
       let id = cluster.nodes[position].id
@@ -33,13 +34,14 @@ package struct SlotDeadlineChecker: Sendable {
     return nil
   }
 
-  /// Counts one tick of a node. If it is the leader, returns its oldest undecided index, if any.
+  /// Advances the age of the node's undecided indexes by one tick. Returns the oldest one, or nil if there is none or the node is not the
+  /// leader.
   private mutating func observe(_ id: NodeID, _ raft: RunningNode?) -> (index: LogIndex, ticks: Int)? {
     guard raft?.role == .leader, let replica = raft?.replica, replica.haltReason == nil, let leadership = replica.leadership else {
       watches[id] = nil
       return nil
     }
-    // A leader decides nothing during a leadership transfer.
+    // A leader chooses no values during a leadership transfer, so that time does not count.
     if leadership.transferee != noNode { return nil }
     var watch = watches[id] ?? Watch(term: replica.term)
     if watch.term != replica.term { watch = Watch(term: replica.term) }

@@ -1,22 +1,22 @@
-/// A situation that random schedules should sometimes reach. Checkers assert what must always hold, while these show that the schedules
-/// reached states in which it could have failed.
+/// A situation that random schedules should reach at least sometimes. The safety checkers assert what must always hold, and counting these
+/// situations shows that the schedules reached states in which a check could have failed.
 public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   // Commits.
   /// An index was committed by a fast quorum of votes (rule R5).
   case fastCommit
   /// An index was committed by a classic quorum of acknowledgements (rule R6).
   case classicCommit
-  /// An index decided by fast votes was first committed on the classic track.
+  /// The leader chose an index's value from fast votes, but the index was first committed on the classic track.
   case fallback
-  /// The leader decided an index on its own after a timeout (rule L3).
+  /// The leader chose an index's value without a quorum of votes, after a timeout (rule L3).
   case overdueDecision
   /// A slot was filled while the preceding one was empty.
   case gap
   /// A proposal's slot was already taken by another proposal (rule R2).
   case contention
-  /// A proposal that lost its index was retried at another index (rule L1).
+  /// A proposal was retried at a new index because another value took its original index (rule L1).
   case reproposal
-  /// A proposal was rejected or used the classic track because the window was full (rule L5).
+  /// A fast proposal was rejected, or used the classic track, because too many fast proposals were outstanding (rule L5).
   case windowFull
   /// The leader dropped a proposal because of the uncommitted size limit.
   case uncommittedFull
@@ -43,7 +43,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case recoveryByPlurality
   /// A leader-approved entry truncated by a conflict was moved to a slot (rule R7).
   case demotion
-  /// A rival was elected by a minimal quorum right after a commit by a minimal quorum.
+  /// A minimal quorum committed a value, and right afterwards another minimal quorum elected a different leader.
   case duel
   // Crashes and disks.
   /// A node crashed between two events.
@@ -62,7 +62,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case messageAcrossLives
   /// A node was granted a vote that it had requested before restarting.
   case grantAcrossLives
-  /// An application was paused.
+  /// A node's application was paused, so that committed entries waited to be applied.
   case heldApplication
   /// A node restored a snapshot from its leader.
   case snapshotRestored
@@ -81,12 +81,12 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case oneWayCut
   /// The network was partitioned.
   case partition
-  /// One node's clock ticked without the others.
+  /// One node's clock ticked while the other clocks did not.
   case clockSkew
   // Membership.
   /// A membership change was applied.
   case confChange
-  /// A membership change was applied while some node had filled slots.
+  /// A membership change was applied while some node held self-approved entries in its slots.
   case confChangeBesideFastTrack
   /// A joint configuration was entered (Raft thesis, section 4.3).
   case jointConfiguration
@@ -106,7 +106,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   /// A client request appeared in the log more than once and was applied only once.
   case duplicateRequest
 
-  /// A short description for reports.
+  /// A short description of the situation, for coverage reports.
   public var name: String {
     switch self {
     case .fastCommit: "fast commits"

@@ -1,5 +1,5 @@
-/// The mix of faults and actions in a random schedule, as rates per 1000 events unless noted. Each seed picks its own subset, because a
-/// schedule that uses everything at once rarely explores anything deeply (Groce et al., Swarm Testing, 2012).
+/// The mix of faults and actions in a random schedule. Rates are per 1000 events unless noted. Each seed enables a different subset,
+/// because a schedule that uses every fault at once rarely explores any of them deeply (Groce et al., Swarm Testing, 2012).
 public struct Swarm: Hashable, Sendable {
   /// The rate of message loss.
   public var drop: UInt64
@@ -36,14 +36,15 @@ public struct Swarm: Hashable, Sendable {
   /// The rate at which new fast proposals are suspended or re-enabled.
   public var fast: UInt64
 
-  /// The chance per 1000 that a message kind is delayed in a phase with faults. Votes that arrive long before the append for the same index
-  /// exercise the differences between the two tracks.
+  /// The chance, out of 1000, that a message kind is delayed throughout a phase of the schedule that has faults. This lets fast votes
+  /// arrive long before the append for the same index, which exercises the differences between the two tracks.
   public var stall: UInt64
-  /// How many phases per 1000 have in-order delivery and no faults, so that the cluster builds up state for later faults to disturb.
+  /// The chance, out of 1000, that a phase of the schedule has in-order delivery and no faults. Such phases let the cluster build up state
+  /// for later faults to disturb.
   public var calm: UInt64
 
-  /// How many fast commits per 1000 are followed immediately by a leader crash or partition and an election, before other nodes learn of
-  /// the commit.
+  /// The chance, out of 1000, that a fast commit is immediately followed by a leader crash or partition and a new election, before other
+  /// nodes learn of the commit.
   public var electionAfterFastCommit: UInt64
 
   /// The rate of reads right after an election. Only a read reveals whether a new leader already knows what its predecessor committed.
@@ -51,7 +52,7 @@ public struct Swarm: Hashable, Sendable {
 
   /// The rate at which writes to slow disks complete.
   public var persist: UInt64
-  /// How many write completions per 1000 skip the node with the slowest disk.
+  /// The chance, out of 1000, that the node with the slowest disk is skipped when the schedule picks a write to complete.
   public var laggard: UInt64
   /// The rate at which an application is paused or resumed. Applies only with slow disks.
   public var lag: UInt64
@@ -61,19 +62,19 @@ public struct Swarm: Hashable, Sendable {
   public var campaignAcrossRestart: UInt64
   /// The rate at which a node is elected, accepts proposals while isolated and is then replaced.
   public var isolatedLeader: UInt64
-  /// How many events per 1000 in which a node sends a promise are followed immediately by a crash of that node.
+  /// The chance, out of 1000, that a node crashes immediately after it sends a vote, a vote request or an acknowledgement.
   public var crashAfterPromise: UInt64
-  /// The rate of duels, in which a minimal quorum commits a value and another minimal quorum elects a node that lacks it.
+  /// The rate of quorum intersection tests, in which a minimal quorum commits a value and another elects a node that lacks it.
   public var duel: UInt64
-  /// How many events per 1000 with a previously unseen guard outcome are followed immediately by a duel. This steers the schedule toward
-  /// rare states.
+  /// The chance, out of 1000, that a quorum intersection test (see ``duel``) immediately follows an event with a previously unseen
+  /// ``GuardOutcome``. This steers the schedule toward rare states.
   public var duelAfterRareState: UInt64
   /// The rate at which a single node is added, promoted, demoted or removed.
   public var member: UInt64
   /// The rate of changes to several members at once.
   public var reconfigure: UInt64
 
-  /// Keys for the random draws. Add new keys at the end so that existing seeds keep their values.
+  /// Identifies the random number drawn for each rate. Add new cases at the end so that existing seeds keep their values.
   private enum DrawKey: UInt64 {
     case drop = 1
     case duplicate, reorder, cut, partition, crash, propose, contend, read, campaign, transfer, compact, tick, skew, fast, stall, calm,
@@ -82,7 +83,7 @@ public struct Swarm: Hashable, Sendable {
       isolatedLeader, duel, duelAfterRareState
   }
 
-  /// Picks a random mix.
+  /// Chooses at random which faults and actions are enabled, and at what rates.
   public init(randomness: Randomness) {
     /// Returns 0 for half of all seeds, and a rate from 1 to `most` for the rest.
     func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {

@@ -3,7 +3,7 @@ import Raft
 /// The configuration of a simulated cluster, fixed for the whole run.
 public struct ClusterSettings: Hashable, Sendable {
   public static let nodeCountMax = 9
-  /// The highest ID that a recorded node may have. Simulated nodes are numbered up to ``nodeCountMax``.
+  /// The highest ID that a node from a recording may have. Simulated nodes are numbered only up to ``nodeCountMax``.
   package static let nodeIDMax: NodeID = 999
 
   /// The initial number of voters, from 1 to ``nodeCountMax``.
@@ -25,8 +25,8 @@ public struct ClusterSettings: Hashable, Sendable {
   public var latencyMicroseconds: UInt64 = 10_000
   /// The maximum random latency added to the minimum, per link and per message combined.
   public var jitterMicroseconds: UInt64 = 4_000
-  /// The minimum latency in microseconds by sender and receiver, starting at S1. Overrides `latencyMicroseconds` unless empty. Not saved in
-  /// scenario files.
+  /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
+  /// `latencyMicroseconds`. Scenario files do not store it.
   package var latencyMatrix: [[UInt64]] = []
   /// Protocol rules that are disabled to show why they are needed.
   public var mutants: [Mutant] = []
@@ -34,13 +34,13 @@ public struct ClusterSettings: Hashable, Sendable {
   public var learnerCount = 0
   /// The maximum size of the entries in one message, or 0 for one entry per message.
   public var messageBytesMax: UInt64 = 1 << 20
-  /// The remaining size limits and timeouts.
+  /// The nodes' other size limits and timeouts.
   public var limits = NodeLimits()
   /// Whether the application's state and applied index survive a crash. If not, it restarts from the latest snapshot.
   public var isApplicationDurable = true
-  /// Whether the initial members are added with `RawNode.bootstrap`, as committed configuration changes at the start of every log, as in a
-  /// new etcd cluster. This rules out initial learners. If false, the initial configuration is preloaded in storage and the log starts
-  /// empty.
+  /// Whether the initial members are added with `RawNode.bootstrap`, which puts committed configuration changes at the start of every log
+  /// as a new etcd cluster does. This rules out initial learners. If false, the initial configuration is preloaded in storage and the log
+  /// starts empty.
   public var bootstrap = false
   /// Whether writes are queued until an input completes them, while the protocol keeps running (etcd/raft's asynchronous storage writes).
   public var hasSlowDisks = false
@@ -49,11 +49,11 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether a removed or demoted leader keeps leading, without counting itself, until leadership is transferred or it is shut down. This
   /// is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
   public var leadsWhenRemoved = false
-  /// Whether nodes yield to concurrent proposers (`Config.yieldsUnderContention`). The library enables this by default, but the simulation
-  /// does not, so that every proposal demonstrates the fast track.
+  /// Whether nodes fall back to the classic track when proposals collide (`Config.yieldsUnderContention`). The library enables this by
+  /// default, but the simulation does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
-  /// Whether yielding nodes start as if they had already made an uncontended proposal, so that their first proposal takes the fast track.
-  /// Races use this instead of a warm-up. Not saved in scenario files.
+  /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
+  /// proposal. A race between the two tracks uses this instead of a warm-up. Scenario files do not store it.
   package var startsUncontended: Bool = false
   /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
   public var appendsEagerly = false
@@ -67,10 +67,10 @@ public struct ClusterSettings: Hashable, Sendable {
   public var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
   package var recordedIDs: [NodeID] = []
-  /// Whether nodes record their decisions, from which explanations are generated. Soak runs turn this off.
+  /// Whether nodes record their decisions, from which explanations are generated. Soak tests turn this off.
   public var recordsDecisions = true
 
-  /// Creates settings with defaults for everything else.
+  /// Creates settings with the given size, seed and protocol variant. All other settings get their defaults.
   ///
   /// - Precondition: `nodeCount` is from 1 to ``nodeCountMax``.
   public init(nodeCount: Int = 5, seed: UInt64 = 1, fastPath: Bool = true) {

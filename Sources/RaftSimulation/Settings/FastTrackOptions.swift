@@ -2,17 +2,17 @@ import Raft
 
 /// The extensions of the fast track that a search or random schedule enables. All are off by default, which gives the published protocol.
 public struct FastTrackOptions: Hashable, Sendable {
-  /// Every extension, as recommended for production.
+  /// Options with every extension enabled, as recommended for production.
   public static let all: FastTrackOptions = FastTrackOptions(
     appendsEagerly: true, avoidsStalls: true, votesByContentID: true, mergesMessages: true)
 
-  /// See `Config.appendsEagerly`.
+  /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`).
   public var appendsEagerly: Bool
-  /// See `Config.avoidsStalls`.
+  /// Whether nodes work around faults that stall fast proposals (`Config.avoidsStalls`).
   public var avoidsStalls: Bool
-  /// See `Config.votesByContentID`.
+  /// Whether fast votes carry a content ID instead of the payload (`Config.votesByContentID`).
   public var votesByContentID: Bool
-  /// See `Config.mergesMessages`.
+  /// Whether nodes merge the messages of one `Ready` (`Config.mergesMessages`).
   public var mergesMessages: Bool
 
   public init(appendsEagerly: Bool = false, avoidsStalls: Bool = false, votesByContentID: Bool = false, mergesMessages: Bool = false) {
@@ -22,7 +22,7 @@ public struct FastTrackOptions: Hashable, Sendable {
     self.mergesMessages = mergesMessages
   }
 
-  /// Returns these options plus the extensions that the mutants belong to, since such a mutant has no effect without its extension.
+  /// Returns these options with every extension enabled that a rule in `broken` belongs to. Disabling such a rule has no effect otherwise.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),

@@ -1,16 +1,16 @@
 /// Size limits and timeouts shared by all nodes. Each corresponds to a field of the library's `Config` and has the same default.
 public struct NodeLimits: Hashable, Sendable {
-  /// How many indexes past the end of its log a node accepts proposals into slots (`Config.fastWindow`, rule L5).
+  /// How far past the end of its log, in indexes, a node accepts fast proposals (`Config.fastWindow`, rule L5).
   public var fastWindow = 256
   /// The maximum number of unresolved fast proposals per node (`Config.fastProposalsMax`).
   public var fastProposalsMax = 256
   /// How many earlier votes, for the node's lowest slots, are repeated with each fast vote (`Config.fastVoteRepeatsMax`, rule L4).
   public var fastVoteRepeatsMax = 4
-  /// The ticks before the leader decides an undecided slot on its own (`Config.fastDecisionTicks`, rule L3).
+  /// The number of ticks after which a leader chooses an index's value without a quorum of votes (`Config.fastDecisionTicks`, rule L3).
   public var fastDecisionTicks = 2
-  /// The ticks before an unresolved proposal is retransmitted (`Config.fastRetransmitTicks`, rule L1).
+  /// The number of ticks after which a fast proposal with no outcome is retransmitted (`Config.fastRetransmitTicks`, rule L1).
   public var fastRetransmitTicks = 3
-  /// The maximum backoff after a proposal loses its index to another value (`Config.fastBackOffTicksMax`, rule L1).
+  /// The maximum backoff, in ticks, after another value takes a proposal's index (`Config.fastBackOffTicksMax`, rule L1).
   public var fastBackOffTicksMax = 16
   /// The maximum number of in-flight append messages per follower (`Config.inflightMessagesMax`).
   public var inflightMessagesMax = 256

@@ -25,7 +25,7 @@ public struct NodeSetting: Hashable, Sendable {
 }
 
 extension NodeSetting {
-  /// The keyword in the command language.
+  /// The setting's keyword in the command language, such as `prevote`.
   package var word: String { Self.words[Int(name.rawValue)] }
 
   /// The command language keywords, in the order of the `Name` cases.

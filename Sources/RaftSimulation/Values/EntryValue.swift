@@ -4,7 +4,7 @@ import Raft
 public enum EntryValue: Hashable, Sendable {
   /// A leader's empty entry.
   case noop
-  /// An opaque value.
+  /// An opaque value proposed by a simulated client.
   case text(String)
   /// A write to the key-value store.
   case put(KeyValue)
@@ -33,7 +33,7 @@ extension EntryValue {
     }
   }
 
-  /// A short label for the log matrix. It is never empty, and truncation is left to the UI.
+  /// A short label for the value, as shown in the logs pane. It is never empty, and truncation is left to the UI.
   public var tag: String {
     switch self {
     case .noop: "·"
@@ -44,7 +44,7 @@ extension EntryValue {
     }
   }
 
-  /// The label for a log cell. Membership changes are abbreviated to fit: `+6-2` for `+S6,-S2`.
+  /// The label for one entry in the logs pane, where space is tight. Membership changes are abbreviated, so `+S6,-S2` becomes `+6-2`.
   public var cellTag: String {
     if case .membership(let words) = self { words.filter { $0 != "S" && $0 != "," } } else { tag }
   }
@@ -59,7 +59,7 @@ extension EntryValue {
     }
   }
 
-  /// Like ``quoted``, for when only the ``tag`` is known.
+  /// Quotes a value for use in a sentence, as ``quoted`` does, given only its ``tag``.
   public static func quoted(tag: String) -> String { tag == noop.tag ? noop.quoted : "‘\(tag)’" }
 
   /// Formats a single membership change for use in a sentence: `+S4`, `‘S3 as a learner’`.
@@ -71,7 +71,7 @@ extension EntryValue {
     }
   }
 
-  /// Real nodes store values of megabytes, which would take too long to decode for every frame.
+  /// The number of payload bytes shown in a label. Real nodes can store megabyte values, which are too slow to decode on every redraw.
   private static let tagByteCountMax: Int = 1024
 
   /// Returns the bytes as text if they are printable, otherwise in hexadecimal.
@@ -102,8 +102,8 @@ extension EntryValue {
     return isText ? String(text.map { $0 == "\n" || $0 == "\t" ? " " : $0 }) : nil
   }
 
-  /// Decodes text proposed through RaftServer's `ReplicatedNode`, which adds a 16-byte prefix: a random number and a counter whose upper
-  /// half is always zero.
+  /// Decodes text proposed through RaftServer's `ReplicatedNode`, skipping its 16-byte request ID. The ID is a random number followed by a
+  /// counter, and is recognized by the counter's upper four bytes being zero.
   private static func text(behindLabelIn bytes: [UInt8]) -> String? {
     guard bytes.count > 16, bytes[12..<16].allSatisfy({ $0 == 0 }) else { return nil }
     return text(in: bytes[16...])

@@ -1,8 +1,8 @@
 import Raft
 
-/// A key with locality: nearby keys tend to be used at about the same time.
+/// A key for `PagedDictionary`. Keys that tend to be used at about the same time should be on the same page.
 protocol PageKey: Hashable {
-  /// The page number, which nearby keys share.
+  /// The number of the page that stores this key. Nearby keys share a page.
   var page: UInt64 { get }
 }
 

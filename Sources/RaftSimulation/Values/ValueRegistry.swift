@@ -1,7 +1,7 @@
 import Raft
 
-/// Maps the identifiers in recorded decisions to values. Entries are looked up by content ID or, if they have none, by term and index,
-/// which identify an entry across all leader-approved logs (log matching).
+/// Finds the value of an entry that a recorded decision refers to. Entries are looked up by content ID or, if they have none, by term and
+/// index. By log matching, term and index identify an entry across all leader-approved logs.
 public struct ValueRegistry: Sendable {
   private var byContent = PagedDictionary<ContentID, EntryValue>()
   private var byPosition = PagedDictionary<EntryPosition, EntryValue>()

@@ -1,7 +1,7 @@
 import Raft
 
 extension FastTrackClosedReason {
-  /// Describes why the fast track is closed. "It" in the text is the node being described.
+  /// Why the fast track is closed, as a clause such as `its no-op at 3 is not committed yet`. The pronoun refers to the node.
   package var words: String {
     switch self {
     case .notLeader: "it does not lead"

@@ -21,7 +21,7 @@ package func ordinal(_ number: Int) -> String {
   return "\(number)\(ending)"
 }
 
-/// Formats an index range: `6` or `6–8`.
+/// Formats a range of log indexes as `6–8`, or as `6` if it has only one index.
 package func indexes(_ first: LogIndex, _ last: LogIndex) -> String { first >= last ? "\(first)" : "\(first)–\(last)" }
 
 /// Formats a log position: `5 of term 2`, or `the start of the log` for index 0.

@@ -1,9 +1,10 @@
 /// Escapes text for HTML and SVG.
 ///
-/// Like the other escapers, it works on Unicode scalars. A delimiter next to a combining or prepending mark is part of a larger
-/// `Character`, but a parser still sees the delimiter.
+/// It works on Unicode scalars rather than characters. Swift merges a delimiter such as `<` with an adjacent combining mark into one
+/// `Character`, but an HTML parser still sees the delimiter.
 public enum MarkupText {
-  /// Text for an element's content or a quoted attribute. Scalars that are unsafe to print become U+FFFD, except tab and line feed.
+  /// Escapes text for use as an element's content or a quoted attribute value. Scalars that are unsafe to print become U+FFFD, except for
+  /// tab and line feed.
   public static func escaped(_ text: String) -> String {
     var result: String = ""
     for scalar in text.unicodeScalars {

@@ -1,4 +1,4 @@
-/// SHA-256 (FIPS 180-4). It only hashes the program's own scripts, which does not justify building swift-crypto.
+/// A minimal SHA-256 (FIPS 180-4). It only hashes the inline scripts of exported pages, which does not justify depending on swift-crypto.
 enum SHA256 {
   private static let initial: [UInt32] = [
     0x6A09_E667, 0xBB67_AE85, 0x3C6E_F372, 0xA54F_F53A, 0x510E_527F, 0x9B05_688C, 0x1F83_D9AB, 0x5BE0_CD19,

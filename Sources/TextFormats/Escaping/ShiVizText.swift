@@ -1,12 +1,13 @@
 /// The syntax of a ShiViz log, in which each event is a line of text followed by a line with its host and vector clock.
 public enum ShiVizText {
-  /// ShiViz reads the first line of an uploaded file as the pattern of an event, and the second as the delimiter between executions.
+  /// The two header lines of a log file. ShiViz reads the first as the regex for an event, and the second as the delimiter between
+  /// executions.
   public static let header: String = #"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"# + "\n\n"
 
-  /// An event's text on one line. ShiViz has no escapes, so line breaks become spaces and other unsafe scalars become U+FFFD.
+  /// Returns an event's text on one line. ShiViz has no escapes, so line breaks become spaces and other unsafe scalars become U+FFFD.
   public static func escaped(_ text: String) -> String {
     var scalars: [Unicode.Scalar] = text.unicodeScalars.map { $0.properties.isWhitespace ? " " : $0.isUnsafeToPrint ? "\u{FFFD}" : $0 }
-    // A line of the form "word {" would be read as a host and its clock.
+    // ShiViz would read a line of the form "word {" as a host and its clock. A second space prevents that.
     if let space = scalars.firstIndex(of: " "), scalars.dropFirst(space + 1).first == "{" { scalars.insert(" ", at: space) }
     return String(String.UnicodeScalarView(scalars))
   }

@@ -1,4 +1,4 @@
-/// Matches keywords as people type them, and suggests corrections. Never apply it to a user's values.
+/// Matches keywords leniently, ignoring case and punctuation variants, and suggests corrections for typos. Never use it on user values.
 package enum Keyword {
   /// Lowercases a word, replaces typographic dashes, arrows and full-width forms by ASCII, and drops invisible characters.
   package static func folded(_ word: String) -> String {
@@ -17,18 +17,19 @@ package enum Keyword {
     return String(result)
   }
 
-  /// The folded word without hyphens and underscores, so that `Pre-Vote`, `pre_vote` and `prevote` are equal.
+  /// Normalizes a word with `folded` and removes hyphens and underscores, so that `Pre-Vote`, `pre_vote` and `prevote` compare equal.
   package static func key(_ word: String) -> String {
     String(String.UnicodeScalarView(folded(word).unicodeScalars.filter { $0 != "-" && $0 != "_" }))
   }
 
-  /// The candidate that is another spelling of `word`.
+  /// Returns the candidate that equals `word` apart from case, hyphens and underscores, if there is one.
   package static func match(_ word: String, in candidates: [String]) -> String? {
     let wanted: String = key(word)
     return candidates.contains(word) ? word : candidates.first { key($0) == wanted }
   }
 
-  /// The candidate that `word` is most likely a typo or an abbreviation of. In a tie, one that starts with `word` wins, and then the first.
+  /// Returns the candidate that the user most likely meant by a mistyped or abbreviated `word`. Ties go to a candidate that starts with
+  /// `word`, and then to the earliest candidate.
   package static func suggestion(for word: String, in candidates: [String]) -> String? {
     guard word.utf8.count <= 100 else { return nil }
     let typed: [Unicode.Scalar] = Array(key(word).unicodeScalars)
@@ -41,7 +42,8 @@ package enum Keyword {
     return best.candidate ?? (typed.count < 3 ? nil : completions.first)
   }
 
-  /// The second half of an error message: a suggestion if there is one, otherwise `fallback`, otherwise the list of candidates.
+  /// Returns the hint that ends an "unknown keyword" error. It is a "did you mean" suggestion if there is one, otherwise `fallback`,
+  /// otherwise the list of candidates.
   package static func hint(for word: String, in candidates: [String], otherwise fallback: String? = nil) -> String {
     suggestion(for: word, in: candidates).map { "did you mean \"\($0)\"?" }
       ?? fallback ?? "expected one of \(candidates.joined(separator: ", "))"

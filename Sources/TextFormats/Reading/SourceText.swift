@@ -1,10 +1,10 @@
-/// The text reader that scenarios, lessons, themes and the configuration share.
+/// Decodes and splits the text of scenario, lesson, theme and configuration files.
 ///
 /// It works on Unicode scalars, because a `Character` merges a delimiter with an adjacent combining mark.
 package enum SourceText {
   /// Why bytes could not be decoded.
   package struct DecodingError: Error, Hashable, Sendable {
-    /// The line of the first invalid byte, or nil for a binary file.
+    /// The line number of the first invalid byte, or nil for a binary file.
     package let line: Int?
     package let problem: String
   }
@@ -28,7 +28,8 @@ package enum SourceText {
     throw DecodingError(line: line, problem: "not valid UTF-8; save the file as UTF-8")
   }
 
-  /// Whether the bytes are big-endian UTF-16; nil if they are not UTF-16. Without a mark, the text must start with two ASCII characters.
+  /// Returns true for big-endian UTF-16, false for little-endian UTF-16, and nil for anything else. Without a byte order mark, UTF-16 is
+  /// recognized only if the text starts with two ASCII characters.
   private static func utf16ByteOrder(of bytes: [UInt8]) -> Bool? {
     if bytes.starts(with: [0xFF, 0xFE]) { return false }
     if bytes.starts(with: [0xFE, 0xFF]) { return true }
@@ -41,10 +42,10 @@ package enum SourceText {
     text.unicodeScalars.first == "\u{FEFF}" ? String(text.unicodeScalars.dropFirst()) : text
   }
 
-  /// Splits at LF, CRLF and CR, and drops a byte order mark. Text that ends in a line break ends in an empty line.
+  /// Splits text into lines at LF, CRLF and CR, and drops a byte order mark. A trailing line break produces a final empty line.
   ///
-  /// Unicode's other separators, which slides and word processors produce, count only in text that has no ordinary line break between
-  /// its lines. Elsewhere they may be part of a quoted value.
+  /// Unicode's other line separators, which slides and word processors produce, split the text only if it would otherwise be a single line.
+  /// In text with ordinary line breaks, they may be part of a quoted value.
   package static func lines(of text: String) -> [String] {
     let lines: [String] = ordinaryLines(of: text)
     guard lines.dropFirst().allSatisfy(\.isEmpty), lines[0].unicodeScalars.contains(where: isRareLineBreak) else { return lines }
@@ -52,21 +53,21 @@ package enum SourceText {
       + lines.dropFirst()
   }
 
-  /// Splits only at LF, CRLF and CR.
+  /// Splits text into lines at LF, CRLF and CR only, ignoring Unicode's other line separators.
   static func ordinaryLines(of text: String) -> [String] {
     let bytes: [UInt8] = Array(withoutByteOrderMark(text).utf8)
     var lines: [String] = []
     var start: Int = 0
     while let end: Int = bytes[start...].firstIndex(where: { $0 == 0x0A || $0 == 0x0D }) {
       lines.append(String(decoding: bytes[start..<end], as: UTF8.self))
-      // CR CR LF is the result of converting to CRLF twice.
+      // Treat CR CR LF as one line break. It results from converting a file to CRLF twice.
       start = end + (bytes[end...].starts(with: [0x0D, 0x0D, 0x0A]) ? 3 : bytes[end...].starts(with: [0x0D, 0x0A]) ? 2 : 1)
     }
     lines.append(String(decoding: bytes[start...], as: UTF8.self))
     return lines
   }
 
-  /// Vertical tab, form feed, next line, line separator and paragraph separator.
+  /// Returns whether the scalar is an uncommon line break: vertical tab, form feed, next line, line separator or paragraph separator.
   package static func isRareLineBreak(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0x0B, 0x0C, 0x85, 0x2028, 0x2029: true
@@ -78,7 +79,7 @@ package enum SourceText {
     scalar.isASCII ? scalar == " " || (0x09...0x0D).contains(scalar.value) : scalar.properties.isWhitespace
   }
 
-  /// Zero-width characters that come along when text is copied from a web page or a chat.
+  /// Returns whether the scalar is one of the zero-width characters often found in text copied from a web page or a chat.
   package static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0xAD, 0x200B, 0x200E, 0x200F, 0x202A...0x202E, 0x2060, 0x2066...0x2069, 0xFEFF: true
@@ -97,7 +98,7 @@ package enum SourceText {
     return String(scalars[first...last])
   }
 
-  /// Much faster for long text than `String.UnicodeScalarView.init`.
+  /// Creates a string from scalars. For long text this is much faster than `String.UnicodeScalarView.init`.
   package static func string(_ scalars: ArraySlice<Unicode.Scalar>) -> String {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(scalars.count)
@@ -107,7 +108,7 @@ package enum SourceText {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// The text in quotes for an error message: on one line, and cut if it is long.
+  /// Quotes text for an error message, putting it on one line and truncating it to 60 scalars.
   package static func excerpt(_ text: String) -> String {
     let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(61).map { isSpace($0) ? " " : $0 }
     return "\"\(String(String.UnicodeScalarView(scalars.prefix(60))))\(scalars.count > 60 ? "…" : "")\""

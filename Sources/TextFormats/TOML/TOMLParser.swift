@@ -1,11 +1,11 @@
-/// Parses TOML 1.0. It also accepts what is unambiguous in a file that was typed or pasted: any line ending, curly quotes, no-break
-/// spaces, Markdown fences, literals in any letter case, control characters in strings and comments, and an inline table with
-/// several lines or a trailing comma. Keys that are canonically equivalent in Unicode count as the same key.
+/// Parses TOML 1.0. It also accepts common deviations in typed or pasted files, as long as they are unambiguous: any line ending, curly
+/// quotes, no-break spaces, Markdown fences, literals in any letter case, control characters in strings and comments, and inline tables
+/// with several lines or a trailing comma. Keys that are canonically equivalent in Unicode count as the same key.
 package struct TOMLParser {
   private var rest: ArraySlice<Unicode.Scalar>
   private var line: Int = 1
 
-  /// Returns the root table.
+  /// Parses a TOML document and returns its root table.
   package static func parse(_ text: String) throws(TOMLError) -> TOMLValue {
     // In a one-line document, a nonstandard line break could be a line separator or part of a string. Prefer the standard TOML reading,
     // unless a comment would then swallow the following lines.

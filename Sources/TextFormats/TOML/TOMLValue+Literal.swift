@@ -31,13 +31,13 @@ extension TOMLValue.Content {
       && parts.dropFirst().allSatisfy { isDigits(unsigned($0)) }
   }
 
-  /// A leading zero is an error, because it could mean octal.
+  /// Returns whether the text is a decimal integer. Leading zeros are rejected, because they could be meant as octal.
   private static func isDecimal(_ text: Substring) -> Bool {
     let digits: Substring = unsigned(text)
     return isDigits(digits) && (digits == "0" || digits.first != "0")
   }
 
-  /// An underscore must have a digit on each side.
+  /// Returns whether the text consists of digits and underscores, with a digit on each side of every underscore.
   private static func isDigits(_ text: Substring, _ isDigit: (Character) -> Bool = \.isNumber) -> Bool {
     text.split(separator: "_", omittingEmptySubsequences: false).allSatisfy { !$0.isEmpty && $0.allSatisfy(isDigit) }
   }
@@ -55,7 +55,7 @@ extension TOMLValue.Content {
   }
 
   private static func isTime(_ text: Substring, allowsOffset: Bool) -> Bool {
-    // RFC 3339 allows a leap second.
+    // The seconds may be 60, because RFC 3339 allows a leap second.
     guard let time: [Int] = fields(of: text.prefix(8), shapedLike: "00:00:00"), time[0] < 24, time[1] < 60, time[2] <= 60 else {
       return false
     }
@@ -66,7 +66,7 @@ extension TOMLValue.Content {
     return offset[0] < 24 && offset[1] < 60
   }
 
-  /// The numbers in `text`, if it equals `shape` when every digit is replaced by 0.
+  /// Returns the numbers in `text` if it matches `shape`, in which each 0 is a placeholder for any digit, as in `0000-00-00`.
   private static func fields(of text: Substring, shapedLike shape: String) -> [Int]? {
     guard text.lazy.map({ $0.isNumber ? "0" : $0 }).elementsEqual(shape) else { return nil }
     return text.split { !$0.isNumber }.compactMap { Int($0) }

@@ -1,4 +1,4 @@
-/// A parsed TOML value with the line that defines it.
+/// A parsed TOML value, with the number of the line that defines it.
 package struct TOMLValue: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
     case string(String)
@@ -13,13 +13,13 @@ package struct TOMLValue: Hashable, Sendable {
 
   /// How a value was defined, which decides whether a later line may extend it.
   enum Origin: Hashable, Sendable {
-    /// Written after an equals sign. It can't be extended later.
+    /// The value was written after an equals sign, so later lines cannot extend it.
     case literal
-    /// A parent in a header, such as `a` in `[a.b]`.
+    /// The table was created implicitly as a parent in a header, such as `a` in `[a.b]`.
     case implicit
-    /// A `[table]` or a `[[list]]`.
+    /// The value was defined by its own `[table]` or `[[list]]` header.
     case header
-    /// A parent in a dotted key.
+    /// The table was created as a parent in a dotted key, such as `a` in `a.b = 1`.
     case dottedKey
   }
 
@@ -27,7 +27,7 @@ package struct TOMLValue: Hashable, Sendable {
   package var line: Int
   var origin: Origin = .literal
 
-  /// The type as an error message names it.
+  /// The name of the value's type for use in error messages, such as `a string`.
   package var typeName: String {
     switch content {
     case .string: "a string"
@@ -47,13 +47,13 @@ package struct TOMLError: Error, Hashable, Sendable {
 }
 
 extension TOMLValue {
-  /// Walks down `path` in this table, creating missing tables, and calls `body` on the last one.
+  /// Walks down `path` from this table, creating any missing tables, and calls `body` with the table at the end of the path.
   ///
-  /// - Parameter origin: `.implicit` for the path of a header, `.dottedKey` for that of a key.
+  /// - Parameter origin: `.implicit` if the path comes from a table header, or `.dottedKey` if it comes from a dotted key.
   mutating func withTable(
     at path: ArraySlice<String>, as origin: Origin, line: Int, _ body: (inout TOMLValue) throws(TOMLError) -> Void
   ) throws(TOMLError) {
-    // A header continues the last table of a `[[list]]`.
+    // A path that leads through a `[[list]]` refers to the list's last table.
     if case .array(var list) = content {
       content = .boolean(false)
       try list[list.count - 1].withTable(at: path, as: origin, line: line, body)
@@ -80,7 +80,7 @@ extension TOMLValue {
     }
   }
 
-  /// Defines `[key]`, or adds a table to `[[key]]`.
+  /// Handles a table header: `[key]` defines a table, and `[[key]]` appends a table to a list.
   mutating func defineTable(at key: [String], isList: Bool, line: Int) throws(TOMLError) {
     let name: String = key[key.count - 1]
     let empty: TOMLValue = TOMLValue(content: .table([:]), line: line, origin: .header)
@@ -104,8 +104,8 @@ extension TOMLValue {
     }
   }
 
-  /// Moves the members out of the enum while `body` mutates them, as `withTable` does for lists. Otherwise copy-on-write would copy them on
-  /// every insertion.
+  /// Calls `body` with this table's members. They are moved out of the enum for the duration, because copy-on-write would otherwise copy
+  /// them on every insertion.
   private mutating func withMembers(_ body: (inout [String: TOMLValue]) throws(TOMLError) -> Void) throws(TOMLError) {
     guard case .table(var members) = content else { return }
     content = .boolean(false)

@@ -9,7 +9,7 @@ public struct ClientHistory: Sendable {
   /// The pending writes, with their positions in `operations`.
   var waiting: [(request: RequestID, position: Int)] = []
 
-  /// Keys that already have a violation, for which later reads are not checked.
+  /// The keys for which a violation has already been reported. Later reads of these keys are not checked.
   private var brokenKeys: [String] = []
 
   public init() {}
@@ -20,7 +20,7 @@ public struct ClientHistory: Sendable {
     operations.append(ClientOperation(key: key, action: .write(value), invoked: event, answered: nil))
   }
 
-  /// Completes a write once the client's own node has applied it.
+  /// Marks a write as complete. Called when the node that the client is attached to applies the write.
   package mutating func end(_ request: RequestID, event: Int) {
     guard let place = waiting.firstIndex(where: { $0.request == request }) else { return }
     operations[waiting.remove(at: place).position].answered = event

@@ -8,7 +8,7 @@ public struct ClientOperation: Hashable, Sendable {
 
   public var key: String
   public var action: Action
-  /// The event in which the client invoked the operation.
+  /// The number of the event in which the client invoked the operation.
   public var invoked: Int
   /// The event in which the client received the response. If nil, the operation may have taken effect at any time after its invocation, or
   /// never.

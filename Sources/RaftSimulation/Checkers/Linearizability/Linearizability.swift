@@ -7,10 +7,10 @@ public enum Linearizability {
   static let rule = "R15, R16"
   static let claim = "Reads and writes fit one order that respects real time, so no read is stale."
 
-  /// The step limit after which a search gives up. A linearizable history with hundreds of operations takes hundreds of steps.
+  /// The number of search steps after which the check gives up. A linearizable history typically needs about one step per operation.
   public static let stepsMax = 200_000
 
-  /// Checks a history, one key at a time.
+  /// Checks whether a history of client operations is linearizable, one key at a time.
   public static func verdict(of operations: [ClientOperation], stepsMax: Int = stepsMax) -> LinearizabilityVerdict {
     var isUndecided = false
     for key in Set(operations.map(\.key)).sorted() {
@@ -24,9 +24,9 @@ public enum Linearizability {
     return isUndecided ? .undecided : .linearizable
   }
 
-  /// Drops the operations that cannot affect the verdict and bounds unanswered writes. An unanswered write is concurrent with everything
-  /// after it, so many of them would make the search intractable. If its value was never read, it can be dropped. If it was read, the write
-  /// took effect before the first such read completed. Unanswered reads are dropped too.
+  /// Simplifies a history to keep the search tractable, since an unanswered write is concurrent with every later operation. An unanswered
+  /// write is dropped if its value was never read. Otherwise it must have taken effect before the first read of that value completed, which
+  /// bounds its response time. Unanswered reads are dropped too.
   private static func relevant(_ operations: [ClientOperation]) -> [ClientOperation] {
     var firstReads: [String: Int] = [:]
     var writeCounts: [String: Int] = [:]

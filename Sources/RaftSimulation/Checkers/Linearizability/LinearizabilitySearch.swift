@@ -54,7 +54,8 @@ struct LinearizabilitySearch {
     return .linearizable
   }
 
-  /// Linearizes the operation next. Returns false if it reads the wrong value or leads to an already visited state.
+  /// Tries to make the operation the next one in the linearization. Returns false if it reads the wrong value or leads to a state that was
+  /// already visited.
   private mutating func take(_ operation: Int) -> Bool {
     let action = actions[operation]
     guard action.isWrite || action.value == value else { return false }

@@ -1,9 +1,9 @@
 /// The result of a linearizability check.
 public enum LinearizabilityVerdict: Hashable, Sendable {
-  /// Some order of the operations explains every read.
+  /// The operations have a sequential order that is consistent with real time and with the result of every read.
   case linearizable
-  /// No order of the operations explains every read.
+  /// No sequential order of the operations is consistent with both real time and the results of the reads.
   case violated
-  /// The search reached its step limit.
+  /// The search reached its step limit without finding an answer.
   case undecided
 }

@@ -1,12 +1,12 @@
 /// Invocations and responses in time order, as a doubly linked list that supports removing and restoring an operation in constant time
 /// (Lowe, Testing for linearizability, 2017).
 struct OperationList {
-  /// The sentinel before the first element.
+  /// The index of the sentinel node that precedes the first list element.
   static let head = 0
 
-  /// The operation that each element belongs to.
+  /// For each list element, the index of the operation that it belongs to.
   private(set) var operation: [Int] = [-1]
-  /// Whether each element is an invocation rather than a response.
+  /// For each list element, whether it is an invocation rather than a response.
   private(set) var isBeginning: [Bool] = [false]
   private var next: [Int] = []
   private var previous: [Int] = []
@@ -39,7 +39,7 @@ struct OperationList {
 
   func next(after place: Int) -> Int { next[place] }
 
-  /// Returns the element for an operation's invocation.
+  /// Returns the index of the list element that represents an operation's invocation.
   func beginning(of operation: Int) -> Int { beginning[operation] }
 
   /// Removes an operation's invocation and response.
