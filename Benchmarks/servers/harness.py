@@ -25,19 +25,19 @@ def call(port, path, body=None, headers=None, method=None, timeout=10):
     return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=timeout)
 
 
-def client_port(node):
-    return PORT + 100 + node
-
-
 def require_program(program):
     if not shutil.which(program):
         sys.exit(f"{program}: no such program; see Documentation/Performance.md")
 
 
 class Cluster:
-    """Local fastraft-node processes. They and their data are removed when the `with` block ends."""
+    """Local fastraft-node processes. They and their data are removed when the `with` block ends.
 
-    def __init__(self, program, count, parent, options=()):
+    Node N listens at `port` plus N. Clusters that run at the same time need ports that are at least 10 apart.
+    """
+
+    def __init__(self, program, count, parent, options=(), port=PORT):
+        self.port = port
         self.program, self.nodes, self.options = program, list(range(1, count + 1)), list(options)
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="servers-", dir=parent))
         self.processes = {}
@@ -57,18 +57,21 @@ class Cluster:
             process.wait()
         shutil.rmtree(self.directory)
 
+    def client_port(self, node):
+        return self.port + 100 + node
+
     def command(self, node):
-        members = ",".join(f"{other}=127.0.0.1:{PORT + other}" for other in self.nodes)
-        role = ["--members", members] if node in self.nodes else ["--join", f"127.0.0.1:{PORT + node}"]
+        members = ",".join(f"{other}=127.0.0.1:{self.port + other}" for other in self.nodes)
+        role = ["--members", members] if node in self.nodes else ["--join", f"127.0.0.1:{self.port + node}"]
         return [self.program, "--id", str(node), "--data", self.directory / str(node), *role, *self.options]
 
     def start(self, node):
         # The benchmark must never write to a server that it has not started.
-        for port in (PORT + node, client_port(node)):
+        for port in (self.port + node, self.client_port(node)):
             try:
                 socket.create_server(("127.0.0.1", port)).close()
             except OSError:
-                sys.exit(f"port {port} is in use; expected free ports from {PORT} to {PORT + 310}")
+                sys.exit(f"port {port} is in use; expected free ports from {PORT} to {PORT + 340}")
         with open(self.directory / f"{node}.txt", "ab") as log:
             self.processes[node] = subprocess.Popen(self.command(node), stdout=log, stderr=log)
 
@@ -76,7 +79,7 @@ class Cluster:
         return (self.directory / f"{node}.txt").read_text(errors="replace")
 
     def status(self, node):
-        return json.load(call(client_port(node), "/status"))
+        return json.load(call(self.client_port(node), "/status"))
 
     def leads(self, node):
         return self.status(node)["role"] == "leader"
@@ -88,33 +91,33 @@ class Cluster:
             time.sleep(0.1)
         sys.exit(f"no leader was elected:\n{self.log(1)[-2000:]}")
 
-    def order(self, line):
+    def inject(self, line):
         """Sends the fault command `line(node)` to each node. They need --allow-faults."""
         for node in self.nodes:
             token = (self.directory / str(node) / "token").read_text().strip()
-            call(PORT + 300 + node, "/orders", line(node), {"Authorization": f"Bearer {token}"})
+            call(self.port + 300 + node, "/orders", line(node), {"Authorization": f"Bearer {token}"})
 
 
 class Etcd(Cluster):
     def command(self, node):
-        peers, clients = (f"http://127.0.0.1:{port}" for port in (PORT + node, client_port(node)))
-        members = ",".join(f"n{other}=http://127.0.0.1:{PORT + other}" for other in self.nodes)
+        peers, clients = (f"http://127.0.0.1:{port}" for port in (self.port + node, self.client_port(node)))
+        members = ",".join(f"n{other}=http://127.0.0.1:{self.port + other}" for other in self.nodes)
         return [self.program, "--name", f"n{node}", "--data-dir", self.directory / str(node), "--initial-cluster", members,
                 "--listen-peer-urls", peers, "--initial-advertise-peer-urls", peers,
                 "--listen-client-urls", clients, "--advertise-client-urls", clients]
 
     def leads(self, node):
-        status = json.load(call(client_port(node), "/v3/maintenance/status", "{}"))
+        status = json.load(call(self.client_port(node), "/v3/maintenance/status", "{}"))
         return status.get("leader") == status["header"]["member_id"]
 
 
 class Connections:
-    """Keep-alive connections, spread over some nodes, each with at most one request in flight."""
+    """Keep-alive connections, spread over some ports, each with at most one request in flight."""
 
-    def __init__(self, nodes, count):
+    def __init__(self, ports, count):
         # Unlike epoll, select has a timeout finer than a millisecond.
         self.selector = selectors.SelectSelector()
-        self.sockets = [socket.create_connection(("127.0.0.1", client_port(nodes[n % len(nodes)]))) for n in range(count)]
+        self.sockets = [socket.create_connection(("127.0.0.1", ports[n % len(ports)])) for n in range(count)]
         self.idle, self.pending = list(range(count)), {}
         for number, connection in enumerate(self.sockets):
             connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
