@@ -18,8 +18,10 @@
     private var startedAt: Int?
     private var backoff: Backoff = Backoff(1...4)
 
-    /// Whether a sync is pending.
+    /// Whether a write that must be synced is queued or in progress.
     var isBusy: Bool { batches.contains { $0.mustSync } }
+    /// Whether a write that must be synced is in progress.
+    var isSyncing: Bool { startedAt != nil && batches[0].mustSync }
 
     /// Returns `responses` if everything that they depend on is durable already.
     mutating func add(_ write: StorageWrite, mustSync: Bool, responses: [Message], at tick: Int) -> [Message] {

@@ -32,8 +32,9 @@
         return
       }
       if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }
-      if writes.isBusy {
-        // Proposals that arrive during a sync form the next batch.
+      if writes.isSyncing {
+        // Proposals that arrive during a sync form the next batch. They must not wait for an idle disk, because other nodes' proposals can
+        // keep it busy indefinitely.
         proposals.lastRefusal = "the disk is busy"
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"
