@@ -47,6 +47,32 @@ import Testing
     #expect(report.agrees && report.nodes[0].gaps.isEmpty && report.nodes[0].fileCount == 2, "\(report.lines) \(report.problems)")
   }
 
+  @Test("Recording pauses while payloads arrive too fast, and resumes when they slow down") func rateLimit() throws {
+    let (directory, microseconds) = (try TemporaryDirectory(), Atomic<UInt64>(1))
+    var options = RecorderOptions()
+    options.payloadBytesPerSecondMax = 1000
+    options.clock = { microseconds.load(ordering: .relaxed) }
+    let recorder = FlightRecorder(directory: directory.path, options: options)
+    var node = try node()
+    node.record(to: recorder)
+    func run(seconds: Int, bytesPerSecond: Int) throws {
+      for _ in 0..<seconds {
+        microseconds.add(1_000_000, ordering: .relaxed)
+        node.tick()
+        try work(&node, String(repeating: "v", count: bytesPerSecond))
+      }
+    }
+    try run(seconds: 1, bytesPerSecond: 2500)
+    try run(seconds: 20, bytesPerSecond: 900)
+    #expect(recorder.problem == nil)
+    try run(seconds: 20, bytesPerSecond: 1500)
+    #expect(recorder.problem == "recording paused: payloads arrive faster than 1000 bytes per second")
+    try run(seconds: 5, bytesPerSecond: 10)
+    recorder.flush()
+    let report = try MergeReport(checking: [directory.path])
+    #expect(recorder.problem == nil && report.agrees && report.nodes[0].gaps.count == 1, "\(report.lines) \(report.problems)")
+  }
+
   @Test("A write failure is reported without stopping the node, and recording resumes")
   func writeFailure() throws {
     let directory = try TemporaryDirectory()

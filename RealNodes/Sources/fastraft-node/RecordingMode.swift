@@ -14,6 +14,7 @@ enum RecordingMode: String, ExpressibleByArgument, CaseIterable {
     try FileManager.default.createDirectory(atPath: place, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     var options = RecorderOptions()
     options.payloads = self == .hashes ? .hashed : .kept
+    options.payloadBytesPerSecondMax = 8 << 20
     options.report = { FileHandle.standardError.write(Data("node \(node) \($0)\n".utf8)) }
     return FlightRecorder(directory: place, options: options)
   }

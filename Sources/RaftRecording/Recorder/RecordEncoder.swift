@@ -18,6 +18,7 @@ struct RecordEncoder {
   /// Whether the last `Ready` may not have been persisted yet. Cleared by `advance()` or, with asynchronous writes, by the next input.
   private var isReadyOutstanding: Bool = false
 
+  private var rate: PayloadRate?
   private var writer: RecordWriter
   private var inputCount: UInt64 = 0
   private var time: UInt64 = 0
@@ -28,6 +29,7 @@ struct RecordEncoder {
   init(directory: String?, options: RecorderOptions) {
     self.options = options
     file = directory.map { RecordingFileWriter(directory: $0, options: options) }
+    if file != nil, let limit: Int = options.payloadBytesPerSecondMax { rate = PayloadRate(bytesPerSecondMax: limit) }
     writer = RecordWriter(hashesPayloads: options.payloads == .hashed)
     start = options.clock?() ?? FileCalls.microseconds
   }
@@ -65,6 +67,7 @@ struct RecordEncoder {
   /// - Returns: Whether the caller should supply the node's state by calling `begin(with:)`.
   mutating func note(_ input: NodeInput, _ replica: inout Replica) -> Bool {
     inputCount += 1
+    limitRate(input)
     if isRecording { record(input, &replica) }
     switch input {
     case .ready: isReadyOutstanding = true
@@ -72,9 +75,20 @@ struct RecordEncoder {
     default: if replica.config.asyncStorageWrites { isReadyOutstanding = false }
     }
     if file?.isDue(atInput: inputCount, firstIndex: replica.log.storage.firstIndex()) == true { isFileDue = true }
+    if rate?.isExceeded == true { isFileDue = false }
     // Don't capture the state while a `Ready` is outstanding: its write may not be in storage yet, and the replay would miss it.
     asked = !isReadyOutstanding && (isFileDue || !newcomers.isEmpty) ? (isFileDue, !newcomers.isEmpty) : nil
     return asked != nil
+  }
+
+  /// Pauses the file while the payload rate is too high, and starts a new file afterwards.
+  private mutating func limitRate(_ input: NodeInput) {
+    guard var rate else { return }
+    let wasExceeded: Bool = rate.isExceeded
+    rate.count(input, at: now)
+    self.rate = rate
+    if wasExceeded && !rate.isExceeded { isFileDue = true }
+    if rate.isExceeded { file?.pause("payloads arrive faster than \(options.payloadBytesPerSecondMax ?? 0) bytes per second") }
   }
 
   private mutating func record(_ input: NodeInput, _ replica: inout Replica) {

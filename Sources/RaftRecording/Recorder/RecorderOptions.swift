@@ -14,6 +14,9 @@ public struct RecorderOptions: Sendable {
   /// The maximum total size of a node's files, in bytes. The oldest files are deleted first. Each file starts with the node's complete
   /// state, including the contents of its storage, so set this to several times that size.
   public var bytesMax = 256 << 20
+  /// Pauses the files while payloads arrive faster than this many bytes per second, because recording would slow the node down and fill
+  /// ``bytesMax`` within seconds. Bursts of up to three seconds' worth are recorded. Nil means no limit.
+  public var payloadBytesPerSecondMax: Int?
   /// How to record the application payloads in proposals, entries and snapshots.
   public var payloads = Payloads.kept
   /// Returns the wall-clock time in microseconds since the Unix epoch. If nil, the system clock is used. When recordings are merged,

@@ -67,6 +67,12 @@ struct RecordingFileWriter {
     if records.bytes.count > Self.bytesHeldMax { flush() }
   }
 
+  /// Like ``stop(_:)``, but writes the buffered records first. Does nothing while a header is being written, to avoid blocking on it.
+  mutating func pause(_ reason: @autoclosure () -> String) {
+    flush()
+    if isRecording && next == nil { stop(reason()) }
+  }
+
   /// Stops recording and reports the reason. The node keeps running.
   mutating func stop(_ reason: String) {
     if next != nil { finishHeader() }

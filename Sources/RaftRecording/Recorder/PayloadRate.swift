@@ -1,0 +1,32 @@
+import Raft
+
+/// Detects that payloads arrive faster than ``RecorderOptions/payloadBytesPerSecondMax``, with a leaky bucket.
+struct PayloadRate {
+  /// The bucket's capacity, in seconds at the maximum rate.
+  private static let burstSeconds: Double = 3
+
+  private let bytesPerSecondMax: Double
+  private var level: Double = 0
+  private var drainedAt: UInt64 = 0
+  /// Becomes true when the bucket overflows, and false again when it is empty.
+  private(set) var isExceeded: Bool = false
+
+  init(bytesPerSecondMax: Int) { self.bytesPerSecondMax = Double(bytesPerSecondMax) }
+
+  /// Counts the payloads in an input. The clock, in microseconds, is read only for inputs with payloads and for ticks.
+  mutating func count(_ input: NodeInput, at now: @autoclosure () -> UInt64) {
+    let byteCount: Int
+    switch input {
+    case .propose(let payloads): byteCount = payloads.reduce(0) { $0 + $1.count }
+    case .step(let message) where !message.entries.isEmpty && !message.kind.isLocal: byteCount = Int(message.entries.payloadSizeInBytes)
+    case .tick: byteCount = 0
+    default: return
+    }
+    let time: UInt64 = now()
+    let seconds: Double = time > drainedAt ? Double(time - drainedAt) / 1e6 : 0
+    let capacity: Double = Self.burstSeconds * bytesPerSecondMax
+    level = min(max(level - seconds * bytesPerSecondMax, 0) + Double(byteCount), capacity)
+    drainedAt = time
+    isExceeded = isExceeded ? level > 0 : level >= capacity
+  }
+}
