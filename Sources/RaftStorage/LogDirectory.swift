@@ -9,7 +9,7 @@ import Raft
 #endif
 
 /// The directory that holds a log. It contains the files `log` and `lock`. A replacement log is written as `log.new`, or as `log.next` if
-/// it is written in the background.
+/// it is written in the background. While the log is split, its first part is `log.previous`.
 ///
 /// All copies of a ``WriteAheadLog`` share one instance, and they never write concurrently.
 final class LogDirectory: @unchecked Sendable {
@@ -20,8 +20,9 @@ final class LogDirectory: @unchecked Sendable {
   private var file: LogFile
   private var version: Int = 1
   private var successor: SuccessorLog?
+  private(set) var previous: PreviousLog
 
-  var byteCount: Int { file.byteCount }
+  var byteCount: Int { file.byteCount + (previous.byteCount ?? 0) }
   var isBroken: Bool { file.breakage != nil }
   var filePath: String { "\(path)/log" }
 
@@ -29,6 +30,7 @@ final class LogDirectory: @unchecked Sendable {
     self.path = path
     self.node = node
     self.calls = calls
+    previous = PreviousLog(directory: path)
     try Self.create(path, mode: 0o700)
     lock = try DirectoryLock(path)
     if access("\(path)/log", F_OK) != 0 {
@@ -45,13 +47,14 @@ final class LogDirectory: @unchecked Sendable {
   func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 
   /// Removes unfinished replacement files and any torn tail, then syncs the log, since the previous process may have died before syncing.
-  func recover(version: Int, byteCount: Int) throws(SystemError) {
-    self.version = version
+  func recover(version: Int, byteCount: Int, previousByteCount: Int?) throws(SystemError) {
+    (self.version, previous.byteCount) = (version, previousByteCount)
     unlink("\(path)/log.new")
     unlink("\(path)/log.next")
     if byteCount < file.byteCount { try file.truncate(to: byteCount) }
     try file.sync()
     try Self.sync(directory: path, calls)
+    if previousByteCount == nil { previous.remove() }
   }
 
   /// Raises the format version in the first line, in place.
@@ -72,8 +75,12 @@ final class LogDirectory: @unchecked Sendable {
   /// Starts a replacement log for the snapshot at `index`. Every record appended from now on is also queued for the replacement.
   func beginSuccessor(for index: LogIndex) -> SuccessorLog {
     abandonSuccessor()
-    let next: SuccessorLog = SuccessorLog(
-      index: index, path: "\(path)/log.next", firstLine: LogFormat.firstLine(of: node, version: version), calls: calls)
+    return makeSuccessor(for: index, isSplit: false)
+  }
+
+  private func makeSuccessor(for index: LogIndex, isSplit: Bool) -> SuccessorLog {
+    let firstLine: [UInt8] = LogFormat.firstLine(of: node, version: isSplit ? 3 : version)
+    let next: SuccessorLog = SuccessorLog(index: index, isSplit: isSplit, path: "\(path)/log.next", firstLine: firstLine, calls: calls)
     successor = next
     return next
   }
@@ -81,14 +88,44 @@ final class LogDirectory: @unchecked Sendable {
   /// Atomically replaces the log by its successor. Returns false if none is ready for the snapshot at `index`.
   func adoptSuccessor(for index: LogIndex) throws(SystemError) -> Bool {
     defer { abandonSuccessor() }
-    guard successor?.index == index, let next: LogFile = try successor?.finish() else { return false }
+    guard let successor, successor.index == index, !successor.isSplit, let next: LogFile = try successor.finish() else { return false }
     try replace { () throws(SystemError) in next }
+    previous.remove()
     return true
   }
 
   private func abandonSuccessor() {
+    if successor?.isSplit == true && previous.byteCount == nil && !isBroken { previous.remove() }
     successor?.abandon()
     successor = nil
+  }
+
+  /// Starts the second part of a split log. Returns nil if the log is already split or cannot be linked.
+  func beginSplit(for index: LogIndex) -> SuccessorLog? {
+    abandonSuccessor()
+    guard !isBroken, previous.byteCount == nil, previous.create(linkingTo: filePath) else { return nil }
+    return makeSuccessor(for: index, isSplit: true)
+  }
+
+  /// Makes the link to the previous file durable, which must happen before the split. Runs on the copying thread.
+  func syncLink() throws(SystemError) { try Self.sync(directory: path, calls) }
+
+  /// Continues the log in the file that ``beginSplit(for:)`` started. Does nothing if that file is not ready.
+  func split(for index: LogIndex) throws(SystemError) {
+    defer { abandonSuccessor() }
+    guard let successor, successor.index == index, successor.isSplit else { return }
+    let byteCount: Int = file.byteCount
+    if file.syncedByteCount < byteCount { try file.sync() }
+    guard let next: LogFile = try successor.finish(adding: .split(previousByteCount: byteCount)) else { return }
+    try replace { () throws(SystemError) in next }
+    (version, previous.byteCount, previous.snapshotIndex) = (3, byteCount, index)
+  }
+
+  /// Saves the snapshot for which the log was split, and deletes the log's first part.
+  func completeSplit(with snapshot: Snapshot) throws(SystemError) {
+    abandonSuccessor()
+    try append(.snapshot(snapshot), mustSync: true)
+    previous.remove()
   }
 
   /// Atomically replaces the log by one that holds `records`.
@@ -97,6 +134,7 @@ final class LogDirectory: @unchecked Sendable {
     try replace { () throws(SystemError) in
       try Self.writeImage(records, after: LogFormat.firstLine(of: node, version: version), in: path, calls)
     }
+    previous.remove()
   }
 
   private func replace(by makeFile: () throws(SystemError) -> LogFile) throws(SystemError) {

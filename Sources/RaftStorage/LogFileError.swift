@@ -15,7 +15,7 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .inUse(let directory): "\(directory): another process has this log open"
-    case .unknownFormat(let file, let line): "\(file):1: expected \"\(LogFormat.opening)1, node …\" or format 2, found \(line)"
+    case .unknownFormat(let file, let line): "\(file):1: expected \"\(LogFormat.opening)1, node …\" or format 2 or 3, found \(line)"
     case .otherNode(let file, let found, let expected): "\(file): expected the log of node \(expected), found that of node \(found)"
     case .damaged(let file, let offset, let reason):
       "\(file): the record at byte \(offset) is damaged (\(reason)); the file was not changed; remove this node and let a new one join"

@@ -9,14 +9,14 @@ import RaftCoding
 /// [payload]                    see LogRecord
 /// ```
 ///
-/// Version 2 adds metadata records. The initial records of a file are called its *image*, and are synced before the file is renamed into
-/// place. Their `synced` field is 0, whereas it is always nonzero in records appended later.
+/// Version 2 adds metadata records, and version 3 split records. The initial records of a file are called its *image*, and are synced before
+/// the file is renamed into place. Their `synced` field is 0, whereas it is always nonzero in records appended later.
 ///
 /// The checksum also covers the record's offset, so a payload that itself contains log records is never mistaken for real ones.
 enum LogFormat {
   static let opening = "fastraft log "
   static let headerByteCount: Int = 20
-  static let versions: ClosedRange<Int> = 1...2
+  static let versions: ClosedRange<Int> = 1...3
 
   static func firstLine(of node: NodeID, version: Int) -> [UInt8] { Array("\(opening)\(version), node \(node)\n".utf8) }
 

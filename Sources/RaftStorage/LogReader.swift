@@ -26,8 +26,14 @@ struct LogReader {
     offset = firstRecordOffset
   }
 
-  /// The next record, or nil at the end of the file or at a torn tail.
-  mutating func next() throws(LogFileError) -> LogRecord? {
+  /// Reads all records up to the end of the file or a torn tail.
+  mutating func remainingRecords() throws(LogFileError) -> [LogRecord] {
+    var records: [LogRecord] = []
+    while let record: LogRecord = try next() { records.append(record) }
+    return records
+  }
+
+  private mutating func next() throws(LogFileError) -> LogRecord? {
     guard let found: (payload: Range<Int>, synced: Int) = bytes.withUnsafeBytes({ LogFormat.read($0, at: offset) }) else {
       if offset == bytes.count || bytes.withUnsafeBytes(isTornTail) { return nil }
       throw .damaged(file: file, offset: offset, reason: "its checksum is wrong")

@@ -8,6 +8,11 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
+  /// Ends the image of a split log. Until a snapshot record follows, the image is incomplete, and ``PreviousLog`` must be read in its place.
+  case split(previousByteCount: Int)
+
+  /// The first byte of an encoded ``split(previousByteCount:)``.
+  private static let splitTag: UInt8 = 0xFF
 
   /// Disables the size limits for decoding, because every record that was written must be readable.
   private static let limits = {
@@ -24,6 +29,8 @@ enum LogRecord {
     case .write(let write): write.encoded(afterZeros: count)
     case .snapshot(let snapshot): snapshot.encoded(afterZeros: count)
     case .metadata(let bytes): [UInt8](repeating: 0, count: count + 1) + bytes
+    case .split(let byteCount):
+      [UInt8](repeating: 0, count: count) + [Self.splitTag] + withUnsafeBytes(of: Int64(byteCount).littleEndian) { Array($0) }
     }
   }
 
@@ -32,9 +39,23 @@ enum LogRecord {
       self = .metadata(Array(bytes.dropFirst()))
       return
     }
+    if bytes.first == Self.splitTag && bytes.count == 9 {
+      let byteCount: Int64 = bytes.withUnsafeBytes { Int64(littleEndian: $0.loadUnaligned(fromByteOffset: 1, as: Int64.self)) }
+      self = .split(previousByteCount: Int(clamping: byteCount))
+      return
+    }
     do throws(CodingError) { self = .write(try StorageWrite(decoding: bytes, limits: Self.limits)) } catch .otherKind {
       self = .snapshot(try Snapshot(decoding: bytes, limits: Self.limits))
     }
+  }
+
+  /// Finds a split that no snapshot record follows, which means that the log still depends on its previous file.
+  static func pendingSplit(in records: [LogRecord]) -> (position: Int, previousByteCount: Int)? {
+    for (position, record) in records.enumerated().reversed() {
+      if case .snapshot = record { return nil }
+      if case .split(let byteCount) = record { return (position, byteCount) }
+    }
+    return nil
   }
 
   /// The records that recreate `state`.

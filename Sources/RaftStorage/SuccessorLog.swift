@@ -16,6 +16,8 @@ final class SuccessorLog: @unchecked Sendable {
 
   /// The index of the snapshot that triggered the compaction.
   let index: LogIndex
+  /// Whether the file will split the log. Its snapshot then has no data yet.
+  let isSplit: Bool
   private let path: String
   private let firstLine: [UInt8]
   private let calls: DiskCalls
@@ -23,8 +25,8 @@ final class SuccessorLog: @unchecked Sendable {
   /// Belongs to the copying thread until `isReady` is set.
   private var file: LogFile?
 
-  init(index: LogIndex, path: String, firstLine: [UInt8], calls: DiskCalls) {
-    (self.index, self.path, self.firstLine, self.calls) = (index, path, firstLine, calls)
+  init(index: LogIndex, isSplit: Bool, path: String, firstLine: [UInt8], calls: DiskCalls) {
+    (self.index, self.isSplit, self.path, self.firstLine, self.calls) = (index, isSplit, path, firstLine, calls)
   }
 
   func follow(_ record: LogRecord) { state.withLock { if !$0.isAbandoned { $0.backlog.append(record) } } }
@@ -51,9 +53,11 @@ final class SuccessorLog: @unchecked Sendable {
 
   /// Copies the remaining records. Runs on the log's thread.
   ///
+  /// - Parameter last: a record to add at the end.
   /// - Returns: the complete and durable file, or nil if ``write(image:)`` has not succeeded.
-  func finish() throws(SystemError) -> LogFile? {
+  func finish(adding last: LogRecord? = nil) throws(SystemError) -> LogFile? {
     guard state.withLock({ $0.isReady }), let file else { return nil }
+    if let last { follow(last) }
     try copyBacklog(to: file)
     return file
   }

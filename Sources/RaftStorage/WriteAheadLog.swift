@@ -11,9 +11,8 @@ import RaftCoding
 /// let node = try RawNode(config: Config(id: 1), storage: log)
 /// ```
 ///
-/// A broken last record cannot be distinguished from a write that a crash interrupted, so it is truncated; log ``truncatedByteCount`` when
-/// it is not
-/// 0. Any other damage throws ``LogFileError/damaged(file:offset:reason:)`` and leaves the file untouched.
+/// A broken last record cannot be distinguished from a write that a crash interrupted, so it is truncated. Log a warning if
+/// ``truncatedByteCount`` is not 0. Any other damage throws ``LogFileError/damaged(file:offset:reason:)`` and leaves the file untouched.
 ///
 /// A failed write changes nothing and may be retried. After a failed sync the log rejects all writes: reopen it and restart the node. Copies
 /// share the directory, and only one of them may write.
@@ -36,22 +35,35 @@ public struct WriteAheadLog: DurableStorage {
   package init(directory path: String, node: NodeID, calls: DiskCalls) throws {
     directory = try LogDirectory(path, node: node, calls: calls)
     var reader = try LogReader(directory.contents(), file: directory.filePath, node: node)
-    while let record: LogRecord = try reader.next() {
-      switch record {
-      case .write(let write): try memory.write(write)
-      case .snapshot(let snapshot): try memory.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
-      case .metadata(let bytes): metadata = bytes
-      }
+    var records: [LogRecord] = try reader.remainingRecords()
+    let split: (position: Int, previousByteCount: Int)? = LogRecord.pendingSplit(in: records)
+    if let split {
+      records.replaceSubrange(...split.position, with: try directory.previous.records(node: node, byteCount: split.previousByteCount))
     }
     truncatedByteCount = directory.byteCount - reader.offset
-    try directory.recover(version: reader.version, byteCount: reader.offset)
+    try replay(records)
+    try directory.recover(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
     SnapshotFile.removeAll(except: SnapshotFile(reference: memory.snapshot().data), in: path)
+  }
+
+  private mutating func replay(_ records: [LogRecord]) throws(StorageError) {
+    var isAfterSplit: Bool = false
+    for record in records {
+      switch record {
+      case .write(let write): try memory.write(write)
+      // The image of a split log already has this snapshot, but without its data.
+      case .snapshot(let snapshot) where isAfterSplit: memory.replaceSnapshot(by: snapshot)
+      case .snapshot(let snapshot): try memory.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
+      case .metadata(let bytes): metadata = bytes
+      case .split: isAfterSplit = true
+      }
+    }
   }
 
   /// The log's directory, in which a server also stores large snapshots.
   public var snapshotDirectory: String? { directory.path }
 
-  /// The size of the log file. It grows with each write and shrinks with each snapshot.
+  /// The size of the log on disk. It grows with each write and shrinks with each snapshot.
   public var byteCount: Int { directory.byteCount }
 
   /// Whether a sync has failed. The log then rejects writes until it is reopened.
@@ -91,9 +103,15 @@ public struct WriteAheadLog: DurableStorage {
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
     var next: MemoryStorage = memory
     try next.keep(snapshot, trailingEntries: leadingEntries)
-    let isAdopted: Bool
-    do { isAdopted = try directory.adoptSuccessor(for: snapshot.index) } catch { throw .failed(error) }
-    if isAdopted { memory = next } else { try replace(with: next) }
+    var isSaved: Bool = true
+    do {
+      if directory.previous.snapshotIndex == snapshot.index {
+        try directory.completeSplit(with: next.snapshot())
+      } else {
+        isSaved = try directory.adoptSuccessor(for: snapshot.index)
+      }
+    } catch { throw .failed(error) }
+    if isSaved { memory = next } else { try replace(with: next) }
   }
 
   /// Returns a closure that does the slow part of ``keep(_:leadingEntries:)``. It may run on another thread while writes continue.
@@ -104,8 +122,35 @@ public struct WriteAheadLog: DurableStorage {
   public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
     var next: MemoryStorage = memory
     try next.keep(snapshot, trailingEntries: leadingEntries)
+    if directory.previous.snapshotIndex == snapshot.index { return {} }
     let successor: SuccessorLog = directory.beginSuccessor(for: snapshot.index)
     return { [next, metadata] in try successor.write { try LogRecord.image(of: next, metadata: metadata) } }
+  }
+
+  /// Returns a closure that does the slow part of ``split(at:)``. It may run on another thread while writes continue.
+  ///
+  /// - Parameters:
+  ///   - snapshot: the snapshot that is about to be taken. Its data is ignored.
+  ///   - trailingEntries: how many entries before the snapshot to retain.
+  /// - Throws: ``Raft/StorageError``.
+  public func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    var next: MemoryStorage = memory
+    try next.keep(Snapshot(confState: snapshot.confState, index: snapshot.index), trailingEntries: trailingEntries)
+    guard let successor: SuccessorLog = directory.beginSplit(for: snapshot.index) else { return {} }
+    return { [next, metadata, directory] in
+      try directory.syncLink()
+      try successor.write { try LogRecord.image(of: next, metadata: metadata) }
+    }
+  }
+
+  /// Continues the log in a new file that starts at the snapshot prepared by ``prepareToSplit(at:trailingEntries:)``.
+  ///
+  /// ``keep(_:leadingEntries:)`` can then delete the old file instead of copying the entries that arrive while a large snapshot is written.
+  /// The log's contents do not change, and the snapshot may be abandoned. The first split upgrades the file to log format 3.
+  ///
+  /// - Throws: ``Raft/StorageError``.
+  public mutating func split(at index: LogIndex) throws(StorageError) {
+    do { try directory.split(for: index) } catch { throw .failed(error) }
   }
 
   private mutating func replace(with next: MemoryStorage) throws(StorageError) {

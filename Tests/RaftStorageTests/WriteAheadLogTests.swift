@@ -192,7 +192,7 @@ import Testing
     #expect(throws: LogFileError.otherNode(file: "\(path)/log", found: 1, expected: 2)) { try WriteAheadLog(directory: path, node: 2) }
     try Data("a letter\n".utf8).write(to: URL(filePath: "\(path)/log"))
     #expect { try WriteAheadLog(directory: path, node: 1) } throws: { error in
-      "\(error)" == "\(path)/log:1: expected \"fastraft log 1, node …\" or format 2, found \"a letter\""
+      "\(error)" == "\(path)/log:1: expected \"fastraft log 1, node …\" or format 2 or 3, found \"a letter\""
     }
   }
 

@@ -1,7 +1,8 @@
 import Foundation
 import Raft
-import RaftServer
 import Testing
+
+@testable import RaftServer
 
 @Suite("Slow disks and large states", .serialized, .timeLimit(.minutes(2))) struct BackgroundWorkTests {
   private func command(_ number: Int, size: Int) -> [UInt8] { Array("\(number) ".utf8) + [UInt8](repeating: 0x61, count: size) }
@@ -52,6 +53,51 @@ import Testing
     try await servers.stop(1)
     node = try await servers.start(1, members: 1...1)
     #expect(try await node.read { $0.commands.map { Array($0.utf8) } } == (1...60).map { command($0, size: 100) })
+    try await servers.end()
+  }
+
+  @Test("A copy of the directory made while the log is split has every acknowledged write") func splitLog() async throws {
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2000, 0, 1000) }
+    let node = try await servers.start(1, members: 1...1)
+    let (data, copy) = (servers.directory.appending(path: "1"), servers.directory.appending(path: "copy"))
+    let gate = await node.readLocally { $0.gate }
+    var count = 0
+    func write() async throws {
+      count += 1
+      _ = try await node.propose(command(count, size: 100))
+    }
+    while try !snapshotFiles(of: 1, servers).contains(where: { $0.hasSuffix(".frsnap") }) { try await write() }
+    gate.close()
+    while gate.blocked.value == 0 { try await write() }
+    for _ in 1...10 { try await write() }
+    try FileManager.default.copyItem(at: data, to: copy)
+    #expect(FileManager.default.fileExists(atPath: copy.appending(path: "log.previous").path))
+    gate.open()
+    try await servers.stop(1)
+    try FileManager.default.removeItem(at: data)
+    try FileManager.default.moveItem(at: copy, to: data)
+    let restarted = try await servers.start(1, members: 1...1)
+    #expect(try await restarted.read { $0.commands.map { Array($0.utf8) } } == (1...count).map { command($0, size: 100) })
+    try await servers.end()
+  }
+
+  @Test("The leader's own clients are served while followers keep its disk busy") func fairness() async throws {
+    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks, $0.raft.electionTicks) = (.milliseconds(50), 1000, 100) }
+    let (leader, follower) = try await servers.startCluster()
+    let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
+    let other = try #require(await servers.nodes[follower])
+    @Sendable func lastIndex(_ node: isolated ServerNodes.Node) -> LogIndex { node.node.storage.lastIndex() }
+    let start = await lastIndex(node)
+    gate.close()
+    var writes = [Task { try await node.propose([1]) }]
+    try await eventually("the first sync") { gate.blocked.value == 1 }
+    writes += [Task { try await node.propose([2]) }, Task { try await other.propose([3]) }]
+    try await eventually("both proposals") { await lastIndex(node) == start + 2 ? await node.proposals.hasQueued : false }
+    gate.admitOne()
+    try await eventually("the second sync") { gate.blocked.value == 2 }
+    #expect(await lastIndex(node) == start + 3)
+    gate.open()
+    for write in writes { _ = try await write.value }
     try await servers.end()
   }
 

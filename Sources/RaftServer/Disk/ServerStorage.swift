@@ -28,6 +28,13 @@
     /// ``keep(_:leadingEntries:)`` with the same arguments.
     func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
 
+    /// Announces a large snapshot before its data is written, so that the storage can start a new log file at its index. Returns the slow
+    /// part of ``split(at:)``, which the node runs on another thread. The snapshot may never be saved.
+    func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
+
+    /// Switches to the log file that ``prepareToSplit(at:trailingEntries:)`` started. The log's contents must not change.
+    mutating func split(at index: LogIndex) throws(StorageError)
+
     /// A directory in which the node may store large snapshots as files. The storage then gets only a short reference as a snapshot's data.
     var snapshotDirectory: String? { get }
 
@@ -38,6 +45,12 @@
   extension ServerStorage {
     /// Prepares nothing, so writes wait while ``keep(_:leadingEntries:)`` runs.
     public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
+
+    /// Does nothing.
+    public func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
+
+    /// Does nothing.
+    public mutating func split(at index: LogIndex) throws(StorageError) {}
 
     /// No directory. Snapshots are then held in memory, and each must fit in one message.
     public var snapshotDirectory: String? { nil }

@@ -27,6 +27,18 @@
       return try base.prepareToKeep(snapshot, leadingEntries: leadingEntries)
     }
 
+    /// Prepares to split the log, unless the disk is stalled or has failed.
+    public func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+      try faults.requireWorking()
+      return try base.prepareToSplit(at: snapshot, trailingEntries: trailingEntries)
+    }
+
+    /// Splits the log, unless the disk is stalled or has failed.
+    public mutating func split(at index: LogIndex) throws(StorageError) {
+      try faults.requireWorking()
+      try base.split(at: index)
+    }
+
     /// The snapshot directory of the wrapped storage.
     public var snapshotDirectory: String? { base.snapshotDirectory }
 

@@ -45,6 +45,7 @@
     }
 
     private func save(_ draft: Snapshot, from source: ByteSource) async throws {
+      if node.storage.snapshot().file != nil { try await splitLog(at: draft) }
       // An older peer cannot fetch a file, so one is avoided for longer.
       let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
       var snapshot: Snapshot = draft
@@ -59,6 +60,20 @@
         snapshot.term = try node.storage.term(at: snapshot.index)
         do { try await compact(keeping: snapshot) } catch { snapshotFailed(error) }
       }
+    }
+
+    /// Starts a new log file, so that compaction does not have to copy the entries that arrive while a large snapshot is written.
+    private func splitLog(at draft: Snapshot) async throws {
+      // Rule R12. The split is only an optimization, so it does not wait long for the classic commit.
+      let deadline: Int = now + config.raft.electionTicks
+      while storedCommit < draft.index && now < deadline && phase == .running && failure == nil {
+        try await Task.sleep(for: config.tick / 4)
+      }
+      guard storedCommit >= draft.index, draft.index > node.storage.snapshot().index else { return }
+      let count: Int = try trailingEntryCount(before: draft.index)
+      let prepare: @Sendable () throws -> Void = try await disk.run { try $0.prepareToSplit(at: draft, trailingEntries: count) }
+      try await snapshotWorker.run(prepare)
+      try await disk.run { try $0.split(at: draft.index) }
     }
 
     private func compact(keeping snapshot: Snapshot) async throws {

@@ -7,15 +7,19 @@ import Synchronization
 /// Blocks threads while it is closed.
 final class Gate: Sendable {
   private let isClosed = Atomic(false)
+  private let hasTicket = Atomic(false)
   /// Counts the threads that have had to wait.
   let blocked = Counter()
 
   func close() { isClosed.store(true, ordering: .relaxed) }
   func open() { isClosed.store(false, ordering: .relaxed) }
 
+  /// Lets one waiting thread through, and stays closed.
+  func admitOne() { hasTicket.store(true, ordering: .relaxed) }
+
   func pass() {
     if isClosed.load(ordering: .relaxed) { blocked.add() }
-    while isClosed.load(ordering: .relaxed) { usleep(1000) }
+    while isClosed.load(ordering: .relaxed) && !hasTicket.exchange(false, ordering: .relaxed) { usleep(1000) }
   }
 }
 
@@ -45,6 +49,10 @@ struct GatedLog: ServerStorage {
   func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
     try base.prepareToKeep(snapshot, leadingEntries: leadingEntries)
   }
+  func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    try base.prepareToSplit(at: snapshot, trailingEntries: trailingEntries)
+  }
+  mutating func split(at index: LogIndex) throws(StorageError) { try base.split(at: index) }
   func close() { base.close() }
   func initialState() throws(StorageError) -> InitialState { try base.initialState() }
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

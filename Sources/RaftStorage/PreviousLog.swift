@@ -1,0 +1,50 @@
+import Raft
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Glibc
+#endif
+
+/// The file `log.previous`, which holds the first part of a split log until the snapshot that replaces that part is durable.
+struct PreviousLog {
+  let path: String
+  /// The file's length while the log depends on it, and otherwise nil.
+  var byteCount: Int?
+  /// The index of the snapshot that will replace the file. It is nil after a restart, which cancels that snapshot.
+  var snapshotIndex: LogIndex?
+
+  init(directory: String) { path = "\(directory)/log.previous" }
+
+  /// Creates the file as a hard link to the current log. Returns false if the file system has no hard links.
+  func create(linkingTo logPath: String) -> Bool {
+    unlink(path)
+    return link(logPath, path) == 0
+  }
+
+  /// Reads the file's records.
+  ///
+  /// - Throws: ``LogFileError`` unless the file is intact and has `byteCount` bytes; ``SystemError``.
+  func records(node: NodeID, byteCount: Int) throws -> [LogRecord] {
+    func damage(_ reason: String) -> LogFileError { .damaged(file: path, offset: 0, reason: reason) }
+    guard access(path, F_OK) == 0 || errno != ENOENT else { throw damage("the first part of the log is missing") }
+    let file: LogFile = try LogFile(path, isNew: false, calls: .system)
+    guard file.byteCount == byteCount else { throw damage("the file has \(file.byteCount) bytes instead of \(byteCount)") }
+    var reader: LogReader = try LogReader(file.read(at: 0, count: byteCount), file: path, node: node)
+    let records: [LogRecord] = try reader.remainingRecords()
+    // The whole file was synced before the split, so it cannot have a torn tail.
+    guard reader.offset == byteCount else { throw LogFileError.damaged(file: path, offset: reader.offset, reason: "its checksum is wrong") }
+    guard LogRecord.pendingSplit(in: records) == nil else { throw damage("the file is not the first part of the log") }
+    return records
+  }
+
+  /// Deletes the file. Call this only when the durable log no longer depends on it.
+  mutating func remove() {
+    (byteCount, snapshotIndex) = (nil, nil)
+    let file: LogFile? = try? LogFile(path, isNew: false, calls: .system)
+    unlink(path)
+    file?.discard()
+  }
+}
