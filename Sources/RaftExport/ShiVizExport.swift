@@ -7,7 +7,7 @@ import TextFormats
 /// Writes a run as a log that can be uploaded to ShiViz. Two lines of settings are followed by two lines per event:
 ///
 /// ```
-/// receives MsgFastVote 17 from S3: ‘x’ at index 2, term 1
+/// receives MsgFastVote #17 from S3: ‘x’ at index 2, term 1
 /// S1 {"S1":12, "S3":4}
 /// ```
 ///

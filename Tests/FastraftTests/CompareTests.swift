@@ -8,7 +8,7 @@ import Testing
     let result = try Fastraft.run(small)
     #expect(result.status == 0)
     #expect(result.output.hasPrefix("one datacenter: milliseconds and message delays, median/99th percentile\nproposer"))
-    #expect(result.output.contains("until the proposer knows, median:\nfollower 0%"))
+    #expect(result.output.contains("median time until the proposer learns of the commit:\nfollower 0%"))
     let followers = result.output.split(separator: "\n").filter { $0.hasPrefix("0% ") }.map { $0.split(separator: " ")[1] }
     #expect(followers == ["S2", "S3", "S4", "S5", "mean"])
     #expect(try Fastraft.run(small).output == result.output)

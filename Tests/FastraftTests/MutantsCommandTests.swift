@@ -9,7 +9,7 @@ import Testing
     #expect(result.status == 0, "\(result.output) \(result.errors)")
     #expect(lines.count == 4 && lines[1].hasPrefix("M1 halfIsClassicQuorum  R1  "), "\(result.output)")
     #expect(lines[1].contains("leader-completeness, 5 steps"))
-    #expect(lines[3].hasPrefix("unsafe: 2 of 2 noticed, "))
+    #expect(lines[3].hasPrefix("unsafe: 2 of 2 caught, "))
     let markdown = try Fastraft.run(["mutants", "--only", "m1", "--seeds", "1", "--events", "50", "--states", "2000", "--markdown"])
     #expect(markdown.output.hasPrefix("| mutant | rule | expected | scenarios | soak | search |\n| --- "))
   }
@@ -17,7 +17,7 @@ import Testing
   @Test("Exits with 1 if an unsafe mutant survives")
   func unnoticed() throws {
     let result = try Fastraft.run(["mutants", "--only", "readsAtClassicCommit", "--seeds", "1", "--events", "1", "--states", "10"])
-    #expect(result.status == 1 && result.output.contains("; by nothing: readsAtClassicCommit"), "\(result.output) \(result.errors)")
+    #expect(result.status == 1 && result.output.contains("; not caught: readsAtClassicCommit"), "\(result.output) \(result.errors)")
   }
 
   @Test("Lists all mutants, and reports a bad argument in one line")

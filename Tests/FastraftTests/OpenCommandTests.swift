@@ -39,7 +39,7 @@ import Testing
     try record(in: directory)
     let result = try Fastraft.run(["open", directory, "--plain"], input: "propose leader pear\nsettle\nexpect committed any pear\n")
     #expect(result.status == 0, "\(result.errors)")
-    #expect(result.output.contains("is recorded from here on"))
+    #expect(result.output.contains("starts its recording"))
     #expect(result.output.contains("‘apple’"))
   }
 

@@ -92,7 +92,7 @@ import Testing
   @Test("keeps significant events visible while ticks and heartbeats arrive") func significantEvents() {
     advance(ticks: 300)
     driver.type("Y")
-    #expect(driver.shows("S1  is recorded from here on"))
+    #expect(driver.shows("S1  starts its recording"))
     #expect(!driver.shows("advances its clock"))
   }
 

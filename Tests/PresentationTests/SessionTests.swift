@@ -15,7 +15,7 @@ import Testing
     #expect(driver.block(2, 2) == "(x)")
     driver.type("7l")
     #expect(driver.block(1, 2) == "xt1✓")
-    #expect(driver.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes hold it, and a fast quorum is 4."))
+    #expect(driver.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes have it, and a fast quorum is 4."))
   }
 
   @Test("f sends proposals the classic way, f again the fast way")
@@ -145,7 +145,7 @@ import Testing
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("One from each line is enough"))
+    #expect(driver.shows("One step per line is enough"))
     driver.press(.enter)
     #expect(driver.application.run.view().rows.contains { max($0.commit, $0.fast) >= 2 })
   }

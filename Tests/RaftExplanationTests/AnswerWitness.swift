@@ -87,7 +87,7 @@ struct AnswerWitness {
 
   /// Checks that no proposal commits on the fast track if the answer says that none would.
   private static func falseMissingFastQuorum(_ answer: WhyNot, _ run: Run) -> String? {
-    guard answer.subject == .fastTrack, answer.headline.contains("would not commit on it") else { return nil }
+    guard answer.subject == .fastTrack, answer.headline.contains("would not commit on the fast track") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
       var after = run
       after.apply(.propose(node: node.id, value: "new"))

@@ -37,7 +37,7 @@ import Testing
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\nsettle\ncrash all\nwipe 1\nwipe 2\nrestart all\ncampaign 1\ndeliver 1>2\ndeliver 2>1")
-    let line = try story.line { $0.hasPrefix("BROKEN BY A DISK, not by Raft: one-leader") }
+    let line = try story.line { $0.hasPrefix("SAFETY BROKEN BY A DISK FAULT: one-leader") }
     #expect(line.text.contains("S1's disk came back empty") && line.text.contains("S2's disk came back empty"))
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
@@ -97,7 +97,7 @@ import Testing
   @Test("A lying disk is reported with the event of the lie, and the crash loses those writes") func lying() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
-    let lie = try why(story, "S2's disk had not written what it had acknowledged (event \(accepted.event - 1));")
+    let lie = try why(story, "S2's disk lost writes that it had acknowledged (event \(accepted.event - 1));")
     #expect(lie.paragraph.hasPrefix("Other nodes rely on what S2 has acknowledged"))
     let crash = try why(story, "crashes and loses its memory, along with the writes that its disk only pretended to make")
     #expect(!crash.paragraph.contains("No other node relies"))

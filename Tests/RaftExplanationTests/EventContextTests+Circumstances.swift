@@ -80,7 +80,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic checkquorum learners=1", lines: "campaign 1; settle; forget-leader 4",
       line: "forgets that S1 is the leader",
-      present: ["S4 observes no lease."], absent: ["may vote"]),
+      present: ["S4 is not bound by a leader lease."], absent: ["may vote"]),
     Case(
       lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", present: ["does not know of a leader in term 1"],
       absent: ["heard of none", "election"]),
@@ -98,7 +98,7 @@ extension EventContextTests {
     Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its vote", present: ["S1 can now count its own vote."]),
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
-      present: ["the next crash will lose it"],
+      present: ["the next crash will lose the data"],
       absent: ["S2 has written", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
@@ -167,8 +167,8 @@ extension EventContextTests {
 
   /// Lines that must not appear in the event log.
   static let absentLines = [
-    Case(lines: "campaign 1; settle; remove 3; add 3; settle", line: "already has that membership"),
-    Case(lines: "campaign 1; settle; joint add 2 explicit; settle", line: "already has that membership"),
-    Case(lines: "campaign 1; settle; learner 3; add 3; settle", line: "already has that membership"),
+    Case(lines: "campaign 1; settle; remove 3; add 3; settle", line: "already has that configuration"),
+    Case(lines: "campaign 1; settle; joint add 2 explicit; settle", line: "already has that configuration"),
+    Case(lines: "campaign 1; settle; learner 3; add 3; settle", line: "already has that configuration"),
   ]
 }

@@ -57,7 +57,7 @@ extension EventContextTests {
         + "deliver 3>1 MsgAppResp; "
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
-      present: ["It only applies entries that are on its disk, where its log ends at index 1."],
+      present: ["It applies only entries that are on disk, and its log on disk ends at index 1."],
       absent: ["may apply", "can now apply"]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",

@@ -75,7 +75,7 @@ import Testing
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
-      line: "receives MsgPreVoteResp", present: ["refuses the pre-vote, in term 1"], absent: ["refuses its vote"]),
+      line: "receives MsgPreVoteResp", present: ["pre-vote refused in term 1"], absent: ["vote refused for"]),
     // Vote counts when a safety rule is disabled.
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
@@ -87,7 +87,7 @@ import Testing
         "campaign 1; settle; joint add 4 add 5 remove 2 remove 3 explicit; deliver 1>2 MsgApp 2; deliver 2>1 MsgAppResp 2; "
         + "deliver 1>3 MsgApp 2; "
         + "deliver 1>3 MsgApp; deliver 1>2 MsgApp; campaign 2",
-      line: "counts its own vote", present: ["here a majority of both groups together is enough", "A correct node would need"],
+      line: "counts its own vote", present: ["with the rule off, one combined majority is enough", "A correct node would need"],
       absent: ["needs a majority of both"]),
   ]
 

@@ -27,7 +27,7 @@ import Testing
       cluster: "nodes=5 fast message=0",
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
-      present: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
+      present: ["has received part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
     // A snapshot arrives, but the response to it cannot be delivered.
     Case(
       lines: snapshot,
@@ -48,7 +48,7 @@ import Testing
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      present: ["nothing was committed there. The most reports win, and ties go to the lowest identifier"]),
+      present: ["nothing was committed there. The value with the most reports wins, and ties go to the lowest content ID"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",

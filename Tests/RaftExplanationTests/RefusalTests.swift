@@ -70,7 +70,7 @@ import Testing
     Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nadd 2",
-      "already has that membership: the change goes through the log but has no effect", .oneChange),
+      "already has that configuration: the change goes through the log but has no effect", .oneChange),
     Case("nodes=3 classic", "campaign 1\nsettle\nremove 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
     Case("nodes=3 classic", "campaign 1\nsettle\nadd 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
     Case(

@@ -20,7 +20,7 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
         "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "So this is not guaranteed: a node grants one vote per term, and never to an older log.",
+        "So this is not guaranteed: a node votes once per term, and never for a less up-to-date log.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",

@@ -59,7 +59,7 @@ extension TextWitness {
       return hold(
         "applied before", (was.application.appliedIndex >= LogIndex(match.1) ?? 0, "it had applied \(was.application.appliedIndex)"))
     }
-    if let match = why.paragraph.firstMatch(of: Patterns.once(/where its log ends at index (\d+)/)) {
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/its log on disk ends at index (\d+)/)) {
       let end = now.disk.lastIndex()
       return hold("unwritten", (end == LogIndex(match.1) && end < known, "its disk ends at \(end)"))
     }

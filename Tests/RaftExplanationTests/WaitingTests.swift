@@ -93,7 +93,7 @@ import Testing
         "S1 has filled its window for S3 with 1 unacknowledged append (5 bytes)",
       ]
     )
-    #expect(answer.obstacles.map(\.text) == ["MsgApp 14 S1>S3 (‘a’ at index 2) is in flight"])
+    #expect(answer.obstacles.map(\.text) == ["MsgApp #14 S1>S3 (‘a’ at index 2) is in flight"])
     #expect(answer.ways.first?.outcome == "S3 catches up with S1 at index 4")
   }
 
@@ -120,7 +120,7 @@ import Testing
 
   @Test("An acknowledgement says what the leader learns from it") func progress() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp")
-    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledges index 2 (match 1 → 2)"))
+    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledgement of index 2 (match 1 → 2)"))
   }
 
   // MARK: - Reads

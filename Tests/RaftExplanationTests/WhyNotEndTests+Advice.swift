@@ -106,23 +106,23 @@ extension WhyNotEndTests {
       subject: .commit(index: 3, content: nil), isPossible: false, present: ["S2: the link S1>S2 is cut"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver S2>S1 MsgFastProp",
-      subject: .commit(index: 4, content: nil), present: ["S2: MsgApp 37 S1>S2"]),
+      subject: .commit(index: 4, content: nil), present: ["S2: MsgApp #37 S1>S2"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; add 4; read 3 k", subject: .fastTrack,
-      present: ["S3: MsgApp 14 S1>S3"], absent: ["MsgReadIndex"]),
+      present: ["S3: MsgApp #14 S1>S3"], absent: ["MsgReadIndex"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 1; deliver S1>S2 MsgHeartbeat; deliver S2>S1 MsgHeartbeatResp",
       subject: .commit(index: 2, content: nil), present: ["S2: has not written ‘a’ at index 2 to disk yet"]),
     Case(
-      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp 14 S1>S3"],
+      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp #14 S1>S3"],
       absent: ["S1>S2", "MsgHeartbeat"]),
     // A pending proposal is mentioned only in the answer about the index that it would occupy.
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 5, content: nil), isPossible: false, absent: ["‘d’"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["MsgProp 13 S2>S1 (‘d’) cannot be delivered"]
+      present: ["MsgProp #13 S2>S1 (‘d’) cannot be delivered"]
     ),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; propose 1 b; deliver S1>S2 MsgApp 2",
@@ -139,7 +139,7 @@ extension WhyNotEndTests {
       present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),
     Case(
       lines: "campaign 1; settle; campaign 2; hold S2>S1 MsgVote; deliver S2>S3 MsgVote; drop S3>S2 MsgVoteResp",
-      subject: .commit(index: 2, content: nil), present: ["MsgVote 13 S2>S1 is held back", "has started an election"],
+      subject: .commit(index: 2, content: nil), present: ["MsgVote #13 S2>S1 is held back", "has started an election"],
       absent: ["not enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .commit(index: 2, content: nil),

@@ -5,7 +5,7 @@ extension WhyNotEndTests {
   static let predictionCases = [
     Case(
       cluster: "nodes=4 fast", lines: "campaign 1; settle; propose 2 x; deliver all MsgFastProp; deliver 2>1 MsgFastVote",
-      subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote 24 S3>S1 (a vote for ‘x’ at index 2) is in flight"],
+      subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote #24 S3>S1 (a vote for ‘x’ at index 2) is in flight"],
       absent: ["no proposal or vote"]),
     Case(
       cluster: "nodes=4 fast",
@@ -22,13 +22,13 @@ extension WhyNotEndTests {
       absent: ["overwritten", "lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 2; crash 3", subject: .fastTrack,
-      present: ["would not commit on it", "S2: is down", "S3: is down"]),
+      present: ["would not commit on the fast track", "S2: is down", "S3: is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
       present: ["is already in term 2, which is higher than term 1", "`campaign 2` 3 times"], absent: ["MsgVote 6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
-      present: ["would not commit on it", "S3: cannot vote", "the link S1>S3 blocks MsgApp"]),
+      present: ["would not commit on the fast track", "S3: cannot vote", "the link S1>S3 blocks MsgApp"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; propose 1 b", subject: .commit(index: 2, content: nil),
       present: ["S2: lacks index 2: the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),

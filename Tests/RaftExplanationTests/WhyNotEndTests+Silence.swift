@@ -6,15 +6,15 @@ extension WhyNotEndTests {
   private static let filters = [
     Case(
       lines: "campaign 1; settle; crash 1; cut 3>2 MsgVoteResp; campaign 2; deliver all", subject: .elect(2), isPossible: false,
-      present: ["MsgVoteResp 15 S3>S2 (a grant) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"],
+      present: ["MsgVoteResp #15 S3>S2 (vote granted) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"],
       absent: [") is in flight"]),
     Case(
       lines: "campaign 1; settle; crash 1; loss 3>2 100; campaign 2; deliver all", subject: .elect(2), isPossible: false,
-      present: ["(a grant) was lost on the link"], absent: [") is in flight"]),
+      present: ["(vote granted) was lost on the link"], absent: [") is in flight"]),
     Case(
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
       subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["MsgAppResp 15 S2>S1 (acknowledges index 2) cannot be delivered"]),
+      present: ["MsgAppResp #15 S2>S1 (an acknowledgement of index 2) cannot be delivered"]),
     // A read waits for a round of heartbeats, so the answer names the links that block them.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
@@ -24,7 +24,7 @@ extension WhyNotEndTests {
       isPossible: false, present: ["cannot be delivered", "blocks MsgHeartbeatResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k", subject: .read(1), isPossible: false,
-      present: ["MsgReadIndex 13 S2>S1 is in flight", "the link S1>S2 blocks MsgReadIndexResp"]),
+      present: ["MsgReadIndex #13 S2>S1 is in flight", "the link S1>S2 blocks MsgReadIndexResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k; deliver 2>1", subject: .read(1), isPossible: false,
       present: ["needs a quorum to confirm", "blocks MsgReadIndexResp"]),
@@ -33,16 +33,16 @@ extension WhyNotEndTests {
   private static let senders = [
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver all MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      present: ["S2: MsgAppResp 15 S2>S1", "S3: MsgAppResp 16 S3>S1"], absent: ["is down"]),
+      present: ["S2: MsgAppResp #15 S2>S1", "S3: MsgAppResp #16 S3>S1"], absent: ["is down"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      present: ["S2: MsgAppResp 15 S2>S1", "S3: is down"]),
+      present: ["S2: MsgAppResp #15 S2>S1", "S3: is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; deliver all; crash 3", subject: .elect(2),
-      present: ["S3: MsgVoteResp 15 S3>S2 (a grant) is in flight"], absent: ["S3: is down"]),
+      present: ["S3: MsgVoteResp #15 S3>S2 (vote granted) is in flight"], absent: ["S3: is down"]),
     Case(
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
-      present: ["MsgHeartbeatResp 15 S2>S1 is in flight"],
+      present: ["MsgHeartbeatResp #15 S2>S1 is in flight"],
       absent: ["S2: is down"]),
     // A stalled disk is reported even if it has nothing to write yet.
     Case(
@@ -54,7 +54,7 @@ extension WhyNotEndTests {
     // A fast vote that was already cast counts, but a future vote counts only if it can reach the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
-      present: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),
+      present: ["would not commit on the fast track: that takes 3 votes, and only S1 and S3 would be counted"]),
     // A candidate sends no vote requests until its own vote is persisted.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,

@@ -49,13 +49,13 @@ import Testing
     // Entries in flight can bring a node's log up to date, so that it wins an election or completes a leadership transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
-      present: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
+      present: ["After `transfer 3`", "MsgApp #14 S1>S3"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1", subject: .elect(3),
       present: ["After `deliver 14` and `campaign 3`"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
-      present: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
+      present: ["S1 is transferring leadership to S3", "S3: MsgApp #14 S1>S3 (‘x’ at index 2) is in flight"]),
     // A solution includes all the queued disk writes that it needs.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
@@ -82,7 +82,7 @@ import Testing
     // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
-      present: ["MsgHeartbeat 14 S1>S3"]),
+      present: ["MsgHeartbeat #14 S1>S3"]),
     // The answer takes into account the fast commits that a node knows of.
     Case(
       cluster: "nodes=3 fast",

@@ -55,7 +55,7 @@ import Testing
       "nodes=3 classic slow-disks",
       "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
       .commit(index: 2, content: nil))
-    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (acknowledges index 2) is in flight") == true, "\(text(commit))")
+    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (an acknowledgement of index 2) is in flight") == true, "\(text(commit))")
   }
 
   @Test("A node whose disk lost acknowledged entries is reported as lacking them", arguments: ["wipe", "rollback"])
@@ -193,7 +193,7 @@ import Testing
     #expect(grant.obstacles.first { $0.node == 3 }?.text.contains("stalled disk") == true, "\(text(grant))")
     let refusal = try answer(
       "nodes=3 classic", "campaign 1; settle; isolate 3; propose 1 a; settle; drop all; heal; campaign 3; deliver all", .elect(3))
-    #expect(refusal.obstacles.first { $0.node == 1 }?.text.contains("(a refusal) is in flight") == true, "\(text(refusal))")
+    #expect(refusal.obstacles.first { $0.node == 1 }?.text.contains("(vote refused) is in flight") == true, "\(text(refusal))")
   }
 
   @Test("A voter that observes a lease is reported with that lease") func leases() throws {

@@ -107,7 +107,7 @@ private struct Respeller {
     let rest = " leads {S1, S2}. Who is next?\ncampaign 2\nsettle\n| Done."
     #expect(try play("? leader: {S1|leader}" + rest).stops[0].question?.text == "S1 leads {S1, S2}. Who is next?")
     let failure = #expect(throws: ScenarioFailure.self) { try play("? leader: {S3|leader}" + rest) }
-    #expect(failure?.description == #"l:7: the text says "S3", but it is "S1""#)
+    #expect(failure?.description == #"l:7: the text says "S3", but the run gives "S1""#)
     #expect(try play("| {S1|leader}\npage {S3|leader} leads\n| Text.").lesson.warnings.map(\.line) == [8])
   }
 

@@ -76,7 +76,7 @@ import Testing
         == "is asked to make S4 a voter and remove S2, through a joint configuration that must be left explicitly")
     try run.perform(line: "settle")
     let told = (event...run.cursor).flatMap { run.lines(of: $0) }.map(\.text)
-    #expect(told.contains("now has a joint configuration: new voters S1, S3 and S4; old voters S1, S2 and S3"))
+    #expect(told.contains("now uses a joint configuration: new voters S1, S3 and S4; old voters S1, S2 and S3"))
     try run.perform(line: "leave")
     #expect(run.lines(of: run.cursor)[0].text == "is asked to leave the joint configuration")
   }

@@ -7,7 +7,7 @@ struct CoreBenchmark: ParsableCommand {
     commandName: "core",
     abstract: "Measure the CPU time, allocations and messages per committed entry, and the cost of elections, ticks and quorums.")
 
-  @Option(name: .long, help: "Percent of the usual number of entries.")
+  @Option(name: .long, help: "Scale the number of entries, as a percentage of the default.")
   var scale = 100
 
   @Option(name: .long, help: "Only cells whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")

@@ -22,7 +22,7 @@ final class PseudoTerminal: @unchecked Sendable {
     var programEnd: Int32 = -1
     var emulatorEnd: Int32 = -1
     guard pseudo_terminal_open(Int32(columns), Int32(rows), &programEnd, &emulatorEnd) else {
-      throw Failure(description: "there is no pseudo-terminal: \(String(cString: strerror(errno)))")
+      throw Failure(description: "cannot open a pseudo-terminal: \(String(cString: strerror(errno)))")
     }
     self.emulatorEnd = emulatorEnd
     // Flush pending output to the original destination.

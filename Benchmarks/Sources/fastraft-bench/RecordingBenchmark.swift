@@ -10,7 +10,7 @@ struct RecordingBenchmark: ParsableCommand {
     commandName: "recordings",
     abstract: "Measure the time to open, load and seek within recordings. Fails if opening takes over 5 s, or a jump over 50 ms.")
 
-  @Argument(help: "Recordings, or directories with recordings. Half an hour of fastraft chaos --data DIR leaves a million inputs.")
+  @Argument(help: "Recordings, or directories with recordings. Half an hour of fastraft chaos --data DIR records a million inputs.")
   var paths: [String]
 
   private static let jumpCount = 200
@@ -32,7 +32,7 @@ struct RecordingBenchmark: ParsableCommand {
       "\(session.report.nodes.reduce(0) { $0 + $1.inputCount }) inputs, \(run.eventCount) events, all read in \(format(whole, 0, digits: 1)) s"
     )
     print("a jump takes \(format(jumps[Self.jumpCount / 2], 0, digits: 1)) ms at the median")
-    let verdicts = [verdict("the first picture", first, 5, "s"), verdict("the longest jump", jumps[Self.jumpCount - 1], 50, "ms")]
+    let verdicts = [verdict("time to the first frame", first, 5, "s"), verdict("the longest jump", jumps[Self.jumpCount - 1], 50, "ms")]
     if verdicts.contains(false) { throw ExitCode(1) }
   }
 }

@@ -15,7 +15,7 @@ struct ComparisonOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
-    if comparison.parting == nil { keyHints[1].label = "go to the first" }
+    if comparison.parting == nil { keyHints[1].label = "go to the first state" }
     return keyHints
   }
 

@@ -32,7 +32,7 @@ struct HelpOverlay: ReadingComponent {
 
   private static func lines(_ pane: Pane, _ keyHints: [KeyHintSpec], _ context: RenderContext) -> [StyledText] {
     var lines: [StyledText] = section(
-      "A demo needs eight keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.glyphs) })
+      "Essential keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.glyphs) })
     let own = keyHints.filter { !$0.isAsInTable }
     lines += section("In this pane", Self.lines(own, context.keys, context.glyphs))
     for group in KeyBinding.Group.allCases {

@@ -42,7 +42,7 @@ extension LessonPane {
     }
     canvas.writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: rect)
     if isAway { return }
-    let more = StyledText("   other keys: free play", .dim)
+    let more = StyledText("   other keys: experiment", .dim)
     let columns = canvas.hints(keyHints).map(\.text).joined(separator: "   ").columns
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
   }

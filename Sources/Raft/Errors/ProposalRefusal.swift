@@ -17,7 +17,7 @@ public enum ProposalRefusal: Hashable, Sendable, CustomStringConvertible {
     case .noLeader: "there is no leader"
     case .forwardingDisabled(let leader): "proposals are not forwarded to the leader, node \(leader)"
     case .removed: "the leader has been removed from the cluster"
-    case .transferUnderWay(let successor): "the leadership is being transferred to node \(successor)"
+    case .transferUnderWay(let successor): "leadership is being transferred to node \(successor)"
     case .uncommittedTailFull(let size): "the leader's uncommitted entries have reached \(size) bytes"
     }
   }

@@ -21,7 +21,7 @@ extension Replica {
   mutating func requireSamePayload(_ known: Entry, _ other: Entry) {
     guard known.content == other.content, !known.content.isNone, !digest.matches(known, other) else { return }
     if broken.contains(.payloadsNotCompared) { return }
-    halt("content \(known.content) names two payloads, at index \(known.index) and \(other.index)")
+    halt("content ID \(known.content) is used for two payloads, at index \(known.index) and \(other.index)")
   }
 
   /// Checks new leader-approved entries against the entries already held at their indexes.

@@ -39,7 +39,7 @@ extension MessageKind {
       MessagePromise(
         .afterWrites, "R18",
         "Claims a term, the sender's own vote in it, and a log up to an index. A candidate that crashed before it had written them could campaign "
-          + "in the same term again with a shorter log, and win by the grant that its first request got.")
+          + "in the same term again with a shorter log, and win with a vote granted before the crash.")
     case .voteResponse:
       MessagePromise(
         .afterWrites, "Raft thesis, section 3.8; R9, R11",

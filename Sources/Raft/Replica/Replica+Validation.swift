@@ -47,7 +47,7 @@ extension Replica {
     try require(bits < numberMax, message, "carries an implausibly large term or index")
     let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isOfBootstrap)
     try require(message.term > 0 || !needsTerm, message, "carries no term")
-    try require(message.from != noNode || !message.kind.demandsTerm, message, "names no sender")
+    try require(message.from != noNode || !message.kind.demandsTerm, message, "has no sender")
     for position in message.entries.indices {
       let bits = message.entries[position].term.value | message.entries[position].index
       try require(bits < numberMax, message, "carries an implausibly large term or index")

@@ -58,11 +58,11 @@ struct StateComparer {
     }
     field("applied") { "\($0.application.appliedIndex)" }
     field("stored values") { $0.application.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: " ") }
-    field("applied entries") { $0.application.history == one.application.history ? "one sequence of values" : "another" }
+    field("applied entries") { $0.application.history == one.application.history ? "one sequence of values" : "a different sequence" }
     field("members") { Explainer.words(for: $0.confState) }
     field("snapshot") { "\($0.disk.snapshot().index)" }
     field("incarnation") { "\($0.currentHardState.incarnation)" }
-    field("starts") { "\($0.startCount)" }
+    field("times started") { "\($0.startCount)" }
     memory("votes counted") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
     memory("acknowledged") { replica in
       let voters: [NodeID] = replica.role == .leader ? replica.tracker.voterNodes : []
@@ -71,7 +71,7 @@ struct StateComparer {
     if one.isAlive == other.isAlive { field("queued writes") { "\($0.waitingWrites.count)" } }
     memory("election timer") { "\($0.electionElapsed) of \($0.randomizedElectionTimeout) ticks" }
     // The fields above cover only part of a node's state; the fingerprint covers all of it.
-    if differences.count == count { field("internal state") { $0.fingerprint() == one.fingerprint() ? "one" : "another" } }
+    if differences.count == count { field("internal state") { $0.fingerprint() == one.fingerprint() ? "one state" : "a different state" } }
   }
 
   /// Formats a node's entry as its value and term: `[x2]` if it is in the log, or `(x2)` if it is in a slot.

@@ -32,7 +32,7 @@ public struct StateComparison: Hashable, Sendable {
 
     public func text(_ comparison: StateComparison) -> String {
       func words(_ place: Place, _ command: String?) -> String {
-        "\(place.branchName) \(command.map { "continues with :\($0)" } ?? "ends before")"
+        "\(place.branchName) \(command.map { "continues with :\($0)" } ?? "has already ended")"
       }
       return "they diverge at event \(event): \(words(comparison.one, one)), \(words(comparison.other, other))"
     }

@@ -8,8 +8,8 @@ extension Explainer {
     case .append: "\(valuesAt(message.entries)), \(frontiers(message))"
     case .appendResponse:
       message.reject
-        ? "no match at index \(message.index), try \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
-        : message.index == 0 ? "term \(message.term)" : "acknowledges index \(message.index)"
+        ? "rejected at index \(message.index), retry from \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
+        : message.index == 0 ? "term \(message.term)" : "acknowledgement of index \(message.index)"
     case .propose: list(message.entries.map { EntryValue($0).phrase })
     case .fastProposal: valuesAt(message.entries)
     case .fastVote: fastVote(message)
@@ -20,7 +20,7 @@ extension Explainer {
     case .heartbeat: "term \(message.term), \(frontiers(message))"
     case .timeoutNow: "campaign now (term \(message.term))"
     case .transferLeader: "transfer leadership to \(nodeName(message.from))"
-    case .readIndex: "asks for a read index"
+    case .readIndex: "a request for a read index"
     case .readIndexResponse: "read index \(message.index)"
     default: "term \(message.term)"
     }
@@ -34,19 +34,19 @@ extension Explainer {
   private func fastVote(_ message: Message) -> String {
     let values: String = valuesAt(message.entries.map { ($0.index, value(of: $0).phrase) })
     guard message.reject else { return "\(values), term \(message.term)" }
-    if message.rejectHint == 0 { return "asks for the payload of \(values)" }
-    let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "already has \(values) from the leader"
+    if message.rejectHint == 0 { return "a request for the payload of \(values)" }
+    let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "the leader has already placed \(values)"
     return "\(state), next free index is \(message.rejectHint)"
   }
 
   private func grant(_ message: Message) -> String {
     if message.reject {
       return message.kind == .preVoteResponse
-        ? "refuses the pre-vote, in term \(message.term)" : "refuses its vote for term \(message.term)"
+        ? "pre-vote refused in term \(message.term)" : "vote refused for term \(message.term)"
     }
     let part = message.hintPartCount > 1 ? " (part \(message.hintPart + 1) of \(message.hintPartCount))" : ""
-    let hints = message.entries.isEmpty ? "" : ", reports \(valuesAt(message.entries))"
-    return "grants its \(message.kind == .preVoteResponse ? "pre-vote" : "vote") for term \(message.term)\(hints)\(part)"
+    let hints = message.entries.isEmpty ? "" : ", reporting \(valuesAt(message.entries))"
+    return "\(message.kind == .preVoteResponse ? "pre-vote" : "vote") granted for term \(message.term)\(hints)\(part)"
   }
 
 }

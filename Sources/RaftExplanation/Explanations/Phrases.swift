@@ -175,7 +175,7 @@ extension ClassicReason {
     switch self {
     case .off: ("fast proposals are switched off", .r17)
     case .gateClosed: ("it has no entry from the current term yet", .r2)
-    case .windowFull: ("its window of slots is full", .l5)
+    case .windowFull: ("it has no free slot within its window", .l5)
     case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
     case .confChange: ("membership changes never use the fast track", .r13)
     case .contention(let quiet, let caution):

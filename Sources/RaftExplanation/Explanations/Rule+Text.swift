@@ -17,7 +17,7 @@ extension Rule {
     case .r1:
       Text(
         "R1", "quorums",
-        "a classic quorum is a majority and a fast quorum is three quarters, so a fast quorum includes most of any classic quorum.")
+        "a classic quorum is a majority and a fast quorum is three quarters, so a fast quorum includes over half of any classic quorum.")
     case .r2:
       Text(
         "R2", "the voter's gate",
@@ -47,7 +47,7 @@ extension Rule {
       Text(
         "R12", "compaction",
         "only applied entries up to the classic commit index are compacted. Voters refuse a candidate whose log ends before that.")
-    case .r13: Text("R13", "membership changes stay classic", "they are never stored in slots, demoted, reported or recovered.")
+    case .r13: Text("R13", "membership changes stay classic", "these entries are never stored in slots, demoted, reported or recovered.")
     case .r14:
       Text(
         "R14", "membership",
@@ -61,7 +61,7 @@ extension Rule {
     case .r17:
       Text(
         "R17", "one setting",
-        "the fast path is fixed for the whole cluster and the life of its storage. Switching it off at run time only "
+        "all nodes must enable the fast track, or none, for the life of the cluster. Switching it off at run time only "
           + "stops new fast proposals.")
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
     case .l1:

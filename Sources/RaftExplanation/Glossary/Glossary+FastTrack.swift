@@ -71,7 +71,7 @@ extension Glossary {
       related: ["contention"], rules: [.l3]),
     Entry(
       "window",
-      "How far above the end of its log a node accepts proposals. The default is 256 indexes.", related: ["slot"], rules: [.l5]),
+      "How far past its last entry a node accepts fast proposals. The default is 256 indexes.", related: ["slot"], rules: [.l5]),
     Entry(
       "content identifier", aliases: ["content id"],
       "An entry's permanent identifier: the node that created it, that node's incarnation, and a sequence number. It does not "

@@ -124,7 +124,7 @@ extension Glossary {
     Entry(
       "message kind", aliases: ["kind", "Msg"],
       "MsgVote and MsgPreVote ask for votes. MsgApp carries entries, MsgSnap a snapshot, MsgProp a proposal and MsgReadIndex a "
-        + "read. MsgHeartbeat keeps a leader in place, and MsgTimeoutNow tells a node to campaign. Names that end in Resp are "
+        + "read. MsgHeartbeat prevents new elections, and MsgTimeoutNow tells a node to campaign. Names that end in Resp are "
         + "replies. MsgFastProp and MsgFastVote belong to the fast track.", related: ["append", "heartbeat", "vote request"]),
     Entry(
       "message delay", aliases: ["delay"],

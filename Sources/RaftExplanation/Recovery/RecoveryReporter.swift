@@ -106,7 +106,7 @@ struct RecoveryReporter {
   static func words(for reason: Election.LossReason) -> String {
     switch reason {
     case .higherTerm(let term): "it saw term \(term)"
-    case .otherLeader(let leader): "\(nodeName(leader)) won it"
+    case .otherLeader(let leader): "\(nodeName(leader)) was elected instead"
     case .refused: "too many voters refused"
     case .campaignedAgain: "it started another campaign"
     case .crashed: "it crashed"

@@ -26,9 +26,9 @@ public struct ProgressView: Hashable, Sendable {
   /// The state's name: `replicate`, `probe` or `snapshot`.
   public var stateText: String { String("\(state)".dropFirst(5)).lowercased() }
 
-  /// A full description, such as `matches 3, next 5, replicate, 1 in flight, paused`.
+  /// A full description, such as `match 3, next 5, replicate, 1 in flight, paused`.
   public var text: String {
-    var parts = ["matches \(match)", "next \(next)", stateText]
+    var parts = ["match \(match)", "next \(next)", stateText]
     if pendingSnapshot > 0 { parts[2] += " at \(pendingSnapshot)" }
     if inflightCount > 0 { parts.append("\(inflightCount) in flight") }
     if isPaused { parts.append("paused") }

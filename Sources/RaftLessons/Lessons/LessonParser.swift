@@ -73,7 +73,7 @@ struct LessonParser {
         suggestion: Keyword.suggestion(for: keyword, in: Self.directives.keys.sorted() + [error.suggestion].compactMap(\.self)))
     }
     if commands.settingsLine == lineNumber && !lesson.pages.isEmpty {
-      throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first page")
+      throw CommandSyntaxError("the cluster line comes too late", expected: "the cluster line before the first page")
     }
     for step in steps { try add(.step(step)) }
   }

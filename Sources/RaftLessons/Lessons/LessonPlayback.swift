@@ -112,7 +112,7 @@ extension LessonPlayback {
       guard let query = span.claim else { continue }
       let answer = try answer(query, line: span.line)
       guard agrees(span.text, with: answer, to: query) else {
-        throw failure(span.line, "the text says \"\(span.text)\", but it is \"\(answer)\"")
+        throw failure(span.line, "the text says \"\(span.text)\", but the run gives \"\(answer)\"")
       }
       claimCount += 1
     }
@@ -165,7 +165,7 @@ extension LessonPlayback {
       if let query = group.query { sets.groups[position].nodes = LessonSets.nodes(in: try answer(query, line: line)) }
       let nodes = sets.groups[position].nodes
       guard !nodes.isEmpty && nodes.isSubset(of: sets.nodes) else {
-        throw failure(line, "the group \"\(group.name)\" has nodes that do not exist, or none")
+        throw failure(line, "the group \"\(group.name)\" is empty or names a node that does not exist")
       }
       let track: CommitTrack? = group.name.contains("fast quorum") ? .fast : group.name.contains("majority") ? .classic : nil
       guard let track else { continue }

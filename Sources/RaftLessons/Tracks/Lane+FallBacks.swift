@@ -23,7 +23,7 @@ extension Lane {
       noteDecided(content, votesForContent, votes, cause, record.number)
     case .recovered(let index, let content, _, _, _):
       if let position = position(of: content), !meter.proposals[position].result.isCommitted {
-        add(.recovered, "\(nodeName(node)) recovered it at \(index) when it was elected", to: position, record.number)
+        add(.recovered, "\(nodeName(node)) recovered it at index \(index) when it was elected", to: position, record.number)
       }
     default: break
     }
@@ -58,7 +58,7 @@ extension Lane {
   private mutating func noteLost(_ content: ContentID, _ from: LogIndex, _ to: LogIndex, _ event: Int) {
     guard let position = position(of: content) else { return }
     let winner = cluster.commits[from]?.value.quoted ?? "another value"
-    add(.lostIndex, "index \(from) went to \(winner); proposed again at \(to)", to: position, event)
+    add(.lostIndex, "index \(from) went to \(winner); proposed again at index \(to)", to: position, event)
   }
 
   private mutating func noteDecided(
@@ -70,11 +70,11 @@ extension Lane {
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(
-        .decidedAlone, "\(counted(votes, "vote")) had arrived after \(counted(ticks, "tick")), so the leader decided alone", to: position,
+        .decidedAlone, "\(counted(votes, "vote")) had arrived after \(counted(ticks, "tick")), so the leader stopped waiting", to: position,
         event)
-    case .classicFollows: add(.decidedAlone, "the leader decided alone, since a classic entry followed", to: position, event)
-    case .askedAlone: add(.decidedAlone, "the leader decided alone for a value that had lost its index", to: position, event)
-    case .fastTrackClosed: add(.decidedAlone, "the leader decided alone, since its fast track was closed", to: position, event)
+    case .classicFollows: add(.decidedAlone, "the leader did not wait for votes: a classic entry had to follow", to: position, event)
+    case .askedAlone: add(.decidedAlone, "the leader did not wait for votes: the value had lost an index", to: position, event)
+    case .fastTrackClosed: add(.decidedAlone, "the leader did not wait for votes: its fast track was closed", to: position, event)
     }
   }
 }

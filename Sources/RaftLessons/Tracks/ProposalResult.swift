@@ -32,7 +32,7 @@ public struct ProposalResult: Hashable, Sendable {
   /// A one-line description.
   public var text: String {
     guard let index, let track else { return "waits" + reasons }
-    let delays = delaysToCommit.map { counted($0, "message delay") } ?? "no single path of messages"
+    let delays = delaysToCommit.map { counted($0, "message delay") } ?? "an unknown number of message delays"
     return "\(index) \(track == .fast ? "!" : "=") after \(delays)" + reasons
   }
 

@@ -6,7 +6,7 @@ extension Recording {
     let paths: [String]
     do throws(RecordingError) { paths = try RecordingFiles.paths(in: names) } catch { throw RecordingLoadError(description: "\(error)") }
     if paths.isEmpty {
-      throw RecordingLoadError(description: "\(names.joined(separator: " ")): holds no recording; expected files that end with .frlog")
+      throw RecordingLoadError(description: "\(names.joined(separator: " ")): contains no recordings; expected files that end with .frlog")
     }
     var recordings: [Recording] = []
     for path in paths {

@@ -42,7 +42,7 @@ struct RecordReader: StateArchive {
   /// Reads a varint.
   mutating func number() -> UInt64 {
     if let number: UInt64 = try? Varint.read(from: bytes, at: &position, end: bytes.endIndex) { return number }
-    refuse("it ends within a number")
+    refuse("it ends in the middle of a number")
     return 0
   }
 
@@ -99,7 +99,7 @@ struct RecordReader: StateArchive {
   private mutating func take() -> ArraySlice<UInt8> {
     let count = number()
     guard count <= UInt64(bytes.endIndex - position) else {
-      refuse("it ends within a value")
+      refuse("it ends in the middle of a value")
       return []
     }
     let start = position

@@ -134,7 +134,7 @@ struct NodeTimeline: Sendable {
   }
 
   private static func words(forGapBefore name: String, isSameLife: Bool, _ missing: UInt64?) -> String {
-    if !isSameLife { return "the time until its restart, before \(name)" }
+    if !isSameLife { return "the time before it restarted in \(name)" }
     return missing.map { "\($0) inputs before \(name)" } ?? "the inputs before \(name)"
   }
 

@@ -14,7 +14,7 @@ package struct RecordedStepParameter: InputParameter {
       var reader = ByteReader(bytes)
       if let step = RecordedStep(reading: &reader), reader.isAtEnd { return step }
     }
-    throw CommandSyntaxError("invalid recorded step", expected: "one that fastraft wrote")
+    throw CommandSyntaxError("invalid recorded step", expected: "a step written by fastraft")
   }
 
   package func text(_ written: RecordedStep) -> String {

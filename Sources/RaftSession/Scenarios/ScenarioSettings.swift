@@ -90,7 +90,7 @@ package enum ScenarioSettings {
     }
     let ids: [NodeID] = settings.recordedIDs
     if !ids.isEmpty && (!settings.isRecorded || ids.count != settings.nodeCount || ids != Set(ids).sorted()) {
-      throw CommandSyntaxError("ids does not fit the other settings", expected: "recorded, and one ID for each node in ascending order")
+      throw CommandSyntaxError("ids conflicts with the other settings", expected: "recorded, and one ID for each node in ascending order")
     }
     if settings.bootstrap && settings.learnerCount > 0 {
       throw CommandSyntaxError("bootstrap cannot create learners", expected: "no learners setting; add them later with: learner NODE")

@@ -121,7 +121,7 @@ extension TokenReader {
       position += 1
       return nil
     }
-    if keyword == "none" || keyword == "nothing" { warn(about: tokens[position], "only none means that there is no value") }
+    if keyword == "none" || keyword == "nothing" { warn(about: tokens[position], "write lowercase none for no value") }
     return try text(expected)
   }
 

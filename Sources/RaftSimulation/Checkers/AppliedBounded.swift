@@ -8,6 +8,6 @@ struct AppliedBounded: Checker {
 
   mutating func check(_ observation: Observation) -> String? {
     guard case .applied(let node, let entry, _, let frontier) = observation, entry.index > frontier else { return nil }
-    return "\(nodeName(node)) applies \(entry.index), but knows only of commits up to \(frontier)"
+    return "\(nodeName(node)) applies \(entry.index), but its highest known commit is \(frontier)"
   }
 }

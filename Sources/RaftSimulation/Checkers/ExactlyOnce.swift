@@ -15,7 +15,7 @@ struct ExactlyOnce: Checker {
       indexes[request] = index
       return nil
     }
-    return "\(request) takes effect at \(index) on \(nodeName(node)); it has taken effect at \(before)"
+    return "\(request) takes effect at \(index) on \(nodeName(node)), but already took effect at \(before)"
   }
 }
 

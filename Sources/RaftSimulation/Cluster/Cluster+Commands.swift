@@ -58,7 +58,7 @@ extension Cluster {
   private mutating func asked(_ id: NodeID?) -> (NodeID, Int)? {
     if let id { return runningPosition(of: id).map { (id, $0) } }
     guard let leader, let position = position(of: leader) else {
-      noteImpossible("nobody leads")
+      noteImpossible("there is no leader")
       return nil
     }
     return (leader, position)

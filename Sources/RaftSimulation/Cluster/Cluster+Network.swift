@@ -9,7 +9,7 @@ extension Cluster {
     switch network.linkStatus(of: item) {
     case .cutOff: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) is cut")
     case .receiverDown: noteImpossible("\(receiver) is down")
-    case .swallowed: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) has lost it")
+    case .swallowed: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) dropped the message")
     case .inFlight, .held: arrive(item)
     }
   }

@@ -153,7 +153,7 @@ extension Cluster {
     }
     let ready: Ready?
     do throws(BrokenInvariant) { ready = try nodes[position].raft!.raw.follow(input) } catch {
-      return noteImpossible("\(nodeName(nodes[position].id)) cannot have done that: \(error)")
+      return noteImpossible("\(nodeName(nodes[position].id)) cannot replay this input: \(error)")
     }
     collectDecisions(at: position)
     if case .applyConfChange = input {

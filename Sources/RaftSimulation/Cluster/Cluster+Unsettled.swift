@@ -6,7 +6,7 @@ extension Cluster {
     let writing = nodes.filter(\.isWriting)
     if !writing.isEmpty { return writing.map { "\(nodeName($0.id)) has \(counted($0.waitingWrites.count, "write")) waiting for its disk" } }
     guard let id = leader, let leader = running(id) else { return [leaderless] }
-    if !isQuorumAlive { return ["\(nodeName(id)) leads, but reaches no quorum"] }
+    if !isQuorumAlive { return ["\(nodeName(id)) is the leader but cannot reach a quorum"] }
     var reasons: [String] = []
     let config = leader.replica.tracker.config
     if config.voters.isJoint && config.autoLeave { reasons.append("\(nodeName(id)) has not left the joint configuration") }

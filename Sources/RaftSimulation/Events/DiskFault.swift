@@ -71,7 +71,7 @@ public struct DiskFault: Hashable, Sendable {
   package func deed(in told: Int) -> String {
     let what =
       switch kind {
-      case .lied: "had not written what it had acknowledged"
+      case .lied: "lost writes that it had acknowledged"
       case .wiped: "came back empty"
       case .old(let copied): "came back as it had been \(copied.map { "in event \($0)" } ?? "earlier")"
       }

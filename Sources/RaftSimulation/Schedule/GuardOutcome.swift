@@ -100,7 +100,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
     case .quorumLost: "leaders that stepped down without a quorum"
     case .recoveredByMajority: "values recovered: by a majority"
     case .recoveredWithoutMajority: "values recovered: without a majority"
-    case .appendTaken: "appends taken"
+    case .appendTaken: "appends accepted"
     case .appendRefused: "appends rejected: log mismatch"
     case .entriesCut: "logs truncated by a leader"
     case .entryDemoted: "entries demoted to a slot"

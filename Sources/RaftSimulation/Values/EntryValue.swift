@@ -66,7 +66,7 @@ extension EntryValue {
   private static func long(_ change: Substring) -> String {
     switch change.first {
     case "l" where change != "leave": "‘\(change.dropFirst()) as a learner’"
-    case "u": "\(change.dropFirst()) with other data"
+    case "u": "\(change.dropFirst()) with updated metadata"
     default: change == "leave" ? "‘leave’" : String(change)
     }
   }

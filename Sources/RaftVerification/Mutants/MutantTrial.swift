@@ -84,7 +84,7 @@ extension ScheduleFailure {
   fileprivate var word: String {
     switch self {
     case .violation(let violation): violation.checker
-    case .stuck: "no rest"
+    case .stuck: "never settles"
     case .unresolved: "not committed"
     case .overdue: "undecided"
     case .wrongOutcome: "wrong outcome"

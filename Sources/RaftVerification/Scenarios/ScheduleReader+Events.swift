@@ -10,11 +10,11 @@ extension ScheduleReader {
     case .propose(let id, _), .put(let id, _, _): try readSlots(id, before, after)
     case .restart(let id): if id <= NodeID(bounds.nodeCount) { try take(.restart(id)) }
     case .crash(_, .now): break
-    case .crash: throw failure("the search has no crash at a write; expected a crash between two events")
+    case .crash: throw failure("the search cannot model a crash during a write; expected a crash between two events")
     case .compact(let id, _): if id <= NodeID(bounds.nodeCount) { try take(.compact(id)) }
     case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .mend, .heal, .tick, .campaign, .read: break
     default:
-      throw failure("a search has no such step; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
+      throw failure("a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
     }
     try readElections(before, after)
     try readDecisions(before, after)

@@ -42,8 +42,8 @@ struct CatchTable {
       if kind.isEmpty { return nil }
       let each = instruments.indices.map { position in "\(kind.count { $0.seen[position] != nil }) by \(instruments[position].rawValue)" }
       let unnoticed = kind.filter { !$0.isNoticed }.map(\.mutant.name)
-      let rest = unnoticed.isEmpty ? "" : "; by nothing: \(unnoticed.joined(separator: " "))"
-      return "\(verdict.words): \(kind.count { $0.isNoticed }) of \(kind.count) noticed, \(each.joined(separator: ", "))\(rest)"
+      let rest = unnoticed.isEmpty ? "" : "; not caught: \(unnoticed.joined(separator: " "))"
+      return "\(verdict.words): \(kind.count { $0.isNoticed }) of \(kind.count) caught, \(each.joined(separator: ", "))\(rest)"
     }
   }
 }
@@ -53,7 +53,7 @@ extension Mutant.Verdict {
     switch self {
     case .unsafe: "unsafe"
     case .safeWhereSearched: "harmless"
-    case .livenessOnly: "waits"
+    case .livenessOnly: "delays only"
     case .robustnessOnly: "faulty peers, memory"
     }
   }

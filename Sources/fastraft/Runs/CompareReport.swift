@@ -130,7 +130,7 @@ enum CompareReport {
     let width: Double = 50
     let marks: [TrackMode: String] = [.classic: "=", .fast: "#", .eager: "*", .tuned: "+"]
     let longest: Double = rows.flatMap(\.figures.values).compactMap(\.millisecondsAtProposer?.median).max() ?? 0
-    try Output.line("until the proposer knows, median:")
+    try Output.line("median time until the proposer learns of the commit:")
     var table: [[String]] = []
     for row in rows {
       for mode in TrackMode.allCases {

@@ -158,7 +158,7 @@ struct ExportCommand: ParsableCommand {
       try write(
         ExportedText(
           screen.picture(format, of: part, from: from.map { min($0, screen.step) }, size: size, glyphs: glyphs, theme: setting.theme)))
-    default: throw Failure(message: "export: \(file) is a trace, which has neither a token nor a race", status: 64)
+    default: throw Failure(message: "export: \(file) is a trace, so it cannot be exported as a share token or a race", status: 64)
     }
   }
 

@@ -59,12 +59,12 @@ struct ExploreProgress {
   private func printCoverage(_ report: ExplorationReport) throws {
     try Output.line(
       "\(Tenths.text(processorSeconds)) s of processor time: \(perSecond(report.states)) states/s and "
-        + "\(perSecond(report.transitions)) transitions/s a core")
+        + "\(perSecond(report.transitions)) transitions/s per core")
     try Output.line("\(report.nodeStates) distinct node states")
     let kinds = StepKind.allCases.filter { report.stepsByKind[$0.rawValue] > 0 }
     try Output.line(
       "covered: " + kinds.map { "\($0) \(report.stepsByKind[$0.rawValue])" }.joined(separator: ", ")
-        + "; fast frontier ahead in \(report.statesFastAhead) states")
+        + "; fast commit index ahead in \(report.statesFastAhead) states")
   }
 
   private func printVerdict(_ report: ExplorationReport) throws {

@@ -14,7 +14,7 @@ struct MutantTable {
   let coreCount: Int
 
   private static let columns = [
-    "mutant", "rule", "n", "indexes, log, terms, crashes, compactions", "result", "steps (catalogue)", "property", "distinct states",
+    "mutant", "rule", "n", "indexes, log, terms, crashes, compactions", "result", "steps (shortest known)", "property", "distinct states",
     "seconds",
   ]
 

@@ -16,7 +16,7 @@ struct SearchDirectory: SearchFiles {
     mkdir(path, 0o777)
     let names = try? FileManager.default.contentsOfDirectory(atPath: path)
     guard let names, names.isEmpty || names.contains(Self.mark) else {
-      throw Failure.unusable("\(path): cannot hold checkpoints; expected a new or empty directory, or one of an earlier search")
+      throw Failure.unusable("\(path): cannot hold checkpoints; expected a new or empty directory, or one from an earlier search")
     }
     close(try create(Self.mark))
   }

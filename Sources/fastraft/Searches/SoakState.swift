@@ -21,7 +21,7 @@ struct SoakTotals {
         + "\(perSecond(eventCount)) events/s",
       "happened:",
     ]
-      + Self.list(Sometimes.allCases.map { (coverage[$0], $0.name) }) + ["guards decided:"]
+      + Self.list(Sometimes.allCases.map { (coverage[$0], $0.name) }) + ["guard outcomes:"]
       + Self.list(GuardOutcome.allCases.map { (coverage[$0], $0.name) }) + verdict
   }
 

@@ -110,7 +110,7 @@ struct MessagesPane: Component, Hashable {
     if case .write(let node, let position)? = selected {
       // A disk writes in order, so the earlier writes complete too.
       if action == .deliver { return [.apply(.persist(node), times: position + 1)] }
-      return [.problem("A write can only be completed. Press \(context.keys.name(of: .deliver)).")]
+      return [.problem("A disk write cannot be changed. To complete it, press \(context.keys.name(of: .deliver)).")]
     }
     guard let message = message(in: context.cluster) else {
       return [

@@ -12,7 +12,7 @@ struct VotesDrawing {
 
   /// Returns the header and as many tallies as fit, undecided ones first. Each distinct set of quorum thresholds is explained only once.
   func lines(width: Int, height: Int) -> [StyledText] {
-    if view.tallies.isEmpty && !view.isComplete { return StyledText("No votes are reported here.", .dim).wrapped(toColumns: width) }
+    if view.tallies.isEmpty && !view.isComplete { return StyledText("The trace reports no votes here.", .dim).wrapped(toColumns: width) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
     let titleWidth: Int = tallies.map(\.title.count).max() ?? 0
     let wanted: Int = titleWidth + 1 + (tallies.flatMap(\.options).map(\.label.columns).max() ?? 0) + 1

@@ -80,7 +80,7 @@ extension EventWording {
     case .snapshotSent(let to, let position):
       let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)), because the entries it needs have been compacted"
       return line(node, text, .neutral, .r12)
-        .because("\(name) pauses replication to \(nodeName(to)) until it learns how the transfer went.")
+        .because("\(name) pauses replication to \(nodeName(to)) until it learns whether the snapshot arrived.")
     case .snapshotWithheld(let to, let position):
       let text: String = "needs a newer snapshot for \(nodeName(to)), which joined after the one at \(logPosition(position)) was taken"
       return line(node, text, .refused, .r12)
@@ -113,18 +113,19 @@ extension EventWording {
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
       let text: String = leader == node ? "votes" : "\(verb) \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
       return line(node, "\(text) for \(indexRange(first, last))", .selfApproved, .l4)
-        .because("A vote reports what \(name) has stored in a slot. The leader counts the votes for each value.")
+        .because("A fast vote reports what \(name) has stored in a slot. The leader counts the votes for each value.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
     case .fastVoteIgnored(let voter, let index, let reason):
       let cause: String =
         switch reason {
         case .notVoter: "the sender is not a voter"
-        case .repeated: "only a node's first vote counts"
-        case .outOfRange: claims.details.isEmpty ? "that index is beyond the window" : "that index is already committed"
+        case .repeated: "the first one is already counted"
+        case .outOfRange: claims.details.isEmpty ? "that index is too far ahead of its log" : "that index is already committed"
         }
-      return line(node, "ignores \(whose(voter, at: node)) vote at index \(index): \(cause)", .refused, .r2)
-        .inGeneral("A leader counts one vote per voter for each uncommitted index within its window.")
+      let vote: String = reason == .repeated ? "repeated vote" : "vote"
+      return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused, .r2)
+        .inGeneral("A leader counts one vote per voter for each uncommitted index within a fixed window above its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
@@ -246,7 +247,7 @@ extension EventWording {
       node, text, isNew ? .classicCommit : .leaderApproved, count.isReached ? .r6 : count.outgoing == nil ? .majority : .jointQuorums
     )
     .because("\(subject(count.agreeing, "has", "have")) acknowledged \(nodeName(node))'s log up to index \(last). \(verdict)")
-    .inGeneral("Entry \(last) is from the leader's own term, so every later leader will have it and all before it.")
+    .inGeneral("Entry \(last) is from the leader's own term, so every later leader will have it and all earlier entries.")
     .comparing(count.comparisons)
   }
 
@@ -257,7 +258,8 @@ extension EventWording {
     let isJoint: Bool = !state.votersOutgoing.isEmpty
     var rule: Rule? = nil
     for case .configured(_, let source) in claims.details { rule = source == .change ? .r14 : source == .snapshot ? .snapshots : nil }
-    return line(node, "now has \(Explainer.words(for: state))", .membership, isJoint ? .jointQuorums : rule)
+    let text: String = "now uses \(isJoint ? "" : "a configuration with ")\(Explainer.words(for: state))"
+    return line(node, text, .membership, isJoint ? .jointQuorums : rule)
       .because(claims.details.map { sentence($0) + "." }.joined())
       .inGeneral(
         "An election or a commit needs "

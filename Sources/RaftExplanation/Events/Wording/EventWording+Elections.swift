@@ -73,11 +73,11 @@ extension EventWording {
       hints > 0
       ? " and reports \(counted(hints, "entry", "entries")) above index \(last.index)"
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as its own" : "\(logEnd(last)), and its own \(logEnd(own))")"
-    let report: String = hints > 0 ? " It reports everything it has above index \(last.index), because it may be committed." : ""
+    let report: String = hints > 0 ? " It reports everything it has above index \(last.index), because those entries may be committed." : ""
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is older and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
       .because("\(who)'s \(explainer.log) \(logEnd(last)), and \(name)'s \(logEnd(own)). The candidate's log \(verdict).")
-      .inGeneral(preVote ? "A pre-vote is not binding." : "A node grants one vote per term, and never to an older log.\(report)")
+      .inGeneral(preVote ? "A pre-vote is not binding." : "A node votes once per term, and never for a less up-to-date log.\(report)")
       .comparing([Self.compare(last, own)])
   }
 
@@ -126,8 +126,8 @@ extension EventWording {
     if isJoint {
       ballots +=
         explainer.isOff(.electionByUnion)
-        ? "; here a majority of both groups together is enough"
-        : explainer.isOff(.electionByIncomingHalf) ? "; here the new voters alone are enough" : "; it needs a majority of both"
+        ? "; with the rule off, one combined majority is enough"
+        : explainer.isOff(.electionByIncomingHalf) ? "; with the rule off, only the new voters count" : "; it needs a majority of both"
     }
     let isLost: Bool = !count.isReached && count.isOutOfReach
     let isElected: Bool = facts.contains { if case .decision(node, .roleChanged(.leader, _, _)) = $0 { !preVote } else { false } }

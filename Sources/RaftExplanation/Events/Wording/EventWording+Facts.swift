@@ -11,7 +11,7 @@ extension EventWording {
     func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
       external("the node's environment", node, text, kind, rule)
     }
-    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) \(item.number) \(item.link)" }
+    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
     func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
     switch fact {
@@ -31,7 +31,7 @@ extension EventWording {
     case .configured(let node, let setting, let isUp):
       return admin(node, "will run with \(setting.text) \(isUp ? "after a restart" : "when it starts")", .neutral)
     case .fastProposalsSwitched where !settings.fastPath:
-      return line(nil, "nothing changes: this cluster has only one way to propose", .refused, .throughLeader)
+      return line(nil, "nothing changes: this cluster has no fast track", .refused, .throughLeader)
     case .fastProposalsSwitched(let isOn):
       let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
       return external("an operator", nil, "new proposals \(text)", .neutral, .r17)
@@ -59,7 +59,7 @@ extension EventWording {
     case .lost(let item, _):
       return lost(item, "\(name(item)) is lost: the link is cut or blocks it", "The link does not let this message through.")
     case .duplicated(let item):
-      return network("\(item.message.kind) \(item.copyOf ?? 0) \(item.link) is duplicated as message \(item.number)")
+      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as message \(item.number)")
     case .held(let item): return network("\(name(item)) is held back: \(explainer.text(of: item.message))")
     case .released(let item): return network("\(name(item)) is released", .heal)
     case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
@@ -82,7 +82,7 @@ extension EventWording {
     case .clockSet(let node, let percent): return host(node, "now runs its clock at \(percent)% of normal speed", .fault, .electionTimeout)
     case .clockRan(let node, let ticks):
       return line(node, ticks == 0 ? "skips this tick, because its clock is slow" : "ticks \(ticks) times, because its clock is fast")
-        .inGeneral("A wrong clock makes elections start too early or too late. Only lease reads become unsafe.")
+        .inGeneral("An inaccurate clock makes elections start too early or too late. It affects the safety of lease reads only.")
 
     // MARK: Crashes and disks
 
@@ -111,7 +111,7 @@ extension EventWording {
     case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault, .r11)
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
     case .diskKept(let node, true):
-      return host(node, "has a lying disk from now on: the next crash will lose whatever it writes", .fault, .r11)
+      return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
     case .diskKept(let node, false): return host(node, "has its disk backed up", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
@@ -146,7 +146,7 @@ extension EventWording {
         ? "gets no confirmation of its snapshot from \(nodeName(to)) and treats the transfer as failed"
         : "learns that its snapshot \(succeeded ? "has reached" : "did not reach") \(nodeName(to))"
       return line(node, text, .neutral, .flowControl)
-        .because("A leader pauses replication to a node until it learns how its snapshot fared.")
+        .because("A leader pauses replication to a node until it learns whether the snapshot arrived.")
     case .compacted(let node, let index):
       return line(node, "compacts its log up to index \(index)", .neutral, .r12)
         .because("These entries are applied and covered by a snapshot. A leader sends its snapshot to a node that still needs them.")
@@ -185,7 +185,7 @@ extension EventWording {
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)
-        .because("\(nodeName(node)) observes no lease. It only forgets where to send proposals and reads.")
+        .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send proposals and reads.")
     case .forgot(let node, let leader, let ticks?):
       return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
         .because("It would have ignored vote requests until \(nodeName(leader))'s lease expired in \(counted(ticks, "tick")).")
@@ -232,14 +232,14 @@ extension EventWording {
     let rest: String = waiting == 0 ? "" : "; \(counted(waiting, "more write")) queued"
     if facts.contains(.crashed(node, .beforeWrite)) {
       return line(node, "starts writing \(write.phrase) to disk", .neutral, .r11)
-        .because("\(nodeName(node)) crashes before it has written it.")
+        .because("\(nodeName(node)) crashes before the write completes.")
     }
     if write.isEmpty {
       return line(node, "has nothing new to write, and releases the replies that were waiting for its disk", .neutral, .r11)
         .because("Some replies, including those to the node itself, wait until all earlier writes are on disk.")
     }
     if claims.details.contains(.lyingDisk(node: node)) {
-      let text: String = "believes it has written \(write.phrase), but its disk is lying\(rest)"
+      let text: String = "believes it has written \(write.phrase), but its disk only pretended to\(rest)"
       return line(node, text, .fault, .r11).because("\(sentence(.lyingDisk(node: node))). \(nodeName(node)) cannot detect that.")
     }
     let why: String =
@@ -274,11 +274,11 @@ extension EventWording {
 
   private func line(for fact: RecordedFact, of node: NodeID) -> Line {
     switch fact {
-    case .begins(let applied): line(node, "is recorded from here on, with entries applied up to index \(applied)", .heal)
+    case .begins(let applied): line(node, "starts its recording, with entries applied up to index \(applied)", .heal)
     case .beginsAgain(let applied):
-      line(node, "is recorded again, with entries applied up to index \(applied). What it did in between is unknown", .heal)
+      line(node, "resumes its recording, with entries applied up to index \(applied). What it did in between is unknown", .heal)
     case .continues: line(node, "continues its recording in another file")
-    case .ends(let reason): line(node, "is unknown from here on: \(reason)", .fault)
+    case .ends(let reason): line(node, "is in an unknown state from here on: \(reason)", .fault)
     case .founded(let members): line(node, "starts a new cluster with \(nodeNames(members))", .membership)
     case .proposed(let values): line(node, "is asked to propose \(list(values.map(\.phrase)))")
     case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
@@ -291,7 +291,7 @@ extension EventWording {
     case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")
     case .snapshotRead(let index): line(node, "reads its snapshot at index \(index) in order to send it")
     case .faultApplied(let command): line(nil, "the real nodes execute the command: \(command)")
-    case .worked: line(node, "finishes its pending writes, sends and applies")
+    case .worked: line(node, "completes its pending writes, sends messages and applies entries")
     case .lost(let count, _): line(node, "is assumed to have missed \(counted(count, "message")) that did not arrive within 2 s", .fault)
     }
   }

@@ -19,7 +19,7 @@ extension EventWording {
 
   func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
     let what: String =
-      leader.map { $0 == node ? "takes the classic track as the leader" : "forwards the proposal to \(nodeName($0)) on the classic track" }
+      leader.map { $0 == node ? "uses the classic track as the leader" : "forwards the proposal to \(nodeName($0)) on the classic track" }
       ?? "cannot propose"
     let (cause, rule): (String, Rule?) = reason.words
     return line(node, "\(what): \(cause)", rule == nil ? .refused : .neutral, rule)
@@ -53,7 +53,7 @@ extension EventWording {
         "\(nodeName(node)) is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
           + (isLearner ? " It is a learner, so its vote does not count." : "")
       )
-      .inGeneral("Its log is therefore a prefix of the leader's. Slot \(index) was empty, and the first proposal to arrive keeps it.")
+      .inGeneral("Its log is therefore a prefix of the leader's. Slot \(index) was empty, and the first proposal to arrive stays there.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
@@ -87,8 +87,8 @@ extension EventWording {
         .because("\(nodeName(node)) may lack entries that the leader has, so it must not vote until the classic track has caught it up.")
         .comparing(["\(lastTerm) ≠ \(term)"])
     case .beyondWindow(let last):
-      line(node, "\(what): its window of slots ends at index \(last)", .refused, .l5)
-        .because("The window keeps slots from piling up.")
+      line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
+        .because("A node accepts proposals only within a fixed window above its log, so that slots cannot pile up.")
         .comparing(["\(index) > \(last)"])
     }
   }
@@ -101,7 +101,7 @@ extension EventWording {
       let news: String = voter == node ? "notes that it has" : "learns that \(nodeName(voter)) has"
       let text: String = "\(news) \(value) at index \(index); the configuration is joint, so it does not wait for votes"
       return line(node, text, .selfApproved, .r14)
-        .inGeneral("The fast track is closed, because a fast quorum of all voters need not be one of both the old and the new voters.")
+        .inGeneral("The fast track is closed, because a fast quorum of all voters may include too few of the old or of the new ones.")
     }
     let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
@@ -121,7 +121,7 @@ extension EventWording {
     let text: String =
       "counts \(whose(voter, at: node)) vote for \(value) at index \(index) (\(progress))\(blocker.map { "; \($0)" } ?? "")"
     return line(node, text, .selfApproved, .r4)
-      .because("Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted there, \(share) for \(value). \(needs)\(outlook)")
+      .because("Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted so far, \(share) for \(value). \(needs)\(outlook)")
       .comparing(math)
   }
 
@@ -142,7 +142,7 @@ extension EventWording {
       case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
       case .askedAlone:
-        (" at once, because its proposer lost an earlier index", .l1, "A value that is sent to the leader only gets no other votes.")
+        (" at once, because the value lost an earlier index", .l1, "The value was sent only to the leader, so no other votes will come.")
       case .fastTrackClosed:
         (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
       }
@@ -197,7 +197,7 @@ extension EventWording {
     let principle: String =
       rival != nil
       ? "A value that was committed on the fast track is reported by a majority of any quorum, so such a value is kept."
-      : "Without a majority, nothing was committed there. The most reports win, and ties go to the lowest identifier."
+      : "Without a majority, nothing was committed there. The value with the most reports wins, and ties go to the lowest content ID."
     let verdict: String =
       byMajority
       ? ", so it must be kept"

@@ -4,7 +4,7 @@ import RaftSimulation
 /// The event-log lines for messages that are delivered, lost, rejected or ignored.
 extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
-    let text: String = "receives \(item.message.kind) \(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
+    let text: String = "receives \(item.message.kind) #\(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
     guard let last = claims.facts.last, case .progressed(_, _, let from, let to) = last else {
       return line(item.message.to, text).because(purpose(of: item))
     }
@@ -51,7 +51,7 @@ extension EventWording {
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
     case .fastProposal: "\(from) sent this proposal to the leader only, because its value lost an earlier index."
-    case .fastVote where message.reject && message.rejectHint == 0: "\(from) has a vote for a value that it has not received."
+    case .fastVote where message.reject && message.rejectHint == 0: "\(from) has received a vote for a value whose payload it lacks."
     case .fastVote: message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) reports what it has stored in its slots."
     default: "\(from) sent it to \(to)."
     }
@@ -97,14 +97,14 @@ extension EventWording {
       let isPreVote: Bool = message?.kind == .preVoteResponse
       if role == .candidate && !isPreVote && parts > 1 {
         let text: String =
-          "has part \((message?.hintPart ?? 0) + 1) of \(parts) of \(voter)'s reply; the vote counts once all parts have arrived"
+          "has received part \((message?.hintPart ?? 0) + 1) of \(parts) of \(voter)'s reply; the vote counts once all parts have arrived"
         return line(node, text, .refused, .majority)
           .because("\(voter)'s report does not fit into one message, and a new leader may need all of it to recover committed entries.")
       }
       let cause: String =
         switch role {
         case .leader: "it has already won term \(term)"
-        case .candidate: isPreVote ? "it is already past the pre-vote" : "it has already counted \(voter)"
+        case .candidate: isPreVote ? "it is already past the pre-vote" : "it has already counted \(voter)'s reply"
         case .preCandidate: "it is a duplicate or belongs to an earlier round"
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
         }
@@ -115,7 +115,7 @@ extension EventWording {
       return line(node, text, .refused, hasLed ? nil : .terms)
         .because("Only a leader uses these replies, to learn which nodes are up and what they have.")
     case .membership:
-      return line(node, "already has that membership: the change goes through the log but has no effect", .membership, .oneChange)
+      return line(node, "already has that configuration: the change goes through the log but has no effect", .membership, .oneChange)
     case .entries(let commit):
       return line(node, "ignores the entries: it has already committed up to index \(commit)", .neutral, .logMatching)
         .because("The append starts within the committed entries, which never change, so the reply only gives the commit index.")

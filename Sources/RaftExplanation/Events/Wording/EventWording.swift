@@ -107,14 +107,14 @@ struct EventWording {
     case .countsOwnEntries(let node, let index):
       "As the leader, \(nodeName(node)) now counts itself as having the entries up to index \(index)"
     case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"
-    case .lyingDisk(let node): "\(nodeName(node))'s disk only claims to write, and the next crash will lose it"
+    case .lyingDisk(let node): "\(nodeName(node))'s disk only claims to write, and the next crash will lose the data"
     case .alreadyHad(let node, let last): "The log does not change, because \(nodeName(node)) already had the entries up to index \(last)"
     case .discarded(let node, let entries): "\(nodeName(node)) discards \(valuesAt(entries))"
     case .alreadyCommitted(let index): "Index \(index) is already committed"
     case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
     case .appliedBefore(_, let index): "It had already applied the entries up to index \(index)"
     case .appliesNow: "It can now apply them"
-    case .unwritten(_, let last): "It only applies entries that are on its disk, where its log ends at index \(last)"
+    case .unwritten(_, let last): "It applies only entries that are on disk, and its log on disk ends at index \(last)"
     case .placed(let leader, let position, let content):
       "\(nodeName(leader)) has already put \(explainer.quoted(content, at: position)) at that index"
     case .blocked(_, _, .undecided(let index)): "index \(index) has to be decided first"
@@ -129,7 +129,7 @@ struct EventWording {
     case .avoidable(.without(let event, _)): "Without event \(event), the same commands cause no violation"
     case .avoidable(.withAllRules(let isComplete, let divergence)):
       [
-        "With all rules on, the same commands cause no violation\(isComplete ? "" : ", as far as they can be run")",
+        "With all rules on, the same commands cause no violation\(isComplete ? "" : " (some of them can no longer be run)")",
         divergence.map { "The runs diverge at event \($0.event)" }, divergence?.here.map { "Only in this run: \($0)" },
         divergence?.there.map { "Only with all rules on: \($0)" },
       ].compactMap { $0 }.joined(separator: ". ")
@@ -150,7 +150,7 @@ struct EventWording {
       return "\(nodeName(voter)) reported \(content.isNone ? "nothing" : explainer.quoted(content)) at index \(index)"
     case .delivered(let item):
       let number: String = item.copyOf.map { "\($0), which the network duplicated as message \(item.number)" } ?? "\(item.number)"
-      return "\(nodeName(item.sender)) sent \(item.message.kind) \(number)"
+      return "\(nodeName(item.sender)) sent \(item.message.kind) #\(number)"
     default: return line(for: fact).sentence
     }
   }
@@ -168,7 +168,7 @@ struct EventWording {
       return " \(mutant.name) switches a rule off (\(rules)): \(mutant.title). As a result, \(mutant.consequence)."
     }
     let isRaft: Bool = violation.diskFault == nil
-    return line(nil, "\(isRaft ? "SAFETY BROKEN" : "BROKEN BY A DISK, not by Raft"): \(violation.description)\(note)", .violation, rule)
+    return line(nil, "\(isRaft ? "SAFETY BROKEN" : "SAFETY BROKEN BY A DISK FAULT"): \(violation.description)\(note)", .violation, rule)
       .because(
         "\(violation.explanation). The invariant is: \(Invariants.claim(of: violation.checker, fastPath: settings.fastPath)) It depends "
           + "on \(violation.rule)\(isRaft ? "" : ", and on disks that never lose acknowledged writes").\(mutants.joined())")

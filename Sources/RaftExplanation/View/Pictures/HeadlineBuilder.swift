@@ -35,7 +35,7 @@ struct HeadlineBuilder {
     if let count = commit.count, count.outgoing == nil {
       let half: QuorumCount.Half = count.incoming
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) hold it, and \(quorum) is \(half.needed).")
+      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it, and \(quorum) is \(half.needed).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
@@ -86,7 +86,7 @@ struct HeadlineBuilder {
       let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map(\.to)
       guard !receivers.isEmpty else { return nil }
       let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
-      return Headline(.neutral, "\(nodeName(node)) sends it to \(names), aimed at index \(index).")
+      return Headline(.neutral, "\(nodeName(node)) sends it to \(names) as a proposal for index \(index).")
     case .appended(let index, _, _, .proposal): return Headline(.neutral, "As the leader, \(nodeName(node)) appends it at index \(index).")
     default:
       let forward: MessageView? = view.messages.first { $0.sentIn == record.number && $0.content.kind == .propose }
@@ -100,10 +100,10 @@ struct HeadlineBuilder {
     case .campaignStarted(let term, preVote: false, _):
       return Headline(.election, "\(name) starts an election in term \(term).", "It votes for itself and asks the others for their votes.")
     case .decided(let index, _, let votesForValue, let votes, _, let voters, .quorum):
-      let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not yet to commit" : ""
+      let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not to commit it" : ""
       return Headline(
         .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
-        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose\(rest).")
+        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose a value\(rest).")
     case .entriesCut(let leader, let positions, _):
       return positions.first.map {
         Headline(

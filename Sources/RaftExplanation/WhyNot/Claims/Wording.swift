@@ -171,7 +171,7 @@ struct Wording {
     case .readDropped(_, let ticks):
       (
         nil,
-        "the request or its reply was dropped: no leader has it and no message carries it. The client retries every \(counted(ticks, "tick"))"
+        "the request or its reply was dropped: it is not queued or in flight. The client retries every \(counted(ticks, "tick"))"
       )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
@@ -186,7 +186,7 @@ struct Wording {
       (
         leader,
         "has not chosen a value for index \(index) yet"
-          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and normally chooses at \(needed)" : "")
+          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and normally waits for \(needed)" : "")
           + ". It will count itself for the value it chooses"
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
@@ -216,7 +216,7 @@ struct Wording {
     case .noFastCommit(_, let voters, let needed):
       (
         nil,
-        "however, a value proposed now would not commit on it"
+        "however, a value proposed now would not commit on the fast track"
           + (voters.count >= needed
             ? " \(Self.inOrder)"
             : ": that takes \(counted(needed, "vote")), and "
@@ -272,7 +272,7 @@ extension Wording {
     }
   }
 
-  /// Names a message and summarizes its contents, as in `MsgApp 13 S1>S2 (‘x’ at index 2)`.
+  /// Names a message and summarizes its contents, as in `MsgApp #13 S1>S2 (‘x’ at index 2)`.
   private func name(_ item: InFlightMessage) -> String {
     let message: Message = item.message
     let content: String? =
@@ -281,12 +281,12 @@ extension Wording {
       case .propose: list(message.entries.map { EntryValue($0).phrase })
       case .fastVote where message.reject: message.rejectHint == 0 ? "a request for the value" : "a refusal"
       case .fastVote: "a vote for \(valuesAt(message.entries.map { ($0.index, explainer.value(of: $0).phrase) }))"
-      case .appendResponse: message.reject ? "a rejection" : "acknowledges index \(message.index)"
-      case .voteResponse, .preVoteResponse: message.reject ? "a refusal" : "a grant"
+      case .appendResponse: message.reject ? "a rejection" : "an acknowledgement of index \(message.index)"
+      case .voteResponse, .preVoteResponse: message.reject ? "vote refused" : "vote granted"
       case .snapshot: message.snapshot.map { "up to index \($0.index)" }
       default: nil
       }
-    return "\(message.kind) \(item.number) \(item.link)" + (content.map { " (\($0))" } ?? "")
+    return "\(message.kind) #\(item.number) \(item.link)" + (content.map { " (\($0))" } ?? "")
   }
 
   private static func response(_ verdict: Verdict, of node: NodeID) -> String {
@@ -300,7 +300,7 @@ extension Wording {
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
     case .refusesProposal(_, .gateClosed(_, let term)): "cannot vote, because it has no entry from the leader of term \(term) yet"
     case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
-    case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because its window of slots ends at index \(last)"
+    case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because it accepts proposals only up to index \(last)"
     }
   }
 
@@ -384,7 +384,7 @@ extension Outcome {
 }
 
 extension WhyNot.Step {
-  /// The step as an instruction: `deliver MsgFastVote 17 S5>S1`.
+  /// The step as an instruction: `deliver MsgFastVote #17 S5>S1`.
   public var text: String {
     if isEverything { return "deliver everything in flight and all that follows from it" }
     let rest: String = isFollowed ? " and all that follows from it" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
@@ -395,7 +395,7 @@ extension WhyNot.Step {
         + (rest.isEmpty ? "" : isFollowed ? " and deliver all that follows" : " and deliver its reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
-    let name: String = "deliver \(kind)\(isSent ? " \(message)" : "") \(link)"
+    let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") \(link)"
     guard receiverWriteCount > 0 else { return name + rest }
     return "\(name), run \(commands(Array(repeating: .persist(link.to), count: receiverWriteCount))) and deliver the reply"
   }

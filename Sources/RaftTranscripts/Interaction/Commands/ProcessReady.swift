@@ -13,7 +13,7 @@ extension InteractionEnvironment {
 
   mutating func processReady(at position: Int) throws(DirectiveFailure) {
     let isAsync = nodes[position].config.asyncStorageWrites
-    if nodes[position].isReadyUnfinished { throw .refused("node \(position + 1) could not carry out its last Ready") }
+    if nodes[position].isReadyUnfinished { throw .refused("node \(position + 1) failed to handle its last Ready") }
     nodes[position].isReadyUnfinished = true
     let ready = nodes[position].raft.ready()
     output.write(ready.describe())
