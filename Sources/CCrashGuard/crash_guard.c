@@ -53,18 +53,18 @@ static void chain(const struct sigaction *previous, int signal_number, siginfo_t
 }
 
 // The message to print on a crash. It is double-buffered, so that a crash during an update still finds a complete message.
-static char farewells[2][1024];
-static volatile sig_atomic_t farewell;
+static char crash_messages[2][1024];
+static volatile sig_atomic_t current_message;
 
 void crash_guard_set_message(const char *text) {
-  int next = 1 - farewell;
-  strncpy(farewells[next], text, sizeof farewells[next] - 1);
-  farewell = next;
+  int next = 1 - current_message;
+  strncpy(crash_messages[next], text, sizeof crash_messages[next] - 1);
+  current_message = next;
 }
 
 static void on_fatal_signal(int signal_number, siginfo_t *info, void *context) {
   crash_guard_restore();
-  write_all(STDERR_FILENO, farewells[farewell], strlen(farewells[farewell]));
+  write_all(STDERR_FILENO, crash_messages[current_message], strlen(crash_messages[current_message]));
   for (int i = 0; i < fatal_signal_count; i++) {
     if (fatal_signals[i] == signal_number) chain(&previous_actions[i], signal_number, info, context);
   }

@@ -106,11 +106,11 @@ static void keep(const char *text, char *bytes, size_t *length) {
   memcpy(bytes, text, *length);
 }
 
-void exit_signals_watch_terminal(const char *told_before_stop, const char *told_after_stop) {
+void exit_signals_watch_terminal(const char *suspend_sequence, const char *resume_sequence) {
   if (watches_terminal) return;
   watches_terminal = true;
-  keep(told_before_stop, before_stop.bytes, &before_stop.length);
-  keep(told_after_stop, after_stop.bytes, &after_stop.length);
+  keep(suspend_sequence, before_stop.bytes, &before_stop.length);
+  keep(resume_sequence, after_stop.bytes, &after_stop.length);
   struct sigaction action = {.sa_sigaction = on_resize, .sa_flags = SA_SIGINFO | SA_RESTART};
   sigemptyset(&action.sa_mask);
   sigaction(SIGWINCH, &action, &resize_action);

@@ -9,7 +9,7 @@ struct Painter {
     var attributes: Int32
     var pair: Int32
     /// Whether these attributes affect only the glyph and not the background, so that a space looks the same as an unstyled one.
-    var isInkOnly: Bool
+    var affectsOnlyGlyph: Bool
   }
 
   /// The longest run of spaces that is painted in the colour of the preceding text. That looks the same, and takes fewer bytes than
@@ -61,10 +61,10 @@ struct Painter {
       let cell: Cell = cells[index]
       var rendition: Rendition = cached.flatMap { $0.style == cell.style ? $0.rendition : nil } ?? rendition(of: cell.style)
       cached = (cell.style, rendition)
-      if cell.scalar == " " && rendition.isInkOnly {
+      if cell.scalar == " " && rendition.affectsOnlyGlyph {
         if let ink, index < ink.end { rendition = ink.rendition } else if !isChanged(index) && index < first { continue }
       } else {
-        let next: Int? = rendition.isInkOnly ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
+        let next: Int? = rendition.affectsOnlyGlyph ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
         ink = next.map { (rendition, $0) }
         if !isChanged(index) { continue }
       }
@@ -104,7 +104,7 @@ struct Painter {
     let isPlain = depth == .monochrome || (foreground.number < 0 && background.number < 0)
     let rendition = Rendition(
       attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number),
-      isInkOnly: background.number < 0 && attributes.isDisjoint(with: [.reverse, .underline]))
+      affectsOnlyGlyph: background.number < 0 && attributes.isDisjoint(with: [.reverse, .underline]))
     looks[style] = rendition
     return rendition
   }

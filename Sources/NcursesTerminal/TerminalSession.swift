@@ -143,8 +143,8 @@ public final class TerminalSession {
   public func nextEvent(timeoutMilliseconds: Int? = nil) -> TerminalEvent {
     while true {
       if let signal = ExitSignal(rawValue: exit_signal_received()) { return .ended(signal) }
-      if !waiting.isEmpty { return .key(noticing(waiting.removeFirst())) }
-      if let key = nextKey() { return .key(noticing(key)) }
+      if !waiting.isEmpty { return .key(updatingState(waiting.removeFirst())) }
+      if let key = nextKey() { return .key(updatingState(key)) }
       let timeout = input.timeoutMilliseconds
       let limit = [timeoutMilliseconds, timeout].compactMap { $0 }.min()
       switch terminal_wait(signalPipe, Int32(clamping: limit ?? -1)) {
@@ -169,7 +169,7 @@ public final class TerminalSession {
     if isMouseOn { terminal_mouse(true) }
   }
 
-  private func noticing(_ key: KeyEvent) -> KeyEvent {
+  private func updatingState(_ key: KeyEvent) -> KeyEvent {
     switch key {
     case .resize: painter.forget()
     case .mouse(let event):

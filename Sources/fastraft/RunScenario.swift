@@ -82,7 +82,7 @@ struct RunScenario: ParsableCommand {
     do throws(StateTraceProblem) { text = try form == .full ? FullTrace(of: run).text : traceText(of: run, scenario, file: file) } catch {
       throw Failure.unusable("\(file): \(error)")
     }
-    for word in form == .etcd ? StateTrace.undescribed(in: run) : [] {
+    for word in form == .etcd ? StateTrace.unmodeledFeatures(in: run) : [] {
       Output.error("fastraft: \(file): etcd/raft's specification does not model \(word), and may reject the trace; see --trace-form full")
     }
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }

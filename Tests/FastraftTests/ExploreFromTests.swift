@@ -109,7 +109,7 @@ struct ExploreFromTests {
   }
 
   @Test("A mutant that the search cannot expose is rejected, naming the scenario that shows it")
-  func beyondSearch() throws {
+  func missingSearchFeature() throws {
     let result = try Fastraft.run(["explore", "--break", "M23"])
     #expect(result.errors.contains("--break M23: it needs reads, which this search does not include"), "\(result.errors)")
     #expect(result.errors.contains("fastraft run break-m23"))

@@ -106,7 +106,7 @@ struct KeyboardTests {
     try terminal.waitUntilGone("long long")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("The terminal's real size overrides LINES and COLUMNS")
@@ -145,7 +145,7 @@ struct KeyboardTests {
     kill(try terminal.processIdentifier(), SIGSEGV)
     #expect(try terminal.exitStatus() == 139)
     try terminal.wait(for: "your session is saved in \(terminal.directory.path)")
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
     try terminal.start(Fastraft.path)
     try terminal.wait(for: "Resume your last session?")
     try terminal.press("y")
@@ -178,7 +178,7 @@ struct KeyboardTests {
     try terminal.waitUntilGone("╭─ Help")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("The hidden cursor follows the selection, for screen readers and braille displays")

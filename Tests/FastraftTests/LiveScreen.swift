@@ -41,9 +41,9 @@ struct LiveScreen {
   }
 
   /// Steps forward one event at a time, by pressing `l`, until a condition holds.
-  func step(until what: String, eventsMax: Int = 200, _ isSo: () throws -> Bool) throws {
+  func step(until what: String, eventsMax: Int = 200, _ condition: () throws -> Bool) throws {
     for _ in 0..<eventsMax {
-      if try isSo() { return }
+      if try condition() { return }
       let before = try events().current
       try terminal.press("l")
       let _: Bool = try terminal.poll("event \(before + 1)") { try events().current > before ? true : nil }

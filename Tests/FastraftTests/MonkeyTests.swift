@@ -81,6 +81,6 @@ struct MonkeyTests {
     #expect(try terminal.exitStatus() == 130, "seed \(seed)")
     // Unread input goes to the shell, where an unclosed quote would swallow the next command.
     try terminal.clearShell()
-    #expect(try terminal.remains() == [], "seed \(seed)")
+    #expect(try terminal.unrestoredState() == [], "seed \(seed)")
   }
 }

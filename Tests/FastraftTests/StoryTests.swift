@@ -50,7 +50,7 @@ struct StoryTests {
 
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Acts in the past, which keeps the old branch")
@@ -68,7 +68,7 @@ struct StoryTests {
     try screen.terminal.wait(for: "event \(end)/\(end)")
     try screen.terminal.press("Q")
     #expect(try screen.terminal.exitStatus() == 0)
-    #expect(try screen.terminal.remains() == [])
+    #expect(try screen.terminal.unrestoredState() == [])
   }
 
   @Test("Resizes to 200×60, 80×24, 40×10 and back, and gets the same screen")
@@ -90,7 +90,7 @@ struct StoryTests {
     let _: Bool = try terminal.poll("the same screen as before") { try terminal.screen() == before ? true : nil }
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("opens a scenario and steps through it")
@@ -153,6 +153,6 @@ struct StoryTests {
     try screen.terminal.wait(for: "▸S4")
     try screen.terminal.press("q")
     #expect(try screen.terminal.exitStatus() == 0)
-    #expect(try screen.terminal.remains() == [])
+    #expect(try screen.terminal.unrestoredState() == [])
   }
 }

@@ -4,7 +4,7 @@ import Testing
 /// System features that some tests need, with the reasons to give when they are skipped.
 enum SystemSupport {
   /// Whether /proc shows the system call that a process is blocked in.
-  static let tellsCalls = FileManager.default.fileExists(atPath: "/proc/self/syscall")
+  static let canInspectSyscalls = FileManager.default.fileExists(atPath: "/proc/self/syscall")
   static let tellsNoCalls: Comment = "/proc/self/syscall is missing; the test needs it to see where the program blocks"
 
   /// Whether there is a device on which every write fails.

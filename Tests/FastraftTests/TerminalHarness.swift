@@ -122,11 +122,11 @@ extension TerminalHarness {
 
   /// Lists the terminal state that the program failed to restore: modes, alternate screen, cursor, mouse, keypad, attributes or earlier
   /// contents. Empty if everything was restored. The program must have exited.
-  func remains() throws -> [String] {
+  func unrestoredState() throws -> [String] {
     // Retry, because the restoring sequences may still be on their way to the terminal.
-    var remains = try look()
-    for _ in 0..<4 where !remains.isEmpty { remains = try look() }
-    return remains
+    var unrestoredState = try look()
+    for _ in 0..<4 where !unrestoredState.isEmpty { unrestoredState = try look() }
+    return unrestoredState
   }
 
   private func look() throws -> [String] {
@@ -135,17 +135,17 @@ extension TerminalHarness {
     let mark = "here-\(looks)"
     try type("stty -g > \(path("modes-after")); printf '\\150\(mark.dropFirst())\\n'")
     try wait(for: "\(mark)\nready>")
-    var remains: [String] = []
+    var unrestoredState: [String] = []
     if try String(contentsOf: file("modes-before"), encoding: .utf8) != String(contentsOf: file("modes-after"), encoding: .utf8) {
-      remains.append("modes")
+      unrestoredState.append("modes")
     }
     let flags = ["alternate_on", "cursor_flag", "mouse_any_flag", "keypad_flag", "keypad_cursor_flag"]
     let values = try tmux("display-message", "-p", flags.map { "#{\($0)}" }.joined(separator: " ")).split { $0 == " " || $0 == "\n" }
-    for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") { remains.append("\(flag) \(value)") }
+    for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") { unrestoredState.append("\(flag) \(value)") }
     let screen = try tmux("capture-pane", "-p", "-e", "-S", "-")
-    if !screen.contains("before-the-program") { remains.append("earlier screen contents") }
-    if !screen.split(separator: "\n").contains(mark[...]) { remains.append("attributes") }
-    return remains
+    if !screen.contains("before-the-program") { unrestoredState.append("earlier screen contents") }
+    if !screen.split(separator: "\n").contains(mark[...]) { unrestoredState.append("attributes") }
+    return unrestoredState
   }
 }
 

@@ -11,7 +11,7 @@ struct TerminalProgramTests {
     let terminal = try LiveScreen("--mouse").terminal
     kill(try terminal.processIdentifier(), signal)
     #expect(try terminal.exitStatus() == status)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Ctrl-C quits, even while playing and with a prompt open")
@@ -23,7 +23,7 @@ struct TerminalProgramTests {
     try terminal.wait(for: "propose at")
     try terminal.press("C-c")
     #expect(try terminal.exitStatus() == 130)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Ctrl-Z restores the terminal, and fg restores the screen")
@@ -36,13 +36,13 @@ struct TerminalProgramTests {
     for _ in 0..<2 {
       try terminal.press("C-z")
       #expect(try terminal.exitStatus() == 148)
-      #expect(try terminal.remains() == [])
+      #expect(try terminal.unrestoredState() == [])
       try terminal.resume()
       let _: Bool = try terminal.poll("the same screen as before") { try terminal.screen() == before ? true : nil }
     }
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Ctrl-L redraws a corrupted screen")
@@ -59,7 +59,7 @@ struct TerminalProgramTests {
 
   @Test(
     "It sleeps without a timeout unless it is playing",
-    .enabled(if: SystemSupport.tellsCalls, SystemSupport.tellsNoCalls))
+    .enabled(if: SystemSupport.canInspectSyscalls, SystemSupport.tellsNoCalls))
   func idle() throws {
     let terminal = try LiveScreen().terminal
     let process = try terminal.processIdentifier()
@@ -99,7 +99,7 @@ struct TerminalProgramTests {
     try terminal.start("sh", "-c", "\(Fastraft.path) 2> \(errors.path)", environment: ["TERM": term])
     #expect(try terminal.exitStatus() == 2)
     #expect(try String(contentsOf: errors, encoding: .utf8) == "fastraft: \(message)\n")
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Running without a terminal gives a one-line error and status 2")
@@ -116,6 +116,6 @@ struct TerminalProgramTests {
       try String(contentsOf: errors, encoding: .utf8)
         == "fastraft: standard output is not a terminal; the screen needs one to draw on\n")
     #expect(try Data(contentsOf: output).isEmpty)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 }

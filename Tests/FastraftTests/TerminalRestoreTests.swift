@@ -19,7 +19,7 @@ struct TerminalRestoreTests {
     let terminal = try started()
     try terminal.press("m", "c", "q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("on Ctrl-C")
@@ -27,7 +27,7 @@ struct TerminalRestoreTests {
     let terminal = try started()
     try terminal.press("m", "C-c")
     #expect(try terminal.exitStatus() == 130)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("On termination signals", arguments: [(SIGTERM, 143), (SIGHUP, 129), (SIGINT, 130)] as [(Int32, Int32)])
@@ -35,7 +35,7 @@ struct TerminalRestoreTests {
     let terminal = try started()
     kill(try terminal.processIdentifier(), signal)
     #expect(try terminal.exitStatus() == status)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test(
@@ -51,7 +51,7 @@ struct TerminalRestoreTests {
     #expect(expected.contains(try terminal.exitStatus()))
     try terminal.wait(for: "ready>")
     #expect(try terminal.screen().contains(reason))
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("On Ctrl-Z; after resuming, the program uses the new size")
@@ -59,7 +59,7 @@ struct TerminalRestoreTests {
     let terminal = try started()
     try terminal.press("C-z")
     #expect(try terminal.exitStatus() == 148)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
     try terminal.resize(width: 80, height: 20)
     try terminal.resume()
     try terminal.wait(for: "terminal-probe  80×20")
@@ -67,6 +67,6 @@ struct TerminalRestoreTests {
     try terminal.wait(for: "character(\"x\")")
     try terminal.press("q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 }

@@ -69,7 +69,7 @@ struct TerminalSessionTests {
     }
     try terminal.press("q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Only changed cells are written")
@@ -86,7 +86,7 @@ struct TerminalSessionTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("An idle program sleeps without a timeout", .enabled(if: SystemSupport.tellsCalls, SystemSupport.tellsNoCalls))
+  @Test("An idle program sleeps without a timeout", .enabled(if: SystemSupport.canInspectSyscalls, SystemSupport.tellsNoCalls))
   func idle() throws {
     let terminal = try TerminalHarness()
     try terminal.start(probe)
@@ -113,7 +113,7 @@ struct TerminalSessionTests {
     try terminal.wait(for: "depth \(depth)")
     try terminal.press("t", "t", "q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("24-bit colour is used if terminfo has a direct-colour entry, and 256 colours otherwise")
@@ -125,7 +125,7 @@ struct TerminalSessionTests {
     try terminal.wait(for: "depth \(hasDirect ? "trueColor" : "indexed256")")
     try terminal.press("t", "t", "q")
     #expect(try terminal.exitStatus() == 0)
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("An ASCII or unknown locale gets ASCII", arguments: ["C", "xx_YY.nonsense"])
@@ -150,7 +150,7 @@ struct TerminalSessionTests {
     try terminal.start("sh", "-c", "\(probe) 2> \(terminal.file("errors").path)", environment: ["TERM": term])
     #expect(try terminal.exitStatus() == 2)
     #expect(try String(contentsOf: terminal.file("errors"), encoding: .utf8) == "terminal-probe: \(message)\n")
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 
   @Test("Running without a terminal gives a one-line error")
@@ -162,6 +162,6 @@ struct TerminalSessionTests {
     try terminal.start("sh", "-c", "\(probe) | cat; exec \(probe) > /dev/null")
     #expect(try terminal.exitStatus() == 2)
     try terminal.wait(for: "terminal-probe: standard output is not a terminal; the screen needs one to draw on")
-    #expect(try terminal.remains() == [])
+    #expect(try terminal.unrestoredState() == [])
   }
 }

@@ -15,7 +15,7 @@ import Testing
   }
 
   /// Runs the search to completion, as the program does between key presses.
-  private func letItRun(_ driver: ScreenDriver) {
+  private func runSearchToCompletion(_ driver: ScreenDriver) {
     while driver.application.wakeAfterMilliseconds == 1 { _ = driver.application.elapse(milliseconds: 1) }
   }
 
@@ -25,7 +25,7 @@ import Testing
     let end = driver.application.run.eventCount
     driver.command("explore steps=3 crashes=0")
     #expect(driver.shows("Searching for a schedule that violates an invariant"))
-    letItRun(driver)
+    runSearchToCompletion(driver)
     #expect(driver.shows("Violation after"))
     driver.press(.enter)
     #expect(driver.shows("Violated: leader-completeness"))
@@ -39,14 +39,14 @@ import Testing
   func findsNothing() throws {
     let driver = try ScreenDriver()
     driver.command("explore steps=1")
-    letItRun(driver)
+    runSearchToCompletion(driver)
     #expect(driver.shows("Search complete: no schedule within these bounds violates an invariant"))
     driver.press(.escape)
     driver.command("explore states=40")
-    letItRun(driver)
+    runSearchToCompletion(driver)
     #expect(driver.shows("Search incomplete: no violation in the first 40 states") && driver.shows("Enter continue to 160 states"))
     driver.press(.enter)
-    letItRun(driver)
+    runSearchToCompletion(driver)
     #expect(driver.shows("no violation in the first 160 states"))
     driver.press(.escape)
     #expect(!driver.shows("Search incomplete"))

@@ -77,7 +77,7 @@ import Testing
       driver.type(key + "?")
       #expect(driver.shows("Help · "), "\(key)")
       driver.press(.escape)
-      #expect(!driver.shows("Help · ") && driver.application.nameOnTop != nil, "\(key)")
+      #expect(!driver.shows("Help · ") && driver.application.topOverlayName != nil, "\(key)")
     }
   }
 
@@ -142,7 +142,7 @@ import Testing
     driver.type(key + "/log")
     #expect(driver.keyBar.contains("↑ ↓ select  Enter ") && !driver.keyBar.contains("j k") && !driver.keyBar.contains("? help"))
     driver.press(.enter)
-    #expect(driver.application.nameOnTop == nil)
+    #expect(driver.application.topOverlayName == nil)
   }
 
   @Test("the footer prompts for a mark's letter")
@@ -161,9 +161,9 @@ import Testing
     #expect(driver.picture(120, 36) != before)
     driver.press(.escape)
     driver.type("xq")
-    #expect(driver.shows("unsaved") && driver.application.nameOnTop == "ConfirmLeaveOverlay")
+    #expect(driver.shows("unsaved") && driver.application.topOverlayName == "ConfirmLeaveOverlay")
     driver.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
-    #expect(driver.application.nameOnTop == nil && driver.effects().isEmpty)
+    #expect(driver.application.topOverlayName == nil && driver.effects().isEmpty)
   }
 
   @Test("a cluster of one node has an empty link matrix, which says why and closes")

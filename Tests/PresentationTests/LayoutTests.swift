@@ -48,7 +48,7 @@ import Testing
     }
     let before = Self.sizes.map(logs)
     driver.type(key)
-    #expect(driver.application.nameOnTop != nil && Self.sizes.map(logs) == before)
+    #expect(driver.application.topOverlayName != nil && Self.sizes.map(logs) == before)
   }
 
   @Test("the welcome screen offers three ways to start, and any other key works at once") func welcome() throws {

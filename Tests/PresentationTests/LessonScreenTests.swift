@@ -75,12 +75,12 @@ import Testing
     #expect(driver.picture(180, 50).contains(cover))
     for (key, name) in ["W": "WhyNotOverlay", "R": "RecoveryOverlay"] {
       driver.type(key)
-      #expect(driver.application.nameOnTop == nil && driver.shows("That would reveal the answer"))
+      #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
       var played = ScreenDriver(driver.application)
       played.type("l")
       #expect(!played.picture(180, 50).contains(cover))
       played.type(key)
-      #expect(played.application.nameOnTop == name)
+      #expect(played.application.topOverlayName == name)
       played = ScreenDriver(driver.application)
       played.command("tick")
       #expect(!played.picture(180, 50).contains(cover), "nothing is hidden during free play")
@@ -104,7 +104,7 @@ import Testing
   @Test("Enter plays the events one by one, and a second Enter skips to the text")
   func playing() throws {
     var application = try application("leader-election")
-    application.hasMotion = true
+    application.isAnimationEnabled = true
     let texts = application.run.cursor
     application.handle(.enter)
     _ = picture(&application)
@@ -174,7 +174,7 @@ import Testing
     // Drawing is slow, so check the smallest screen size at every stop in the lesson, and rotate through the other sizes.
     let others = [(120, 36), (200, 60), (40, 10)]
     for (position, stop) in playback.stops.enumerated() {
-      let question = stop.question.map { $0.isPointedAt ? $0.text : $0.options.last?.text ?? "" }
+      let question = stop.question.map { $0.isAnsweredByNode ? $0.text : $0.options.last?.text ?? "" }
       let last = question ?? stop.paragraphs.last?.text ?? ""
       let word = try #require(last.split(separator: " ").last)
       for (width, height) in [(80, 24), others[position % 3]] {
@@ -219,7 +219,7 @@ import Testing
     driver.type("q")
     #expect(driver.shows("Your progress is saved.") && !driver.effects().contains(.quit))
     driver.type("O")
-    #expect(driver.application.nameOnTop == "GalleryOverlay")
+    #expect(driver.application.topOverlayName == "GalleryOverlay")
     driver.press(.escape)
     driver.type("qq")
     #expect(driver.effects().contains(.quit))

@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test("Commands accept every name of every network message", arguments: MessageNames.allCases) func commands(names: MessageNames) throws {
-    for kind in MessageKind.travelling {
+    for kind in MessageKind.networkKinds {
       let command = try #require(try Command.parse("drop all \(names.name(of: kind))"))
       #expect("\(command)" == "drop all \(kind)")
     }

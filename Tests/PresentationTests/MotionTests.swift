@@ -6,7 +6,7 @@ import Testing
   /// Two screens with a proposal in flight, one with animation and one without.
   private func stages() throws -> (moving: ScreenDriver, still: ScreenDriver) {
     let (moving, still) = (try ScreenDriver(), try ScreenDriver())
-    moving.application.hasMotion = true
+    moving.application.isAnimationEnabled = true
     for driver in [moving, still] {
       driver.type("p")
       driver.press(.enter)

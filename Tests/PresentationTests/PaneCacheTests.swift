@@ -15,8 +15,8 @@ import Testing
 
     init(_ screen: ClusterScreen) {
       (keeping, forgetting) = (screen, screen)
-      keeping.hasMotion = true
-      forgetting.hasMotion = true
+      keeping.isAnimationEnabled = true
+      forgetting.isAnimationEnabled = true
     }
 
     mutating func handle(_ key: KeyEvent) {
@@ -29,7 +29,7 @@ import Testing
     mutating func isSame(after milliseconds: Int, size: Size) -> Bool {
       _ = keeping.elapse(milliseconds: milliseconds)
       _ = forgetting.elapse(milliseconds: milliseconds)
-      forgetting.forgetPictures()
+      forgetting.clearCaches()
       return keeping.frame(size: size, glyphs: .unicode) == forgetting.frame(size: size, glyphs: .unicode)
     }
   }
@@ -67,7 +67,7 @@ import Testing
   @Test("an animation redraws only the messages, and moving the selection does not redraw the votes or events")
   func drawings() throws {
     let driver = try ScreenDriver()
-    driver.application.hasMotion = true
+    driver.application.isAnimationEnabled = true
     func drawings(_ apply: () -> Void) -> Int {
       let before = driver.application.drawingCount
       apply()

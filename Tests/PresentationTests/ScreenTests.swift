@@ -234,9 +234,9 @@ import UserFiles
   @Test("every pane, overlay and mode has a recorded screen")
   func complete() throws {
     let stages = try Moment.allCases.map { try driver(at: $0) }
-    #expect(Set(stages.compactMap(\.application.nameOnTop)) == Components.names)
+    #expect(Set(stages.compactMap(\.application.topOverlayName)) == Components.names)
     // The logs are never hidden, and a small screen shows one other pane below them.
-    let panes = Set(stages.filter { $0.application.nameOnTop == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
+    let panes = Set(stages.filter { $0.application.topOverlayName == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
     #expect(panes == Set(Pane.allCases))
   }
 

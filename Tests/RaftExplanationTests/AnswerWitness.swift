@@ -23,7 +23,7 @@ struct AnswerWitness {
       counts["sets", default: 0] += 1
       var after = run
       for input in answer.opening { after.apply(input) }
-      after.carryOut(way)
+      after.applySteps(way)
       if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
       if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
       if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost), !way.text.contains(" entries (") {

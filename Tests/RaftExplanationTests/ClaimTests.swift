@@ -24,7 +24,7 @@ import Testing
     let goal = Goal(subject: .commit(index: 2, content: nil), expected: entry)
     let way = try #require(run.whyNot(goal.subject).ways.first)
     var shortened = way
-    shortened.steps[0].isFollowed = false
+    shortened.steps[0].includesCascade = false
     let lag = Goal(subject: .lag(3))
     let remedy = try #require(run.whyNot(lag.subject).remedy)
     let pairs: [(right: Claim, wrong: Claim)] = [
@@ -97,7 +97,7 @@ import Testing
 
   /// Follows the answer's suggested remedy as a user would. Returns what went wrong, if anything.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
-    guard !answer.hasHappened, !answer.isOutOfQuestion, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
+    guard !answer.hasHappened, !answer.isImpossible, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
     guard let remedy = answer.remedy else {
       // A pending read has no remedy if its node is set to crash, because cancelling the crash restarts the node.
       if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,

@@ -45,7 +45,7 @@ import Testing
     // Check that the suggested solution really commits the entry.
     var after = try run("nodes=3 classic message=0", figure8)
     let way = try #require(answer.ways.first)
-    after.carryOut(way)
+    after.applySteps(way)
     #expect(after.cluster.commits[2]?.tag == "x" && after.cluster.commits[3] != nil)
   }
 

@@ -16,7 +16,7 @@ import Testing
     let comparison = run.compare(run.cursor - 1, run.cursor)
     let first = try #require(comparison.differences.first)
     #expect(first.text == "S3 slot 2: nothing vs. (a1)")
-    #expect(comparison.parting == nil)
+    #expect(comparison.branchDivergence == nil)
     #expect(comparison.headline.hasPrefix("event \(run.cursor - 1) of main vs. event \(run.cursor) of main: S3 slot 2: nothing"))
     #expect(run.compare(5, 5).differences.isEmpty)
     #expect(run.compare(5, 5).headline == "event 5 of main and event 5 of main are identical")
@@ -31,10 +31,10 @@ import Testing
     try run.perform(line: "crash 3")
     try run.perform(line: "settle")
     let comparison = try #require(run.compare(branch: 0))
-    let parting = try #require(comparison.parting)
-    #expect(parting.event == fork + 1)
-    #expect(parting.one == "crash 3" && parting.other?.hasPrefix("deliver ") == true)
-    #expect(parting.differences.first?.text == "S3 process: down vs. up")
+    let branchDivergence = try #require(comparison.branchDivergence)
+    #expect(branchDivergence.event == fork + 1)
+    #expect(branchDivergence.one == "crash 3" && branchDivergence.other?.hasPrefix("deliver ") == true)
+    #expect(branchDivergence.differences.first?.text == "S3 process: down vs. up")
     #expect(comparison.one.branchName == "branch 1" && comparison.other.branchName == "main")
     #expect(run.compare(branch: 9) == nil)
   }
@@ -67,14 +67,14 @@ import Testing
     // The message is not in flight, so the event has no effect.
     run.apply(.drop(9_999))
     try run.perform(line: "tick")
-    let parting = try #require(run.compare(branch: 0)?.parting)
-    #expect(parting.event == fork + 1, "a tick against nothing")
+    let branchDivergence = try #require(run.compare(branch: 0)?.branchDivergence)
+    #expect(branchDivergence.event == fork + 1, "a tick against nothing")
     run.seek(to: fork)
     run.apply(.drop(9_998))
     let ticked = run.branch
     run.apply(.tick(nil))
     run.checkout(1)
-    #expect(try #require(run.compare(branch: ticked)).parting == nil, "both did nothing, then ticked")
+    #expect(try #require(run.compare(branch: ticked)).branchDivergence == nil, "both did nothing, then ticked")
     #expect(try #require(run.compare(branch: ticked)).differences.isEmpty)
   }
 
@@ -86,10 +86,10 @@ import Testing
     run.seek(to: 31)
     run.apply(.crash(5, .now))
     #expect(run.branches[2].parent == 1)
-    #expect(try #require(run.compare(branch: 1)?.parting).event == 32)
-    #expect(try #require(run.compare(branch: 0)?.parting).event == 31)
+    #expect(try #require(run.compare(branch: 1)?.branchDivergence).event == 32)
+    #expect(try #require(run.compare(branch: 0)?.branchDivergence).event == 31)
     run.checkout(0)
-    #expect(try #require(run.compare(branch: 2)?.parting).event == 31)
+    #expect(try #require(run.compare(branch: 2)?.branchDivergence).event == 31)
   }
 
   @Test("States have no differences exactly when their fingerprints are equal") func digests() {

@@ -146,7 +146,7 @@ import Testing
     #expect(Rule(name: "R19") == nil)
   }
 
-  @Test("Every Raft rule has sources, and is found by name regardless of case and punctuation") func rulesOfRaft() {
+  @Test("Every Raft rule has sources, and is found by name regardless of case and punctuation") func classicRules() {
     for rule in Rule.allCases where rule.isOfRaft {
       let sources = rule.sources ?? ""
       #expect(sources.contains("etcd/raft") && (sources.contains("aper §") || sources.contains("thesis ")), "\(rule.name): \(sources)")

@@ -62,7 +62,7 @@ import Testing
   private func expectSnapshot(_ answer: WhyNot, in start: Run) throws {
     var run = start
     for input in answer.opening { run.apply(input) }
-    run.carryOut(try #require(answer.ways.first))
+    run.applySteps(try #require(answer.ways.first))
     #expect(run.whyNot(.lag(4)).hasHappened && run.cluster.node(4)?.raft?.replica.log.firstIndex ?? 0 > 1)
   }
 }

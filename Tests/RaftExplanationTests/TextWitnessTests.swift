@@ -97,7 +97,7 @@ import Testing
       answers.ways += 1
       var after = run
       for input in answer.opening { after.apply(input) }
-      after.carryOut(way)
+      after.applySteps(way)
       if after.cluster.commits[index] == nil { return "\(way.text) does not commit \(index)" }
     }
     guard answer.ways.isEmpty, answer.isComplete, !answer.hasHappened else { return nil }

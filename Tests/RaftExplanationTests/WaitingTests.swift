@@ -26,7 +26,7 @@ import Testing
       ])
     for way in answer.ways {
       var after = story.run
-      after.carryOut(way)
+      after.applySteps(way)
       #expect(after.cluster.commits[2]?.tag == "a")
     }
   }
@@ -46,7 +46,7 @@ import Testing
     #expect(answer.opening == [.campaign(2), .persist(2)] && answer.ways.count == 2)
     var run = story.run
     for input in answer.opening { run.apply(input) }
-    run.carryOut(try #require(answer.ways.first))
+    run.applySteps(try #require(answer.ways.first))
     #expect(run.cluster.leader == 2)
   }
 
@@ -69,7 +69,7 @@ import Testing
           wayCount += 1
           var after = run
           for input in answer.opening { after.apply(input) }
-          after.carryOut(way)
+          after.applySteps(way)
           #expect(after.cluster.commits[index] != nil, "seed \(seed), event \(run.cursor): \(way.text)")
         }
         if answer.ways.isEmpty && answer.isComplete && !answer.hasHappened {

@@ -18,7 +18,7 @@ import Testing
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)
     for input in answer.opening { run.apply(input) }
-    run.carryOut(try #require(answer.ways.first, "\(answer.lines)"))
+    run.applySteps(try #require(answer.ways.first, "\(answer.lines)"))
     return run.whyNot(subject).hasHappened
   }
 
@@ -63,7 +63,7 @@ import Testing
     let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
     #expect(
       !lag.hasHappened && lag.headline.contains("has lost entries from its disk")
-        && lag.noWay.contains(/`remove 3`, wait \d+ ticks?, run `add 3`/),
+        && lag.noSolutionText.contains(/`remove 3`, wait \d+ ticks?, run `add 3`/),
       "\(text(lag))")
     let anew = "crash 3\nwipe 3\nrestart 3\nremove 3\nsettle\nadd 3\nsettle"
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\nsettle\n\(anew)")
@@ -163,7 +163,7 @@ import Testing
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
-    #expect(commit.ticks != nil && commit.noWay.contains("Waiting is enough"), "\(text(commit))")
+    #expect(commit.ticks != nil && commit.noSolutionText.contains("Waiting is enough"), "\(text(commit))")
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 

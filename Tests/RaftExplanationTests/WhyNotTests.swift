@@ -97,7 +97,7 @@ import Testing
     let loser = try #require(run.cluster.commits.records.first { $0.index > 2 && !$0.entry.data.isEmpty })
     let answer = run.whyNot(.commit(index: 2, content: loser.entry.content))
     #expect(!answer.hasHappened && answer.ways.isEmpty)
-    #expect(answer.isOutOfQuestion && answer.headline.contains("Index 2 is committed: S1 committed"))
+    #expect(answer.isImpossible && answer.headline.contains("Index 2 is committed: S1 committed"))
     #expect(run.whyNot(.elect(1)).hasHappened)
     #expect(run.whyNot(.fastTrack).hasHappened)
   }
@@ -158,15 +158,15 @@ import Testing
 
   private func hasHappened(_ subject: WhyNot.Subject, in run: Run) -> Bool { AnswerWitness.hasHappened(subject, in: run.cluster) }
 
-  private func check(_ way: WhyNot.Way, of answer: WhyNot, in start: Run) -> String? {
+  private func check(_ way: WhyNot.Solution, of answer: WhyNot, in start: Run) -> String? {
     var run = start
     for input in answer.opening { run.apply(input) }
     let prepared = run
-    run.carryOut(way)
+    run.applySteps(way)
     if !hasHappened(answer.subject, in: run) { return "it does not happen" }
     for left in way.steps.indices where way.steps.count > 1 {
       var run = prepared
-      for position in way.steps.indices where position != left { run.carryOut(way.steps[position]) }
+      for position in way.steps.indices where position != left { run.applySteps(way.steps[position]) }
       if hasHappened(answer.subject, in: run) { return "it happens without \(way.steps[left].text)" }
     }
     return nil

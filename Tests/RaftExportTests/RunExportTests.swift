@@ -74,11 +74,11 @@ import Testing
       seen[host] = clock[host]
     }
     // Each clock names exactly the hosts from which a chain of messages has arrived.
-    #expect(last.mapValues { Set($0.keys) } == acquaintances(in: run))
+    #expect(last.mapValues { Set($0.keys) } == hostsHeardFrom(in: run))
   }
 
   /// The hosts that each host has heard from, including itself, computed from the deliveries alone.
-  private func acquaintances(in run: Run) -> [String: Set<String>] {
+  private func hostsHeardFrom(in run: Run) -> [String: Set<String>] {
     var known: [String: Set<String>] = [:]
     var history: [String: [(event: Int, known: Set<String>)]] = [:]
     for event in 1...run.eventCount {

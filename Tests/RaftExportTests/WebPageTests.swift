@@ -114,7 +114,7 @@ extension Trait where Self == ConditionTrait {
     let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")
     let page = WebPageExport.text(of: Run(settings: ClusterSettings()))
     let rules = try #require(page.components(separatedBy: "color-scheme: \(theme);").last).prefix { $0 != "}" }
-    for name in Ink.allCases.filter({ $0 != .text }).map(\.rawValue) + ["slot", "bar", "term-3", "term-4"] {
+    for name in SemanticColor.allCases.filter({ $0 != .text }).map(\.rawValue) + ["slot", "bar", "term-3", "term-4"] {
       let line = try #require(lines.first { $0.hasPrefix("\(name) = { true") })
       #expect(rules.contains("--\(name): \(line.split(separator: "\"")[1]);"), "\(name)")
     }

@@ -174,7 +174,7 @@ import Testing
   @Test("A question about a node needs no options, because the run determines the answer") func pointedQuestion() throws {
     let text = "# T\nteaches x\ncluster nodes=3 seed=7 classic\npage P\n| t\n? leader: Who wins?\ncampaign 2\nsettle\n| {S2|leader}."
     let question = try #require(try play(text).stops[0].question)
-    #expect(question.isPointedAt && question.options.map(\.text) == ["S1", "S2", "S3"])
+    #expect(question.isAnsweredByNode && question.options.map(\.text) == ["S1", "S2", "S3"])
     #expect(question.options.filter(\.isRight).map(\.text) == ["S2"])
     let error = #expect(throws: ScenarioFailure.self) {
       try play(text.replacing("campaign 2\nsettle", with: "crash 2").replacing("S2|", with: "Nobody|"))

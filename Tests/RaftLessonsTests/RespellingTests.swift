@@ -48,7 +48,7 @@ private struct Respeller {
         ["propose", "put", "read"].contains(verb) && position > 0 || verb == "expect" && tokens[0] == "committed" && position == 2
       if isValue || word.isEmpty || word.contains(" ") || word.contains("[") {
         words.append(one(of: ["\"\(word)\"", "“\(word)”", "‘\(word)’"]))
-      } else if let kind = MessageKind.travelling.first(where: { $0.description == word }) {
+      } else if let kind = MessageKind.networkKinds.first(where: { $0.description == word }) {
         words.append(cased(one(of: MessageNames.allCases).name(of: kind)))
       } else if word.contains(">") {
         words.append(word.replacing(">", with: one(of: [">", "->", "→", " → "])))

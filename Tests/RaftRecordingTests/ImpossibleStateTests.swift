@@ -13,7 +13,7 @@ import Testing
 
   @Test("They are rejected or partly replayed, and never trap", arguments: UInt64(1)...6) func states(seed: UInt64) throws {
     var (refusedCount, followedCount, number) = (0, 0, 0)
-    for bytes in told(seed: seed, fastPath: seed % 3 != 0) {
+    for bytes in observerStreams(seed: seed, fastPath: seed % 3 != 0) {
       let records = StreamRecords(bytes).records
       for place in records[0].indices {
         for value: UInt8 in [0, 1, 3, 0x7f, 0x80, 0xff] {
@@ -31,7 +31,7 @@ import Testing
   }
 
   /// Returns the streams that the nodes of a random cluster send to an observer that attaches mid-run.
-  private func told(seed: UInt64, fastPath: Bool) -> [[UInt8]] {
+  private func observerStreams(seed: UInt64, fastPath: Bool) -> [[UInt8]] {
     var schedule = RandomSchedule(seed: seed, fastPath: fastPath)
     schedule.run(eventCount: 150)
     let recorders = Mutex<[FlightRecorder]>([])

@@ -135,7 +135,7 @@ import Testing
   }
 
   @Test("Corrupt bytes get a one-line error and never trap") func hostile() throws {
-    let bytes = try told()
+    let bytes = try observerStream()
     var foundCount = 0
     let positions = stride(from: 0, to: bytes.count, by: 13)
     for position in positions {
@@ -160,7 +160,7 @@ import Testing
   }
 
   @Test("Invalid inputs with valid checksums end that node's replay") func invalidInputs() throws {
-    let bytes = try told(isLeader: true)
+    let bytes = try observerStream(isLeader: true)
     let records = StreamRecords(bytes).records
     var followedCount = 0
     for round in 0..<200 {
@@ -178,7 +178,7 @@ import Testing
   }
 
   /// Returns the stream that a single node sends to an observer.
-  private func told(isLeader: Bool = false) throws -> [UInt8] {
+  private func observerStream(isLeader: Bool = false) throws -> [UInt8] {
     let recorder = FlightRecorder()
     let stream = RecordingStream(byteCountMax: 1 << 20) {}
     recorder.add(stream)

@@ -17,7 +17,7 @@ import Testing
     #expect(run.eventCount < whole.eventCount / 2)
     run.seek(to: 1)
     while !session.isAtEnd {
-      for step in session.readOn(inputCount: 7) { run.follow(step) }
+      for step in session.readMore(inputCount: 7) { run.follow(step) }
     }
     run.stopFollowing()
     #expect(run.cursor == 1 && !run.isLive && run.milestones == whole.milestones)

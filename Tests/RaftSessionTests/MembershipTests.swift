@@ -14,7 +14,7 @@ import Testing
   @Test("An explicit joint configuration lasts until the leave command") func explicit() throws {
     var run = try run("joint add 4 remove 2 explicit", "settle")
     var members = run.view().members
-    #expect(members.isJoint && !members.leavesByItself)
+    #expect(members.isJoint && !members.autoLeave)
     #expect(members.voters == [1, 3, 4] && members.votersOutgoing == [1, 2, 3])
     #expect(members.classicQuorum == 2 && members.classicQuorumOutgoing == 2)
     #expect(members.standing(of: 1) == .voter && members.standing(of: 2) == .outgoing && members.standing(of: 4) == .incoming)
@@ -35,7 +35,7 @@ import Testing
     var sawJoint = false
     while !run.cluster.isSettled || run.cluster.network.nextDeliverable != nil {
       run.stepForward()
-      sawJoint = sawJoint || run.view().members.isJoint && run.view().members.leavesByItself
+      sawJoint = sawJoint || run.view().members.isJoint && run.view().members.autoLeave
     }
     #expect(sawJoint)
     #expect(run.view().members.voters == [1, 3, 4] && !run.view().members.isJoint)

@@ -50,13 +50,13 @@ import Testing
     let committed = run.cluster.commits.records.map { ($0.index, $0.tag) }
     let claim = try #require(scenario.steps.last).command
     #expect(throws: CommandFailure.self) { try run.perform(claim) }
-    try goOn(&run)
+    try expectRecovery(&run)
     for (index, tag) in committed { try expectEverywhere("\(index) \"\(tag)\"", run) }
     #expect(run.cluster.violations.isEmpty)
   }
 
   /// Removes all faults, then checks that a client can write a value and read it back.
-  private func goOn(_ run: inout Run) throws {
+  private func expectRecovery(_ run: inout Run) throws {
     for line in ["restart all", "heal", "release all", "apply 2 on"] { _ = try? run.perform(line: line) }
     try run.perform(line: "settle")
     let leader = try #require(run.cluster.leader.flatMap(run.cluster.node))

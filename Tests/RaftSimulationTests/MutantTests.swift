@@ -25,7 +25,7 @@ import Testing
   }
 
   /// Returns the mutant that disables a rejection. The exhaustive switch forces every new rejection reason to have one.
-  private func lifting(_ refusal: VoteRefusal) -> BrokenRule {
+  private func mutantDisabling(_ refusal: VoteRefusal) -> BrokenRule {
     switch refusal {
     case .votedFor, .leaderKnown: .severalVotesInTerm
     case .logNotUpToDate: .logsNotCompared
@@ -35,7 +35,7 @@ import Testing
     }
   }
 
-  private func lifting(_ refusal: SlotRefusal) -> BrokenRule {
+  private func mutantDisabling(_ refusal: SlotRefusal) -> BrokenRule {
     switch refusal {
     case .covered: .coveredSlotFilled
     case .gateClosed: .voterGateAlwaysOpen
@@ -43,7 +43,7 @@ import Testing
     }
   }
 
-  private func lifting(_ refusal: FastVoteRefusal) -> BrokenRule {
+  private func mutantDisabling(_ refusal: FastVoteRefusal) -> BrokenRule {
     switch refusal {
     case .notVoter: .learnersCommitFast
     case .repeated: .repeatedVoteCounts
@@ -52,7 +52,7 @@ import Testing
   }
 
   /// Returns nil for `notLeader`, which is not a rule: only a leader has vote tallies.
-  private func lifting(_ closure: FastTrackClosedReason) -> BrokenRule? {
+  private func mutantDisabling(_ closure: FastTrackClosedReason) -> BrokenRule? {
     switch closure {
     case .notLeader: nil
     case .noopUncommitted: .leaderGateAlwaysOpen
@@ -66,12 +66,12 @@ import Testing
   func refusals() {
     let lifted =
       [
-        lifting(VoteRefusal.votedFor(1)), lifting(.logNotUpToDate), lifting(.belowCompacted(1)),
-        lifting(.leaseNotExpired(ticksRemaining: 1)),
+        mutantDisabling(VoteRefusal.votedFor(1)), mutantDisabling(.logNotUpToDate), mutantDisabling(.belowCompacted(1)),
+        mutantDisabling(.leaseNotExpired(ticksRemaining: 1)),
       ]
-      + [lifting(.staleTerm), lifting(SlotRefusal.covered(1, by: .none)), lifting(.gateClosed(lastLeaderTerm: 1, term: 2))]
-      + [lifting(.beyondWindow(last: 1)), lifting(FastVoteRefusal.notVoter), lifting(.repeated), lifting(.outOfRange)]
-      + [lifting(FastTrackClosedReason.jointConfiguration), lifting(.confChangePending(1))].compactMap(\.self)
+      + [mutantDisabling(.staleTerm), mutantDisabling(SlotRefusal.covered(1, by: .none)), mutantDisabling(.gateClosed(lastLeaderTerm: 1, term: 2))]
+      + [mutantDisabling(.beyondWindow(last: 1)), mutantDisabling(FastVoteRefusal.notVoter), mutantDisabling(.repeated), mutantDisabling(.outOfRange)]
+      + [mutantDisabling(FastTrackClosedReason.jointConfiguration), mutantDisabling(.confChangePending(1))].compactMap(\.self)
     let known = Set(Mutant.all.flatMap(\.rules))
     #expect(lifted.allSatisfy(known.contains))
   }

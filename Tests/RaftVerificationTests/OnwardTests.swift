@@ -82,7 +82,7 @@ struct OnwardTests {
   }
 
   /// A cluster in which the leader's heartbeats to S2 and S3 are in flight.
-  private func beating() throws -> Run {
+  private func heartbeatsInFlight() throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for line in ["campaign 1", "settle", "tick at 1"] { _ = try run.perform(line: line) }
     #expect(run.cluster.network.messages.count == 2)
@@ -97,7 +97,7 @@ struct OnwardTests {
 
   @Test("Two messages that arrive in either order lead to one state")
   func deliveryOrdersConverge() throws {
-    var search = OnwardSearch(from: try beating(), bounds: waiting())
+    var search = OnwardSearch(from: try heartbeatsInFlight(), bounds: waiting())
     while search.search(transitions: 1_000) {}
     // Each of the two heartbeats is either delivered, along with its response, or not.
     #expect(search.report.isExhausted)
@@ -107,7 +107,7 @@ struct OnwardTests {
 
   @Test("Cut links, held messages and crashed nodes stay that way", arguments: ["cut 1 2", "hold S1>S2 MsgHeartbeat", "crash 2"])
   func faultsPersist(line: String) throws {
-    var run = try beating()
+    var run = try heartbeatsInFlight()
     _ = try run.perform(line: line)
     var search = OnwardSearch(from: run, bounds: waiting())
     while search.search(transitions: 1_000) {}

@@ -23,13 +23,13 @@ import Testing
   private let files = Files()
   private let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 1, compactionsMax: 0)
 
-  private func place(_ number: Int, of count: Int, title: String = "a test") throws -> ShardPlace {
-    ShardPlace(try #require(Shard(number: number, count: count)), files: files, title: title, statesPerPiece: 100)
+  private func place(_ number: Int, of count: Int, title: String = "a test") throws -> ShardContext {
+    ShardContext(try #require(Shard(number: number, count: count)), files: files, title: title, statesPerPiece: 100)
   }
 
   /// Runs the shards round-robin, each until it blocks, and restarts any that is killed.
   private func search<Found>(
-    count: Int, writesPerLife: Int = .max, _ make: (ShardPlace) -> any SearchShard<Found>
+    count: Int, writesPerLife: Int = .max, _ make: (ShardContext) -> any SearchShard<Found>
   ) throws -> (progress: SearchProgress, counterexample: Found?) {
     var shards = try (1...count).map { make(try place($0, of: count)) }
     files.writesLeft.store(writesPerLife, ordering: .relaxed)
@@ -87,7 +87,7 @@ import Testing
   @Test("Corrupt, missing or foreign files are rejected by name") func refusals() throws {
     var first = Explorer(bounds: bounds).shard(try place(1, of: 1))
     for _ in 1...3 { _ = try first.advance() }
-    func problem(_ place: ShardPlace, nodeCount: Int = 3) -> String {
+    func problem(_ place: ShardContext, nodeCount: Int = 3) -> String {
       var shard = Explorer(bounds: ExplorationBounds(nodeCount: nodeCount)).shard(place)
       return #expect(throws: ShardError.self) { for _ in 1...2 { _ = try shard.advance() } }?.description ?? ""
     }

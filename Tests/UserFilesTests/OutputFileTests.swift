@@ -53,13 +53,13 @@ struct OutputFileTests {
     defer { cleanUp() }
     #expect(throws: OutputFileError.nameIsEmpty) { try file("") }
     #expect(throws: OutputFileError.nameIsEmpty) { try file("  ") }
-    #expect(throws: OutputFileError.nameIsHidden) { try file("a\nb") }
+    #expect(throws: OutputFileError.nameHasControlCharacter) { try file("a\nb") }
     #expect(throws: OutputFileError.isDirectory) { try file("~").create("x") }
     #expect(throws: OutputFileError.isDirectory) { try file("~/new/").create("x") }
     #expect(throws: OutputFileError.refused) { try file("~/none/x").create("x") }
     try FileManager.default.createSymbolicLink(atPath: directory.path + "/dangling", withDestinationPath: "elsewhere")
-    #expect(throws: OutputFileError.leadsNowhere) { try file("~/dangling").create("x") }
-    #expect(throws: OutputFileError.leadsNowhere) { try file("~/dangling").replace(with: "x") }
+    #expect(throws: OutputFileError.danglingSymlink) { try file("~/dangling").create("x") }
+    #expect(throws: OutputFileError.danglingSymlink) { try file("~/dangling").replace(with: "x") }
     #expect(text("elsewhere") == nil)
     try file("/dev/null").create("x")
   }
@@ -73,13 +73,13 @@ struct OutputFileTests {
     running.append("two\n")
     let path = try #require(running.path)
     #expect(try String(contentsOfFile: path, encoding: .utf8) == "one\ntwo\n")
-    #expect(SessionFiles.takeLeft(environment: environment) == nil, "the files of a running process must not be recovered")
+    #expect(SessionFiles.claimLeftoverSessions(environment: environment) == nil, "the files of a running process must not be recovered")
     running.remove()
     #expect(!FileManager.default.fileExists(atPath: path))
     // Simulate a file left by a dead process, which holds no lock on it.
     try "left\n".write(toFile: directory.path + "/fastraft/session-1.fastraft", atomically: false, encoding: .utf8)
-    let left = try #require(SessionFiles.takeLeft(environment: environment))
+    let left = try #require(SessionFiles.claimLeftoverSessions(environment: environment))
     #expect(try String(contentsOfFile: left, encoding: .utf8) == "left\n")
-    #expect(SessionFiles.takeLeft(environment: environment) == nil)
+    #expect(SessionFiles.claimLeftoverSessions(environment: environment) == nil)
   }
 }

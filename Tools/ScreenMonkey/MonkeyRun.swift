@@ -25,8 +25,8 @@ struct MonkeyRun {
     if let transcript = start.transcript { return run(HeadlessScreen(transcript), &generator, actionCount, isVerbose) { _ in nil } }
     return run(HeadlessScreen(start.cluster), &generator, actionCount, isVerbose) { headless in
       // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
-      for _ in 0..<40 where headless.model.nameOnTop != nil { headless.handle(.escape) }
-      return headless.model.nameOnTop.map { "Escape does not close \($0)" }
+      for _ in 0..<40 where headless.model.topOverlayName != nil { headless.handle(.escape) }
+      return headless.model.topOverlayName.map { "Escape does not close \($0)" }
     }
   }
 

@@ -40,7 +40,7 @@ enum FrameRunner {
   static func move(on run: Run, stepCount: Int, size: Size) throws -> MotionResult {
     try withTerminal(size) { session, terminal in
       var application = ClusterScreen(run: run)
-      application.hasMotion = true
+      application.isAnimationEnabled = true
       var result = MotionResult()
       for step in 0..<stepCount {
         for key in step % 20 == 0 ? [KeyEvent.character("p"), .enter] : [.character("l")] { application.handle(key) }

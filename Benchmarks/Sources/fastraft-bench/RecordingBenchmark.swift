@@ -21,7 +21,7 @@ struct RecordingBenchmark: ParsableCommand {
     var screen = ClusterScreen(run: session.run)
     _ = screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
     let first = start.duration(to: .now) / .seconds(1)
-    while !session.isAtEnd { screen.readOn(session.readOn(), isAtEnd: session.isAtEnd) }
+    while !session.isAtEnd { screen.readMore(session.readMore(), isAtEnd: session.isAtEnd) }
     let whole = start.duration(to: .now) / .seconds(1)
     var run = screen.run
     // 77 is coprime to `jumpCount`, so every position is visited once, each far from the previous one.

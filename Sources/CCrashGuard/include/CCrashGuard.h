@@ -37,7 +37,7 @@ void exit_signals_drain(void);
 
 /// Makes SIGWINCH and SIGCONT also write to the signal pipe, and chains to the existing SIGWINCH handler. The two strings, which must be
 /// short, are written to the terminal before Ctrl-Z suspends the process and after it resumes.
-void exit_signals_watch_terminal(const char *told_before_stop, const char *told_after_stop);
+void exit_signals_watch_terminal(const char *suspend_sequence, const char *resume_sequence);
 
 /// Returns whether the process has resumed from a stop since the last call.
 bool exit_signals_was_continued(void);

@@ -40,9 +40,9 @@ package struct InputDecoder: Sendable {
   private var events: [KeyEvent] = []
   private var taken = 0
   /// Whether the decoder just emitted an Escape key that may really have been the start of a delayed sequence.
-  private var hasGivenUpEscape = false
+  private var didEscapeTimeOut = false
   /// Whether the last chunk was a lone Escape or Ctrl-C, which suggests that the user is trying to cancel.
-  private var endsWithWayOut = false
+  private var endsWithCancelKey = false
 
   package init(ownSequences: [[UInt8]: KeyEvent] = [:]) { self.ownSequences = ownSequences }
 
@@ -64,20 +64,20 @@ package struct InputDecoder: Sendable {
     switch state {
     case .escape: 25
     // Without a timeout, an unterminated paste or string would swallow all further input.
-    case .paste: endsWithWayOut ? 1000 : nil
-    case .string: endsWithWayOut && isStringEnding ? 1000 : nil
+    case .paste: endsWithCancelKey ? 1000 : nil
+    case .string: endsWithCancelKey && isStringEnding ? 1000 : nil
     default: nil
     }
   }
 
   /// Decodes a chunk of input from a single read.
   package mutating func feed(_ piece: some Collection<UInt8>) {
-    if hasGivenUpEscape && state == .ground && SequenceStart.isLikely(piece.prefix(256)) {
+    if didEscapeTimeOut && state == .ground && SequenceStart.isLikely(piece.prefix(256)) {
       // This is the rest of a sequence whose Escape timed out and was already emitted as a key.
       begin(.escape(before: 0))
     }
-    hasGivenUpEscape = false
-    endsWithWayOut = piece.count == 1 && (piece.first == 0x1B || piece.first == 0x03)
+    didEscapeTimeOut = false
+    endsWithCancelKey = piece.count == 1 && (piece.first == 0x1B || piece.first == 0x03)
     for byte in piece { take(byte) }
   }
 
@@ -86,12 +86,12 @@ package struct InputDecoder: Sendable {
     switch state {
     case .escape(let before):
       for _ in 0...before { add(.escape) }
-      hasGivenUpEscape = true
+      didEscapeTimeOut = true
       rest()
     case .string where isStringEnding:
       rest()
       add(.escape)
-    case .paste where endsWithWayOut:
+    case .paste where endsWithCancelKey:
       let last = bytes.popLast()
       endPaste()
       add(last == 0x03 ? .control("c") : .escape)

@@ -19,11 +19,11 @@ protocol Component: Sendable {
   /// Whether digits before a key are treated as a repeat count.
   var takesCounts: Bool { get }
   /// Whether the component fills the screen, so that nothing under it is drawn.
-  var isWhole: Bool { get }
+  var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
   /// The frequently changing parts of the render context that this component reads. It isn't redrawn when only the remaining parts change.
-  static var sees: RenderContext.Aspects { get }
+  static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
 
@@ -42,11 +42,11 @@ protocol Component: Sendable {
 
 extension Component {
   static var bindings: [KeyBinding] { [] }
-  static var sees: RenderContext.Aspects { .all }
+  static var observedAspects: RenderContext.Aspects { .all }
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
-  var isWhole: Bool { false }
+  var isFullScreen: Bool { false }
   var backdrop: Backdrop { .dimmed }
   var wakeAfterMilliseconds: Int? { nil }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }

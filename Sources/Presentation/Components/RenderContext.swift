@@ -35,9 +35,9 @@ struct RenderContext: Sendable {
     /// The user's progress in each lesson.
     var lessonProgress = LessonProgress()
     /// Whether a lesson is playing the events that lead to its next page.
-    var isReadingOn = false
+    var isLessonPlaying = false
     /// Whether autoplay is on.
-    var isPlayingByItself = false
+    var isAutoplayOn = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
     /// The screen elements that the lesson's text refers to.

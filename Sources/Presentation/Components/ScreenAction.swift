@@ -26,7 +26,7 @@ enum ScreenAction: Sendable {
   /// Compare this branch with another.
   case compare(Branch.ID)
   /// Apply a solution from the "why not" dialog: first the `opening` inputs, then its message deliveries.
-  case applySolution(WhyNot.Way, opening: [Input])
+  case applySolution(WhyNot.Solution, opening: [Input])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)

@@ -70,7 +70,7 @@ struct TimeDiagramSVG {
   }
 
   private func label(_ label: TimeDiagram.Label) -> [String] {
-    let parts: [(text: String, ink: Ink)] = [
+    let parts: [(text: String, ink: SemanticColor)] = [
       (label.delay, .quiet), (label.route, label.ink), (label.text, label.ink), (label.kind, .quiet),
     ]
     let spans: [String] = parts.filter { !$0.text.isEmpty }.map {
@@ -84,23 +84,23 @@ struct TimeDiagramSVG {
     return label.mark.isEmpty ? elements : elements + [badge(label.mark, label.ink, x: label.markX, y: label.y)]
   }
 
-  private func badge(_ mark: String, _ ink: Ink, x: Int, y: Int) -> String {
+  private func badge(_ mark: String, _ ink: SemanticColor, x: Int, y: Int) -> String {
     let width: Int = mark.count * 8 + 8
     return "<rect x=\"\(x - width / 2)\" y=\"\(y - 8)\" width=\"\(width)\" height=\"16\" rx=\"3\" fill=\"\(color(ink))\"/>"
       + "<text x=\"\(x)\" y=\"\(y + 4)\" text-anchor=\"middle\" font-weight=\"bold\" fill=\"\(ground.background.svgColor)\">"
       + "\(MarkupText.escaped(mark))</text>"
   }
 
-  private func line(_ path: String, _ ink: Ink, _ attributes: String = "") -> String {
+  private func line(_ path: String, _ ink: SemanticColor, _ attributes: String = "") -> String {
     "<path d=\"\(path)\" stroke=\"\(color(ink))\"\(attributes)/>"
   }
 
   /// Returns an SVG text element that is vertically centred on `y`.
-  private func text(_ text: String, _ ink: Ink, x: Int, y: Int, _ attributes: String = "") -> String {
+  private func text(_ text: String, _ ink: SemanticColor, x: Int, y: Int, _ attributes: String = "") -> String {
     "<text x=\"\(x)\" y=\"\(y + 4)\" fill=\"\(color(ink))\"\(attributes)>\(MarkupText.escaped(text))</text>"
   }
 
-  private func color(_ ink: Ink) -> String {
+  private func color(_ ink: SemanticColor) -> String {
     let role: StyleRole =
       switch ink {
       case .text: .text

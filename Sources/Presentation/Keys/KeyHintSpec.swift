@@ -24,7 +24,7 @@ struct KeyHintSpec: Sendable {
   var fixedKeys: String
   var place: Place
   /// Whether the key table already describes these keys, so that the main help doesn't need to list them twice.
-  private(set) var isAsInTable = false
+  private(set) var isInKeyTable = false
 
   init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
     self.actions = actions
@@ -44,9 +44,9 @@ struct KeyHintSpec: Sendable {
   }
 
   /// A copy that the help doesn't list separately, for keys that have their standard meaning in a pane.
-  var asInTable: KeyHintSpec {
+  var listedInKeyTable: KeyHintSpec {
     var spec = self
-    spec.isAsInTable = true
+    spec.isInKeyTable = true
     return spec
   }
 }

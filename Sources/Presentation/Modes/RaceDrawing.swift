@@ -68,7 +68,7 @@ struct RaceDrawing {
 
   /// Compares the latest proposal's message delays on both tracks. The track with fewer delays isn't always the faster one.
   private var explanation: String {
-    guard !hasNews, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
+    guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
       let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
     else { return "" }
     return fast == classic ? "Both took \(counted(fast, "message delay"))." : "Message delays: fast \(fast), classic \(classic)."
@@ -76,7 +76,7 @@ struct RaceDrawing {
 
   private var headline: Banner {
     guard let row = mode.race.rows.last else { return Banner(text: "Fast track or classic Raft?", role: .text) }
-    if hasNews {
+    if hasLeaderChanged {
       let leaders: [NodeID] = [mode.race.fast.leaderID, mode.race.classic.leaderID].compactMap { $0 }
       if leaders.count < 2 { return Banner(text: "Waiting for an election", role: .candidate) }
       return Banner(
@@ -91,7 +91,7 @@ struct RaceDrawing {
   }
 
   /// Whether the leader has crashed or changed since the last proposal committed.
-  private var hasNews: Bool {
+  private var hasLeaderChanged: Bool {
     guard let row = mode.race.rows.last, row.classic.isCommitted, let taken = row.fast.microseconds else { return false }
     let run = mode.race.fast
     let elected = run.milestones.last { $0.kind == .election }.flatMap {
@@ -134,13 +134,13 @@ struct RaceDrawing {
 
   private mutating func drawStatus(in rect: Rect) {
     var left = StyledText(" fastraft", .statusBarStrong, .bold)
-    left.append("   race" + (hasStandingInStatus ? "   \(standingText)" : ""), .statusBar)
+    left.append("   race" + (overallResultFitsInStatus ? "   \(overallResultText)" : ""), .statusBar)
     let right = StyledText(stateText, .statusBar)
     Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }
 
   /// The overall result of the race, in milliseconds or message delays to match the bars.
-  private var standingText: String {
+  private var overallResultText: String {
     let standing = mode.race.standing
     guard standing.proposalCount > 0 else { return standing.text }
     let counts = "committed: fast \(standing.fastCommitCount), classic \(standing.classicCommitCount) of \(standing.proposalCount)"
@@ -154,7 +154,7 @@ struct RaceDrawing {
   }
 
   /// Whether the overall result fits in the status line. If not, it goes above the bars.
-  private var hasStandingInStatus: Bool { standingText.columns + stateText.columns + 25 <= canvas.buffer.size.width }
+  private var overallResultFitsInStatus: Bool { overallResultText.columns + stateText.columns + 25 <= canvas.buffer.size.width }
 
   private mutating func drawLane(_ title: String, _ run: Run, in rect: Rect) {
     let view: ClusterView = run.clusterView(
@@ -172,7 +172,7 @@ struct RaceDrawing {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
       lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.")]
     } else {
-      if !hasStandingInStatus && rows.count > 1 { lines = glyphs.show(StyledText(standingText, .title, .bold)).wrapped(toColumns: width) }
+      if !overallResultFitsInStatus && rows.count > 1 { lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width) }
       let bars: RaceBars = RaceBars(
         rows: rows, unit: mode.unit, hasEqualDelays: mode.race.fast.settings.latencyMatrix.isEmpty, glyphs: glyphs)
       let pairs: [[StyledText]] = bars.pairs(width: width, height: heightLimit - 2 - lines.count)

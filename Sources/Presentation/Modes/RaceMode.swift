@@ -87,7 +87,7 @@ struct RaceMode: Component {
     script.settle()
   }
 
-  var isWhole: Bool { true }
+  var isFullScreen: Bool { true }
   var takesCounts: Bool { true }
 
   var wakeAfterMilliseconds: Int? { play.isPlaying ? play.intervalMilliseconds : nil }

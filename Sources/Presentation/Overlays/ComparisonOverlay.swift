@@ -15,13 +15,13 @@ struct ComparisonOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
-    if comparison.parting == nil { keyHints[1].label = "go to the first state" }
+    if comparison.branchDivergence == nil { keyHints[1].label = "go to the first state" }
     return keyHints
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.handle(press.action) { return [] }
-    return press.action == .choose ? [.close, .seek(comparison.parting?.event ?? comparison.one.event)] : press.closing
+    return press.action == .choose ? [.close, .seek(comparison.branchDivergence?.event ?? comparison.one.event)] : press.closing
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
@@ -31,9 +31,9 @@ struct ComparisonOverlay: Component {
         + StyledText(comparison.other.text, .heading, .bold)
     ]
     if let moment = comparison.momentText { lines.append(StyledText(moment, .dim)) }
-    if let parting = comparison.parting {
-      lines += [StyledText(), StyledText(parting.text(comparison), .text)]
-      if let first = parting.differences.first {
+    if let branchDivergence = comparison.branchDivergence {
+      lines += [StyledText(), StyledText(branchDivergence.text(comparison), .text)]
+      if let first = branchDivergence.differences.first {
         lines.append(StyledText("  first difference there: ", .dim) + StyledText(first.text, .conflict))
       }
     }

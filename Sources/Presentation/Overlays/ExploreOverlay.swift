@@ -29,12 +29,12 @@ struct ExploreOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     if isRunning { return KeyHintSpec.close("stop") }
-    if canGoOn { return [KeyHintSpec(.choose, label: "continue to \(statesNext) states")] + KeyHintSpec.close() }
+    if canContinue { return [KeyHintSpec(.choose, label: "continue to \(statesNext) states")] + KeyHintSpec.close() }
     return schedule.isEmpty ? KeyHintSpec.close() : Self.allKeyHints
   }
 
   /// Whether the search stopped only because it reached the state limit.
-  private var canGoOn: Bool {
+  private var canContinue: Bool {
     !isRunning && search.report.counterexample == nil && !search.report.isExhausted && statesNext > statesMax
   }
 
@@ -52,7 +52,7 @@ struct ExploreOverlay: Component {
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.handle(press.action) { return [] }
-    if press.action == .choose, canGoOn {
+    if press.action == .choose, canContinue {
       statesMax = statesNext
       isRunning = true
       return []

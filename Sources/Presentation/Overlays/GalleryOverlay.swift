@@ -93,7 +93,7 @@ struct GalleryOverlay: ListComponent {
   /// Formats the progress in a lesson as `✓` or `3/9`.
   private static func mark(_ mark: LessonProgress.Position?, _ glyphs: GlyphSet) -> StyledText {
     guard let mark else { return StyledText("".padded(toColumns: 7)) }
-    return mark.isWhole
+    return mark.isFinished
       ? StyledText(glyphs.check.padded(toColumns: 7), .success, .bold)
       : StyledText("\(mark.stop)/\(mark.count)".padded(toColumns: 7), .match)
   }

@@ -33,7 +33,7 @@ struct HelpOverlay: ReadingComponent {
   private static func lines(_ pane: Pane, _ keyHints: [KeyHintSpec], _ context: RenderContext) -> [StyledText] {
     var lines: [StyledText] = section(
       "Essential keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.glyphs) })
-    let own = keyHints.filter { !$0.isAsInTable }
+    let own = keyHints.filter { !$0.isInKeyTable }
     lines += section("In this pane", Self.lines(own, context.keys, context.glyphs))
     for group in KeyBinding.Group.allCases {
       let entries = context.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in

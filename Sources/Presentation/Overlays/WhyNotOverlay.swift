@@ -34,7 +34,7 @@ struct WhyNotOverlay: Component {
     case .nextPane, .columnRight, .rowDown: selected = (selected + 1) % subjects.count
     case .previousPane, .columnLeft, .rowUp: selected = (selected + subjects.count - 1) % subjects.count
     case .choose: return subjects[selected].ways.first.map { [.close, .applySolution($0, opening: subjects[selected].opening)] }
-    default: return context.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noWay)] : press.closing
+    default: return context.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noSolutionText)] : press.closing
     }
     return []
   }
@@ -54,7 +54,7 @@ struct WhyNotOverlay: Component {
     var lines = [tabs, StyledText(), StyledText(subject.headline, .title, .bold)]
     lines += subject.needs.map { StyledText("  \($0.text)", $0.short == 0 ? .reached : .shortfall) }
     lines += subject.obstacles.map { StyledText("  \(nodeName($0.node))  ", .text, .bold) + StyledText($0.text, .text) }
-    if !subject.hasHappened && !subject.isOutOfQuestion { lines += [StyledText()] + Self.solutionLines(subject, canvas.glyphs) }
+    if !subject.hasHappened && !subject.isImpossible { lines += [StyledText()] + Self.solutionLines(subject, canvas.glyphs) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     canvas.text(subject.hasHappened ? "Already happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
@@ -74,7 +74,7 @@ struct WhyNotOverlay: Component {
   }
 
   private static func solutionLines(_ subject: WhyNot, _ glyphs: GlyphSet) -> [StyledText] {
-    if subject.ways.isEmpty { return [StyledText(subject.noWay, .warning)] }
+    if subject.ways.isEmpty { return [StyledText(subject.noSolutionText, .warning)] }
     var lines = [StyledText(subject.waysTitle, .dim)]
     let texts = subject.wayTexts
     for text in texts.prefix(8) { lines.append(StyledText("  \(glyphs.middleDot) ", .dim) + StyledText(text, .text)) }

@@ -7,8 +7,8 @@ import TerminalUI
 /// Lists the events and their reasons, newest last, with the rule for the newest one below.
 struct EventsPane: Component, Hashable {
   static let place = "the Events pane"
-  static let sees: RenderContext.Aspects = []
-  static let allKeyHints = [KeyHintSpec.rows("events", place: .help).asInTable]
+  static let observedAspects: RenderContext.Aspects = []
+  static let allKeyHints = [KeyHintSpec.rows("events", place: .help).listedInKeyTable]
 
   /// How many events the list is scrolled back.
   private var back = 0

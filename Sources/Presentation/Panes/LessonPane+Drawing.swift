@@ -18,7 +18,7 @@ extension LessonPane {
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
     // Dim the text while events play toward the next page, because it describes an earlier state.
-    if context.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
+    if context.isLessonPlaying { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
     nextPage = end < lines.count ? max(end - 1, first + 1) : nil
@@ -36,7 +36,7 @@ extension LessonPane {
       canvas.writeHints([KeyHintSpec(.nextPane, label: "return to the lesson")], row: 0, in: rect)
       return
     }
-    if context.isReadingOn {
+    if context.isLessonPlaying {
       canvas.writeHints([KeyHintSpec(.choose, label: "skip ahead")], row: 0, in: rect)
       return
     }
@@ -49,7 +49,7 @@ extension LessonPane {
 
   /// Makes the answer options of a question clickable. They are the last lines of the page.
   private func hitOptions(_ stop: LessonStop, lineCount: Int, first: Int, in room: Rect, on canvas: inout Canvas) {
-    guard let question = stop.question, !question.isPointedAt else { return }
+    guard let question = stop.question, !question.isAnsweredByNode else { return }
     for number in question.options.indices {
       let row = lineCount - question.options.count + number - first
       if (0..<room.height).contains(row) { canvas.hit(room.row(row), .key(.character(Self.letter(of: number)))) }
@@ -61,7 +61,7 @@ extension LessonPane {
     lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
     if let question = stop.question {
       lines.append(StyledText(question.text, .title, .bold))
-      if question.isPointedAt {
+      if question.isAnsweredByNode {
         lines.append(
           StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(context.selectedNode))", .text)
             + StyledText("   (select a node to change it)", .dim))
@@ -100,7 +100,7 @@ extension LessonPane {
     var line = StyledText()
     for (number, option) in question.options.enumerated() {
       if !line.isEmpty { line.append("   ", .text) }
-      let name = question.isPointedAt ? option.text : "\(letter(of: number)) \(option.text)"
+      let name = question.isAnsweredByNode ? option.text : "\(letter(of: number)) \(option.text)"
       if option.isRight {
         line.append("\(glyphs.check) \(name)", .success, .bold)
       } else if number == chosen {

@@ -77,8 +77,8 @@ struct LessonPane: Component, Hashable {
       keyHints[rows].help = "select a node"
     }
     if let question = stop?.question {
-      let way = question.isPointedAt ? KeyHintSpec.rows("select a node") : KeyHintSpec(fixed: Self.letters(of: question), label: "answer")
-      if question.isPointedAt {
+      let way = question.isAnsweredByNode ? KeyHintSpec.rows("select a node") : KeyHintSpec(fixed: Self.letters(of: question), label: "answer")
+      if question.isAnsweredByNode {
         keyHints.removeAll { $0.actions.contains(.rowDown) }
         keyHints[0].label = "answer"
       }
@@ -105,7 +105,7 @@ struct LessonPane: Component, Hashable {
     if isAway(context.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
     if let question = stop?.question, let option = Self.option(press, question, context) {
       answers[position] = option
-      return [.read(.playOn)]
+      return [.read(.playToNextPage)]
     }
     if isBackspace { return [.turn(toStop: position - 1)] }
     if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, context) != nil,
@@ -116,13 +116,13 @@ struct LessonPane: Component, Hashable {
       ]
     }
     switch press.action {
-    case .playPause where context.isPlayingByItself: return nil
+    case .playPause where context.isAutoplayOn: return nil
     case .choose where nextPage != nil:
       // Show the rest of the text before moving on.
       scrolling.line = nextPage ?? 0
       nextPage = nil
       return []
-    case .choose: return [.read(.playOn)]
+    case .choose: return [.read(.playToNextPage)]
     case .playPause: return [.read(.playOrPause)]
     case .forward: return [.read(.oneEvent)]
     case .back: return [.read(.back)]
@@ -130,7 +130,7 @@ struct LessonPane: Component, Hashable {
     case .previousMilestone: return [.turn(toStop: position - 1)]
     case .start: return [.turn(toStop: 0)]
     case .end: return [.turn(toStop: stops.count - 1)]
-    case .rowDown where stop?.question?.isPointedAt == true, .rowUp where stop?.question?.isPointedAt == true: return nil
+    case .rowDown where stop?.question?.isAnsweredByNode == true, .rowUp where stop?.question?.isAnsweredByNode == true: return nil
     case .rowDown where !scrolls, .rowUp where !scrolls: return nil
     case .rowDown, .rowUp: return scrolling.handle(press.action) ? [] : nil
     default: return nil
@@ -140,9 +140,9 @@ struct LessonPane: Component, Hashable {
   /// Returns the answer that a key selects. Options are chosen by letter or number. If the answer is a node, Enter chooses the selected
   /// node.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
-    if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
+    if question.isAnsweredByNode, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
     var option = press.digit.map { $0 - 1 }
-    if !question.isPointedAt, case .character(let key) = press.key {
+    if !question.isAnsweredByNode, case .character(let key) = press.key {
       option = question.options.indices.first { letter(of: $0) == key } ?? option
     }
     return option.flatMap { question.options.indices.contains($0) ? $0 : nil }

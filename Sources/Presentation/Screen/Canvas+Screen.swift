@@ -7,7 +7,7 @@ extension Canvas {
   /// - Parameter position: The overlay's index in the stack of open overlays.
   mutating func draw(overlay: inout any Component, at position: Int, _ context: RenderContext) {
     owner = .top(position)
-    if !overlay.isWhole {
+    if !overlay.isFullScreen {
       hit(bounds, .beside)
       if overlay.backdrop == .logs, let lower = context.layout?.lower, lower.height >= 5 {
         dock = lower

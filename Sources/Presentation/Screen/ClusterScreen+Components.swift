@@ -46,8 +46,8 @@ extension ClusterScreen {
     context.title = scenarioTitle
     context.liveLines = run.isAtLiveHead ? live?.lines : nil
     if run.isAtLiveHead, let live { context.trackChoices = live.trackChoices(in: run, startingWith: focus.node) }
-    context.isPlayingByItself = playback.autoplay.isOn
-    context.isReadingOn = lesson.playhead != nil
+    context.isAutoplayOn = playback.autoplay.isOn
+    context.isLessonPlaying = lesson.playhead != nil
     context.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(run) == true
     if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
       context.highlights = stop.highlights
@@ -83,7 +83,7 @@ extension ClusterScreen {
       prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames).completions)
       component = prompt
     }
-    if component.isWhole { notice = nil }
+    if component.isFullScreen { notice = nil }
     stack.append(component)
   }
 

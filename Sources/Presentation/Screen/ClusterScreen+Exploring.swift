@@ -71,9 +71,9 @@ extension ClusterScreen {
   }
 
   /// Applies a solution from the "why not" dialog: first the `opening` inputs, then a minimal set of message deliveries.
-  mutating func applySolution(_ way: WhyNot.Way, opening: [Input]) {
+  mutating func applySolution(_ way: WhyNot.Solution, opening: [Input]) {
     for input in opening { apply(input) }
-    run.carryOut(way)
+    run.applySteps(way)
     notice = Notice(text: way.text, kind: .information)
     settle()
   }

@@ -8,7 +8,7 @@ import TerminalUI
 extension ClusterScreen {
   /// Draws the screen, and remembers its clickable areas.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
-    if cache.panes.names != names { forgetPictures() }
+    if cache.panes.names != names { clearCaches() }
     cache.panes.names = names
     return names.render { currentFrame(size: size, glyphs: glyphs) }
   }
@@ -24,11 +24,11 @@ extension ClusterScreen {
 
   private mutating func picture(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
-    let lowest: Int? = stack.lastIndex { $0.isWhole }
+    let lowest: Int? = stack.lastIndex { $0.isFullScreen }
     var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
     context.glyphs = glyphs
     for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
-    if stack.last?.isWhole == true, let notice {
+    if stack.last?.isFullScreen == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
     drawFooter(context, on: &canvas)
@@ -79,7 +79,7 @@ extension ClusterScreen {
     var component: any Component = self[pane]
     var context: RenderContext = context
     context.isFocused = pane == focus.pane
-    context.uiState.hideAll(but: type(of: component).sees)
+    context.uiState.hideAll(but: type(of: component).observedAspects)
     // Animate the message in only one pane, so that the others can be served from the cache.
     if pane != .cluster && context.layout?[.cluster].isEmpty == false { context.travel = nil }
     let source: PaneCache.Source? = cache.viewModel.map {
@@ -112,7 +112,7 @@ extension ClusterScreen {
   package var drawingCount: Int { cache.panes.drawingCount }
 
   /// Empties the caches, so that the next frame is drawn from scratch.
-  package mutating func forgetPictures() { cache = FrameCache() }
+  package mutating func clearCaches() { cache = FrameCache() }
 
   /// Draws everything outside the panes: the vote summary, the banner, the headline and the timeline.
   private func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {

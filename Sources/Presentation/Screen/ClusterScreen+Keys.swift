@@ -72,7 +72,7 @@ extension ClusterScreen {
   /// - Parameter meant: The action for a mouse gesture, which applies regardless of the key bindings.
   mutating func handleInOverlay(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
-    if stack[top].isWhole { notice = nil }
+    if stack[top].isFullScreen { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     let press = KeyPress(key: key, action: action, count: input.count)

@@ -35,17 +35,17 @@ extension ClusterScreen {
       showNewest()
     case .back: turn(toStop: page.position - 1)
     case .playOrPause where lesson.playhead != nil: return
-    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.usualMilliseconds)
-    default: playOn(to: page.nextStop)
+    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.defaultMilliseconds)
+    default: playToNextPage(to: page.nextStop)
     }
   }
 
-  private mutating func playOn(to next: LessonStop?) {
+  private mutating func playToNextPage(to next: LessonStop?) {
     guard let page = lesson.pane, let next else {
       if let name = lesson.pane?.nextLesson?.name { openLesson(name) }
       return
     }
-    if !hasMotion || lesson.playhead != nil || run.cursor >= next.event {
+    if !isAnimationEnabled || lesson.playhead != nil || run.cursor >= next.event {
       turn(toStop: page.position + 1)
       return
     }

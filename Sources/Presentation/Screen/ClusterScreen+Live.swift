@@ -56,7 +56,7 @@ extension ClusterScreen {
   private var isReadingRecordings: Bool { run.isLive && live == nil }
 
   /// Appends the next batch of events from long recordings. The user can browse earlier events in the meantime.
-  public mutating func readOn(_ steps: [RecordedStep], isAtEnd: Bool) {
+  public mutating func readMore(_ steps: [RecordedStep], isAtEnd: Bool) {
     for step in steps { run.follow(step) }
     if isAtEnd {
       run.stopFollowing()

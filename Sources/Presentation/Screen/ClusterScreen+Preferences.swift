@@ -5,7 +5,7 @@ extension ClusterScreen {
   /// Carries the user's settings over from the previous screen when another run is opened.
   mutating func copySettings(of other: ClusterScreen) {
     presenter = other.presenter
-    hasMotion = other.hasMotion
+    isAnimationEnabled = other.isAnimationEnabled
     preferences = other.preferences
     remember(other.lesson.progress)
     lesson.hasNewProgress = lesson.hasNewProgress || other.lesson.hasNewProgress

@@ -52,7 +52,7 @@ public struct ClusterScreen: Sendable {
   var keyMap: KeyMap { preferences.keyMap }
 
   /// Whether message deliveries are animated.
-  public var hasMotion: Bool {
+  public var isAnimationEnabled: Bool {
     get { playback.isAnimated }
     set { playback.isAnimated = newValue }
   }
@@ -79,7 +79,7 @@ public struct ClusterScreen: Sendable {
   }
 
   /// The stack index of the topmost overlay that either updates on a timer or covers the whole screen.
-  private var moving: Int? { stack.lastIndex { $0.isWhole || $0.wakeAfterMilliseconds != nil } }
+  private var moving: Int? { stack.lastIndex { $0.isFullScreen || $0.wakeAfterMilliseconds != nil } }
 
   /// Advances playback and animations.
   ///

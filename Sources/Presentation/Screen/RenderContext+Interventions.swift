@@ -11,7 +11,7 @@ extension RenderContext {
   private var selectedRow: NodeRow? { view.rows.first { $0.id == selectedNode } }
 
   /// The repeat count for small steps such as ticks, capped at 1000.
-  var repeatsAtOnce: Int { min(repeats ?? 1, 1000) }
+  var cappedRepeatCount: Int { min(repeats ?? 1, 1000) }
 
   /// The actions that open a prompt for a value to propose at the selected node.
   var valuePrompt: [ScreenAction] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }

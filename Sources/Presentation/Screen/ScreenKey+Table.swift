@@ -73,12 +73,12 @@ extension ScreenKey {
       },
     KeyBinding([.character(".")], .tick, .cluster, "tick", "Tick all nodes once. Ticks drive heartbeats, timeouts and retries.")
       .requesting {
-        [.apply(.tick(nil), times: $0.repeatsAtOnce)]
+        [.apply(.tick(nil), times: $0.cappedRepeatCount)]
       },
     KeyBinding(
       [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: deliver its oldest message or tick its clock."
     )
-    .requesting { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
+    .requesting { [.perform(.step($0.cappedRepeatCount, .id($0.selectedNode)))] },
     KeyBinding(
       [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track."
     )
@@ -197,7 +197,7 @@ package enum Components {
 
 extension ClusterScreen {
   /// The type name of the topmost overlay.
-  package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
+  package var topOverlayName: String? { stack.last.map { "\(type(of: $0))" } }
 
   /// The pane that is shown below the logs in a small terminal.
   package var visiblePane: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }

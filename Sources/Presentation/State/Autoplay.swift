@@ -6,17 +6,17 @@ struct Autoplay: Hashable, Sendable {
   private var remaining = 0.0
 
   /// The pause after a minor event, such as a redundant acknowledgement.
-  private static let millisecondsABriefEvent = 200.0
+  private static let millisecondsPerBriefEvent = 200.0
   /// The pause after an ordinary event.
-  private static let millisecondsAnEvent = 800.0
+  private static let millisecondsPerEvent = 800.0
   /// The pause after a milestone.
-  private static let millisecondsAMilestone = 2400.0
+  private static let millisecondsPerMilestone = 2400.0
   /// The base pause for a page of text, before adding time for each word.
-  private static let millisecondsAText = 1500.0
+  private static let millisecondsPerPage = 1500.0
   /// The reading time per word. It corresponds to 200 words per minute, which suits slow readers.
-  private static let millisecondsAWord = 300.0
+  private static let millisecondsPerWord = 300.0
   /// The extra pause for a question.
-  private static let millisecondsAQuestion = 5000.0
+  private static let millisecondsPerQuestion = 5000.0
   /// The playback speed at which these pauses apply unscaled, in events per second.
   private static let usualSpeed = 5.0
 
@@ -50,11 +50,11 @@ struct Autoplay: Hashable, Sendable {
   mutating func wait(_ stay: StepKind, eventsPerSecond: Double) {
     let usual =
       switch stay {
-      case .brief: Self.millisecondsABriefEvent
-      case .event: Self.millisecondsAnEvent
-      case .milestone: Self.millisecondsAMilestone
+      case .brief: Self.millisecondsPerBriefEvent
+      case .event: Self.millisecondsPerEvent
+      case .milestone: Self.millisecondsPerMilestone
       case .text(let words, let isQuestion):
-        Self.millisecondsAText + Double(words) * Self.millisecondsAWord + (isQuestion ? Self.millisecondsAQuestion : 0)
+        Self.millisecondsPerPage + Double(words) * Self.millisecondsPerWord + (isQuestion ? Self.millisecondsPerQuestion : 0)
       }
     remaining = usual * Self.usualSpeed / eventsPerSecond
   }

@@ -7,12 +7,12 @@ struct LessonPlayhead: Hashable, Sendable {
   private var remaining: Int
 
   /// The target time, in milliseconds, for playing all the events between two pages.
-  private static let wayMilliseconds = 7000
+  private static let totalMilliseconds = 7000
   /// The allowed range of ``interval``.
   private static let stay = 100...1100
 
   init(eventCount: Int) {
-    interval = min(max(Self.wayMilliseconds / max(eventCount, 1), Self.stay.lowerBound), Self.stay.upperBound)
+    interval = min(max(Self.totalMilliseconds / max(eventCount, 1), Self.stay.lowerBound), Self.stay.upperBound)
     remaining = interval
   }
 
@@ -34,7 +34,7 @@ struct LessonPlayhead: Hashable, Sendable {
 /// A way to move through a lesson.
 enum LessonNavigation: Hashable, Sendable {
   /// Play the events up to the next page. If they are already playing, skip to that page.
-  case playOn
+  case playToNextPage
   /// Play the events up to the next page. If they are already playing, pause.
   case playOrPause
   /// Advance by one event, or turn to the next page if no events remain before it.

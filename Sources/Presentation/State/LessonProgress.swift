@@ -6,7 +6,7 @@ public struct LessonProgress: Hashable, Sendable {
     var count: Int
 
     /// Whether the lesson was finished.
-    var isWhole: Bool { stop >= count }
+    var isFinished: Bool { stop >= count }
   }
 
   private var marks: [String: Position] = [:]

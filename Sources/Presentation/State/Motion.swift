@@ -16,16 +16,16 @@ struct Motion: Sendable {
   /// The time between frames, in milliseconds.
   static let frameMilliseconds = 40
   /// The default duration of an animation, which is also the maximum.
-  static let usualMilliseconds = 240
+  static let defaultMilliseconds = 240
   /// The minimum duration of an animation. A shorter one would not be visible.
-  private static let leastMilliseconds = 80
+  private static let minimumMilliseconds = 80
 
   /// Returns nil if the event delivered no message or only a heartbeat, or if there is too little time to animate it.
   init?(before: Run, _ record: EventRecord, milliseconds: Int) {
-    guard milliseconds >= Self.leastMilliseconds, case .delivered(let item)? = record.facts.first, !item.isHeartbeat else { return nil }
+    guard milliseconds >= Self.minimumMilliseconds, case .delivered(let item)? = record.facts.first, !item.isHeartbeat else { return nil }
     self.before = before
     message = item.number
-    duration = min(milliseconds, Self.usualMilliseconds)
+    duration = min(milliseconds, Self.defaultMilliseconds)
   }
 
   /// The animation's progress, from 0 to 1.

@@ -56,7 +56,7 @@ public struct ProposalTracker: Sendable {
       case .reproposed: break
       }
     }
-    if let snapshot = ready.snapshot { hide(through: snapshot.index, &outcomes) }
+    if let snapshot = ready.snapshot { reportUnknown(through: snapshot.index, &outcomes) }
     if !appended.isEmpty || !forwarded.isEmpty {
       for position in ready.committedEntries.indices { compare(ready.committedEntries[position], &outcomes) }
     }
@@ -76,7 +76,7 @@ public struct ProposalTracker: Sendable {
   }
 
   /// Reports the proposals that a snapshot may cover as unknown, because a snapshot doesn't record which entries it contains.
-  private mutating func hide(through index: LogIndex, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
+  private mutating func reportUnknown(through index: LogIndex, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     for (place, entries) in appended where place <= index {
       outcomes += entries.map { ($0.number, .unknown) }
       appended[place] = nil

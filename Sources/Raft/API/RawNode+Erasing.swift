@@ -17,7 +17,7 @@ extension RawNode where Store == MemoryStorage {
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
     replica.proposer.contention = ContentionDetector()
-    replica.lead { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
+    replica.withLeadership { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
     for position in replica.tracker.progress.indices {
       // Neither field matters during a search, because CheckQuorum is off and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
@@ -29,7 +29,7 @@ extension RawNode where Store == MemoryStorage {
   package mutating func eraseFlowControl() {
     // A node that may not cast fast votes (rule R2) sends nothing to its leader, so the leader's identity is irrelevant.
     if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
-    replica.lead { $1.snapshotOutgrown = 0 }
+    replica.withLeadership { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]
       // Acknowledgements of committed entries no longer matter.

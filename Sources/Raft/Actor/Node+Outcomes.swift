@@ -26,7 +26,7 @@ extension Node {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<ProposalOutcome, any Error>) in
         guard let waiting = waitingOutcomes[number], waiting.outcome == nil, !Task.isCancelled else {
           let outcome = waitingOutcomes.removeValue(forKey: number)?.outcome
-          follower.forget(number)
+          proposalTracker.forget(number)
           if let outcome { continuation.resume(returning: outcome) } else { continuation.resume(throwing: end ?? CancellationError()) }
           return
         }
@@ -40,7 +40,7 @@ extension Node {
 
   /// Resumes the tasks whose proposals are resolved by `ready`.
   func deliverOutcomes(in ready: Ready) {
-    for (number, outcome) in follower.outcomes(in: ready) { deliver(outcome, of: number) }
+    for (number, outcome) in proposalTracker.outcomes(in: ready) { deliver(outcome, of: number) }
   }
 
   private func deliver(_ outcome: ProposalOutcome, of number: UInt64) {
@@ -55,7 +55,7 @@ extension Node {
 
   private func cancelOutcome(_ number: UInt64) {
     guard let waiting = waitingOutcomes.removeValue(forKey: number) else { return }
-    follower.forget(number)
+    proposalTracker.forget(number)
     waiting.continuation?.resume(throwing: CancellationError())
   }
 
@@ -66,7 +66,7 @@ extension Node {
       guard let ticks = waitingOutcomes[number]?.ticksLeft, ticks > 0 else { continue }
       waitingOutcomes[number]?.ticksLeft = ticks - 1
       if ticks > 1 { continue }
-      follower.forget(number)
+      proposalTracker.forget(number)
       deliver(.unknown, of: number)
     }
   }

@@ -95,7 +95,7 @@ extension Node {
   private func make(_ propose: Proposing, _ payload: [UInt8]?) throws(RaftError) -> Proposed {
     let receipts = try propose(&raw)
     guard let payload else { return Proposed(receipts: receipts) }
-    let number = follower.follow(receipts[0], payload: payload)
+    let number = proposalTracker.follow(receipts[0], payload: payload)
     waitingOutcomes[number] = WaitingOutcome()
     return Proposed(receipts: receipts, number: number)
   }

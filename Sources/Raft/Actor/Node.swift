@@ -29,7 +29,7 @@ public actor Node<Store: Storage> {
   /// Tasks waiting for a `Ready`, oldest first.
   var waitingConsumers: [WaitingConsumer] = []
   /// Tracks the proposals whose outcome a task is waiting for.
-  var follower = ProposalTracker()
+  var proposalTracker = ProposalTracker()
   /// Tasks waiting for a proposal's outcome, keyed by tracking number.
   var waitingOutcomes: [UInt64: WaitingOutcome] = [:]
   /// Tasks waiting for a read index, keyed by the number in the request context.
@@ -46,10 +46,10 @@ public actor Node<Store: Storage> {
   let isAsync: Bool
   let config: Config
   private let executor: (any SerialExecutor)?
-  private let home = Home()
+  private let defaultExecutorActor = DefaultExecutorActor()
 
   /// The executor that the node was started with, or its own default executor.
-  public nonisolated var unownedExecutor: UnownedSerialExecutor { executor?.asUnownedSerialExecutor() ?? home.unownedExecutor }
+  public nonisolated var unownedExecutor: UnownedSerialExecutor { executor?.asUnownedSerialExecutor() ?? defaultExecutorActor.unownedExecutor }
 
   private init(raw: RawNode<Store>, config: Config, executor: (any SerialExecutor)?) {
     self.raw = raw
@@ -121,4 +121,4 @@ public actor Node<Store: Storage> {
 }
 
 /// Provides the default executor for a node that was started without one.
-private actor Home {}
+private actor DefaultExecutorActor {}

@@ -13,15 +13,15 @@ extension Config: StateArchivable {
     archive.serialize(&disableConfChangeValidation)
     archive.serialize(&stepDownOnRemoval)
     archive.serialize(&takesTermlessMessages)
-    passFlags(through: &archive)
+    serializeFlags(through: &archive)
     archive.serialize(&seed)
     archive.serialize(&recordsDecisions)
-    passLimits(through: &archive)
-    passFastTrack(through: &archive)
+    serializeLimits(through: &archive)
+    serializeFastTrack(through: &archive)
   }
 
   /// Archives the Boolean settings as one bit mask, so that a setting added after an archive was written reads as false.
-  private mutating func passFlags(through archive: inout some StateArchive) {
+  private mutating func serializeFlags(through archive: inout some StateArchive) {
     let flags: [WritableKeyPath<Config, Bool>] = [
       \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls, \.votesByContentID,
       \.mergesMessages, \.hasRedactedPayloads,
@@ -34,7 +34,7 @@ extension Config: StateArchivable {
     for (position, flag) in flags.enumerated() { self[keyPath: flag] = bits >> UInt64(position) & 1 == 1 }
   }
 
-  private mutating func passLimits(through archive: inout some StateArchive) {
+  private mutating func serializeLimits(through archive: inout some StateArchive) {
     archive.serialize(&sizePerMessageMax)
     archive.serialize(&committedSizePerReadyMax)
     archive.serialize(&uncommittedEntriesSizeMax)
@@ -42,7 +42,7 @@ extension Config: StateArchivable {
     archive.serialize(&inflightBytesMax)
   }
 
-  private mutating func passFastTrack(through archive: inout some StateArchive) {
+  private mutating func serializeFastTrack(through archive: inout some StateArchive) {
     archive.serialize(&enableFastPath)
     archive.serialize(&fastWindow)
     archive.serialize(&fastVoteRepeatsMax)

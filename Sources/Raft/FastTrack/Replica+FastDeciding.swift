@@ -9,7 +9,7 @@ extension Replica {
       record(.messageIgnored(kind: .fastVote, from: message.from, reason: "only the leader of term \(term) counts votes"))
       return
     }
-    lead { $0.countVotes(in: message, &$1) }
+    withLeadership { $0.countVotes(in: message, &$1) }
   }
 
   /// The nodes whose votes count toward a fast commit. Learners are excluded (rule R14.6).
@@ -179,7 +179,7 @@ extension Replica {
     let voters = tracker.config.voters.voters
     var values: [Entry] = withPayloads(tally.values, slot: slot)
     if let own, !values.contains(where: { $0.content == own.content }) { values.append(own) }
-    let best = Plurality(of: values, at: index, liberties: broken) { content in
+    let best = Plurality(of: values, at: index, tieBreaks: broken) { content in
       tally.voteCount(for: content, among: voters) + (own?.content == content ? 1 : 0)
     }
     guard let best else { return (Entry(), 0, 0, .none) }
@@ -206,7 +206,7 @@ extension Replica {
     guard holderCount(of: entry.content, at: index, among: voters, &leadership) >= quorum else { return false }
     if checksItself {
       do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {
-        object(error)
+        haltOnViolation(error)
         return false
       }
     }

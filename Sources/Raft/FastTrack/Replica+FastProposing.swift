@@ -110,8 +110,8 @@ extension Replica {
       let entry = proposer.inFlight[position].entry
       if let lostAt = proposer.inFlight[position].lostAt {
         retryAtNewIndex(position, lostAt: lostAt)
-      } else if asksLeaderAlone && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
-        ask(entry)
+      } else if retriesWithLeaderOnly && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
+        sendToLeaderOnly(entry)
       } else {
         // With rule E3, even a retried proposal is retransmitted to every node, since any of them may know the outcome.
         record(.fastProposalRepeated(index: entry.index, content: entry.content))
@@ -125,11 +125,11 @@ extension Replica {
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
     // Rule R2 (the last entry must be from the current term) restricts only voting. The leader accepts a proposal from any node.
-    let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && asksLeaderAlone
+    let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && retriesWithLeaderOnly
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
     // The leader's log grows while the proposal is in transit, so target an index further ahead after each loss.
-    let spare: LogIndex = asksLeaderAlone ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
+    let spare: LogIndex = retriesWithLeaderOnly ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, base + config.fastWindow))
     proposer.aim(position, at: index)
     let pending = proposer.inFlight[position]
@@ -137,17 +137,17 @@ extension Replica {
     fastOutcomes.append(outcome)
     record(.proposalSettled(outcome))
     record(.fastProposed(index: index, content: pending.entry.content, attempt: pending.attempt))
-    if asksLeaderAlone { ask(pending.entry) } else { broadcastProposal([pending.entry]) }
+    if retriesWithLeaderOnly { sendToLeaderOnly(pending.entry) } else { broadcastProposal([pending.entry]) }
   }
 
   /// Whether a proposal that lost its index is resent only to the leader, instead of to every node.
-  private var asksLeaderAlone: Bool { retriesWithoutBackoff && role == .follower && leader != noNode }
+  private var retriesWithLeaderOnly: Bool { retriesWithoutBackoff && role == .follower && leader != noNode }
 
   private var retriesWithoutBackoff: Bool { config.yieldsUnderContention || config.avoidsStalls }
 
   /// Rule L1: sends a proposal only to the leader, which either appends it at its target index immediately or doesn't append it at all. The
   /// proposal still targets a single index.
-  private mutating func ask(_ entry: Entry) {
+  private mutating func sendToLeaderOnly(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
     message.context = FastProposer.alone
     send(message)
@@ -155,7 +155,7 @@ extension Replica {
 
   /// Immediately retries proposals that just lost their index. No backoff is needed, because the leader arbitrates between contenders.
   private mutating func retryLostProposals(committed: LogIndex = 0) {
-    guard asksLeaderAlone else { return }
+    guard retriesWithLeaderOnly else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
       if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt, committed: committed) }
     }

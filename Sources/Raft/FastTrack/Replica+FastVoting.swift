@@ -32,7 +32,7 @@ extension Replica {
         voteForSlots(from: held.lowerBound, through: held.upperBound)
       }
     }
-    lead { replica, leadership in
+    withLeadership { replica, leadership in
       if let wantedThrough { leadership.fast.wantedThrough = wantedThrough }
       if message.context == FastProposer.alone { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)

@@ -38,9 +38,9 @@ public struct SnapshotDrafts: Hashable, Sendable {
     let commit = try storage.initialState().hardState.commit
     guard let position = states.lastIndex(where: { $0.index <= min(commit, storage.lastIndex()) }) else { return nil }
     var snapshot = states[position]
-    let isNews = snapshot.index > (try storage.snapshot().index)
-    if isNews { snapshot.term = try storage.term(at: snapshot.index) }
+    let isNewer = snapshot.index > (try storage.snapshot().index)
+    if isNewer { snapshot.term = try storage.term(at: snapshot.index) }
     states.removeFirst(position + 1)
-    return isNews ? snapshot : nil
+    return isNewer ? snapshot : nil
   }
 }

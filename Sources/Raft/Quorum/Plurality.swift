@@ -11,16 +11,16 @@ struct Plurality {
   /// - Parameters:
   ///   - liberties: Can override how ties are broken at this index. Any tie-break is safe, and model checking tries the alternatives.
   ///   - supporters: Returns the vote count of a value.
-  init?(of values: [Entry], at index: LogIndex, liberties: BrokenRules, supporters: (ContentID) -> Int) {
+  init?(of values: [Entry], at index: LogIndex, tieBreaks: BrokenRules, supporters: (ContentID) -> Int) {
     guard let first = values.first else { return nil }
     self.init(position: 0, supporters: supporters(first.content))
     for candidate in values.indices.dropFirst() {
       let content = values[candidate].content
       let count = supporters(content)
-      let winsTie = (content < values[position].content) != liberties.highestWins(at: index)
+      let winsTie = (content < values[position].content) != tieBreaks.highestWins(at: index)
       if count > self.supporters || (count == self.supporters && winsTie) { self = Plurality(position: candidate, supporters: count) }
     }
-    if liberties.middleWins(at: index) { chooseMiddle(of: values, supporters) }
+    if tieBreaks.middleWins(at: index) { chooseMiddle(of: values, supporters) }
   }
 
   private mutating func chooseMiddle(of values: [Entry], _ supporters: (ContentID) -> Int) {

@@ -148,7 +148,7 @@ extension Replica {
         // Rule R10: recovery includes the candidate's own entries, so it must wait for its own vote, which may arrive last with
         // asynchronous writes. Until that vote arrives, neither the candidate's term nor the incarnation in its content IDs is durable.
         becomeLeader()
-        lead { $0.broadcastAppend(&$1) }
+        withLeadership { $0.broadcastAppend(&$1) }
       }
     case .lost:
       // Pre-vote responses carry a future term, so keep the current one.

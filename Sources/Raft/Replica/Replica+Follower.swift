@@ -180,7 +180,7 @@ extension Replica {
     let known = Int(conflict - entries[0].index)
     if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(entries[known...]) }
     let cut = try entriesToDemote(above: lastNew)
-    if isConflict && config.recordsDecisions { recordCut(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }
+    if isConflict && config.recordsDecisions { recordTruncation(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }
     logTruncation(before: conflict)
     if known == 0 { log.append(entries) } else { log.append(entries[known...]) }
     defer { trace(.accept, demoting: cut) }
@@ -196,7 +196,7 @@ extension Replica {
   }
 
   /// Records the entries lost to truncation, excluding those demoted to slots and those that only received a new leader's term.
-  private mutating func recordCut(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
+  private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in
       let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }

@@ -101,10 +101,10 @@ extension Replica {
     do throws(BrokenInvariant) {
       try checkInvariants()
       try checkInvariants(since: before)
-    } catch { object(error) }
+    } catch { haltOnViolation(error) }
     stateBeforeStep = monotonicState
   }
 
   /// Halts the node because of an invariant violation.
-  mutating func object(_ broken: BrokenInvariant) { halt(broken.description) }
+  mutating func haltOnViolation(_ broken: BrokenInvariant) { halt(broken.description) }
 }

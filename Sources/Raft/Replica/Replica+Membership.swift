@@ -22,7 +22,7 @@ extension Replica {
     }
     let confState = switchTo(changed)
     trace(.applyConfChange, in: .full)
-    lead { $0.handleConfigChangeAsLeader(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
+    withLeadership { $0.handleConfigChangeAsLeader(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
     return confState
   }
 

@@ -28,13 +28,13 @@ extension Replica {
     let next = tracker.progress.next(at: position)
     let isThrottled = tracker.progress.isThrottled(at: position)
     if !evenIfEmpty && next == log.lastIndex + 1 { return false }
-    if batch.first != next || batch.isCut != isThrottled {
+    if batch.first != next || batch.omitsEntries != isThrottled {
       do throws(StorageError) {
         let previousTerm = try log.term(at: next - 1)
         if !evenIfEmpty && isThrottled { return false }
         // If the in-flight window is full, send only empty appends, so that the follower can still respond.
         let entries = isThrottled ? [] : try log.entries(from: next, sizeInBytesMax: config.sizePerMessageMax)
-        batch = AppendBatch(first: next, previousTerm: previousTerm, entries: entries, isCut: isThrottled)
+        batch = AppendBatch(first: next, previousTerm: previousTerm, entries: entries, omitsEntries: isThrottled)
       } catch {
         // A transient read failure doesn't mean that the entries were compacted, so it doesn't call for a snapshot.
         if !error.isTransient { return sendSnapshot(position, &leadership) }
@@ -193,16 +193,16 @@ private struct AppendBatch {
   var previousTerm: Term = 0
   var entries: [Entry] = []
   /// Whether the entries were omitted because the in-flight window is full.
-  var isCut = false
+  var omitsEntries = false
   var payloadBytes: UInt64 = 0
 
   init() {}
 
-  init(first: LogIndex, previousTerm: Term, entries: [Entry], isCut: Bool) {
+  init(first: LogIndex, previousTerm: Term, entries: [Entry], omitsEntries: Bool) {
     self.first = first
     self.previousTerm = previousTerm
     self.entries = entries
-    self.isCut = isCut
+    self.omitsEntries = omitsEntries
     payloadBytes = entries.payloadSizeInBytes
   }
 }

@@ -52,7 +52,7 @@ extension Replica {
   mutating func becomeLeader() {
     guard case .candidate(let candidacy) = state else { preconditionFailure("only a candidate is elected") }
     let recovered = fastPath ? recoveredEntries(from: candidacy) : []
-    if checksItself { do throws(BrokenInvariant) { try checkRecovery(recovered, from: candidacy) } catch { object(error) } }
+    if checksItself { do throws(BrokenInvariant) { try checkRecovery(recovered, from: candidacy) } catch { haltOnViolation(error) } }
     if haltReason != nil { return }
     // Conservatively assume that the log contains a configuration change, so that no new one is accepted until the whole log is applied.
     let pendingConfIndex = broken.contains(.inheritedConfChangesForgotten) ? 0 : log.lastIndex

@@ -64,7 +64,7 @@ extension Replica {
   /// Sends the requested newer snapshot, if the application has stored it.
   mutating func sendAwaitedSnapshot() {
     guard let latest = try? latestSnapshot(), latest.index > snapshotOutgrown else { return }
-    lead { replica, leadership in
+    withLeadership { replica, leadership in
       leadership.snapshotOutgrown = 0
       for position in replica.tracker.progress.indices where latest.confState.names(replica.tracker.progress.ids[position]) {
         let progress = replica.tracker.progress[at: position]

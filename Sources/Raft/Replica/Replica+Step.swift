@@ -21,7 +21,7 @@ extension Replica {
     case .fastVote: handleFastVote(message)
     default:
       switch role {
-      case .leader: try lead { (replica, leadership) throws(RaftError) in try replica.stepLeader(message, &leadership) }
+      case .leader: try withLeadership { (replica, leadership) throws(RaftError) in try replica.stepLeader(message, &leadership) }
       case .candidate, .preCandidate: try stepCandidate(message)
       case .follower: try stepFollower(message)
       }
@@ -128,7 +128,7 @@ extension Replica {
     if let snapshot = message.snapshot {
       log.unstable.stable(snapshotAt: snapshot.index)
       log.applied(to: snapshot.index, sizeInBytes: 0)
-      lead { $0.noteApplied(&$1) }
+      withLeadership { $0.noteApplied(&$1) }
     }
   }
 
@@ -137,7 +137,7 @@ extension Replica {
     // With synchronous writes only one batch is outstanding, so release all outstanding bytes instead of summing the entry sizes again.
     let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
     log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
-    lead { replica, leadership in
+    withLeadership { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)
       // Resume deciding the fast-track indexes that were blocked by the uncommitted size limit or an unapplied configuration change (rule
@@ -172,7 +172,7 @@ extension Replica {
   mutating func tick() {
     if haltReason != nil { return }
     if log.readPause.tick() { resumeReading() }
-    if role == .leader { lead { $0.tickLeader(&$1) } } else { tickElection() }
+    if role == .leader { withLeadership { $0.tickLeader(&$1) } } else { tickElection() }
     if fastPath { tickProposals() }
   }
 

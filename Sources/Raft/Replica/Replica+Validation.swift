@@ -45,7 +45,7 @@ extension Replica {
     // The limit is a power of two, so checking the bitwise OR of the values checks all of them at once.
     let bits = message.term.value | message.logTerm.value | message.index | message.commit | message.fastCommit | message.rejectHint
     try require(bits < numberMax, message, "carries an implausibly large term or index")
-    let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isOfBootstrap)
+    let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isUsedInBootstrap)
     try require(message.term > 0 || !needsTerm, message, "carries no term")
     try require(message.from != noNode || !message.kind.demandsTerm, message, "has no sender")
     for position in message.entries.indices {
@@ -126,7 +126,7 @@ extension MessageKind {
   }
 
   /// Whether this kind of message is used to bootstrap a node from a snapshot before the first election, when it has no term yet.
-  fileprivate var isOfBootstrap: Bool { self == .snapshot || self == .appendResponse }
+  fileprivate var isUsedInBootstrap: Bool { self == .snapshot || self == .appendResponse }
 
   /// Whether a message of this kind must be ignored if its sender has the fast track off, because it could harm a node that has it on (rule
   /// R17).

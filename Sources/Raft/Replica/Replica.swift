@@ -214,7 +214,7 @@ extension Replica {
   /// Retries the work that was blocked by a read pause.
   mutating func resumeReading() {
     settleProposals()
-    lead { replica, leadership in
+    withLeadership { replica, leadership in
       if replica.maybeCommit(&leadership) { replica.releasePostponedReads(&leadership) }
       replica.advanceFastTrack(&leadership)
       replica.broadcastAppend(&leadership)
@@ -338,11 +338,11 @@ extension Replica: StateArchivable {
     archive.serialize(&proposer)
     archive.serialize(&isLearner)
     archive.serialize(&lastVoteTarget, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.serialize(&$1) }
-    passQueues(through: &archive)
+    serializeQueues(through: &archive)
     // `snapshotOutgrown` is leader state, but the recording format stores it at this position for every role.
     var outgrown = snapshotOutgrown
     archive.serialize(counter: &outgrown)
-    lead { $1.snapshotOutgrown = outgrown }
+    withLeadership { $1.snapshotOutgrown = outgrown }
     archive.serialize(natural: &electionElapsed)
     archive.serialize(natural: &randomizedElectionTimeout)
     archive.serialize(counter: &draws)
@@ -351,7 +351,7 @@ extension Replica: StateArchivable {
   }
 
   /// Archives the queues that the next `Ready` drains.
-  private mutating func passQueues(through archive: inout some StateArchive) {
+  private mutating func serializeQueues(through archive: inout some StateArchive) {
     archive.serialize(&messages)
     archive.serialize(&messagesAfterAppend)
     archive.serialize(&postponedReads)

@@ -58,7 +58,7 @@ extension Replica {
   /// Calls `function` with mutable access to the leader state, or does nothing if the node is not the leader. The state is discarded if the
   /// node steps down during the call.
   @inline(__always)
-  mutating func lead<Failure: Error>(_ function: (inout Self, inout Leadership) throws(Failure) -> Void) throws(Failure) {
+  mutating func withLeadership<Failure: Error>(_ function: (inout Self, inout Leadership) throws(Failure) -> Void) throws(Failure) {
     guard var leadership = takeLeadership() else { return }
     defer { restoreLeadership(leadership) }
     try function(&self, &leadership.wrappedValue)

@@ -19,7 +19,7 @@ extension Run {
     let event = hasDiverged ? cursor : lastOfBoth
     var comparison = compare((branch, event), (other, event))
     comparison.moment = hasDiverged ? .cursor : .lastOfBoth
-    if other != branch { comparison.parting = divergence(from: other) }
+    if other != branch { comparison.branchDivergence = divergence(from: other) }
     return comparison
   }
 

@@ -43,7 +43,7 @@ public struct StateComparison: Hashable, Sendable {
   /// The differences, most significant first. Empty if the states are identical.
   public var differences: [StateDifference]
   /// Where the branches diverge. Nil if they don't, or if both states are on the same branch.
-  public var parting: Divergence?
+  public var branchDivergence: Divergence?
   /// The event at which the branches were compared. Nil if both states are on the same branch.
   public var moment: Moment?
 

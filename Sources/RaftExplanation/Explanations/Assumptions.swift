@@ -50,7 +50,7 @@ struct Assumptions: Hashable, Sendable {
     }
   }
 
-  func areBroken(by mutant: Mutant) -> Bool { rules.contains(where: mutant.bears) || disks == .all && mutant.verdict == .unsafe }
+  func areBroken(by mutant: Mutant) -> Bool { rules.contains(where: mutant.hasEffect) || disks == .all && mutant.verdict == .unsafe }
 
   func areBroken(by fault: DiskFault) -> Bool {
     switch disks {

@@ -38,7 +38,7 @@ extension Mutant {
   }
 
   /// Returns whether this mutant disables the rule. A numbered Fast Raft rule and its classic Raft equivalent count as the same rule.
-  func bears(on rule: Rule?) -> Bool {
+  func hasEffect(on rule: Rule?) -> Bool {
     guard let rule else { return false }
     return switchedOff.contains { $0 == rule || $0.ofRaft == rule || rule.ofRaft == $0 }
   }

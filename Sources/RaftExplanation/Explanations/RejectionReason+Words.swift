@@ -4,7 +4,7 @@ import RaftSimulation
 extension RejectionReason {
   /// Returns the event-log text for the rejection, the rule that requires it, and a sentence that explains that rule.
   func words(at node: NodeID, event: Int = 0) -> (text: String, rule: Rule?, principle: String) {
-    func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.deed(in: event) }) }
+    func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.summaryText(in: event) }) }
     let unapplied: String = "A node uses its old configuration until it has applied the change, and the old voters may not be a quorum."
     let learners: String = "A learner replicates the log but is not a voter, so it is not part of any quorum and cannot be elected."
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
@@ -45,9 +45,9 @@ extension RejectionReason {
       return ("ignores the request: it is already campaigning", .leadershipTransfer, "Only a follower acts on a request to take over.")
     case .underWay(let successor):
       return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "A second request changes nothing.")
-    case .followsItself(let term):
+    case .cannotForgetSelf(let term):
       return ("has no leader to forget: it is the leader of term \(term) itself", .oneVote, "A leader does not follow another node.")
-    case .forgetsNobody: return ("has no leader to forget", .terms, "A node learns of a leader only from that leader's messages.")
+    case .noLeaderToForget: return ("has no leader to forget", .terms, "A node learns of a leader only from that leader's messages.")
     case .leaseHolds:
       let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
       return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)

@@ -18,7 +18,7 @@ public struct ClusterDetails: Sendable {
   /// The highest index at which any node has an entry.
   public var indexLast: LogIndex
   /// The messages in flight, in the order of delivery.
-  public var flow: [FlowItem]
+  public var flow: [MessageDetails]
   /// The state of the network, and which nodes are down.
   public var links: LinkView
   /// The safety violations up to this event.

@@ -17,7 +17,7 @@ public struct MembershipView: Hashable, Sendable {
   /// The outgoing voters that become learners when the cluster leaves the joint configuration.
   public var learnersNext: [NodeID]
   /// Whether the leader leaves the joint configuration automatically.
-  public var leavesByItself: Bool
+  public var autoLeave: Bool
   /// The classic quorum of ``voters``.
   public var classicQuorum: Int
   /// The fast quorum of ``voters``.
@@ -37,7 +37,7 @@ public struct MembershipView: Hashable, Sendable {
   public var isPlain: Bool { !isJoint && learners.isEmpty && pending == nil && barrier == nil }
 
   /// A node's role in this configuration.
-  public func standing(of node: NodeID) -> Standing {
+  public func standing(of node: NodeID) -> MemberRole {
     switch (voters.contains(node), votersOutgoing.contains(node)) {
     case (true, true): .voter
     case (true, false): isJoint ? .incoming : .voter
@@ -47,7 +47,7 @@ public struct MembershipView: Hashable, Sendable {
   }
 
   /// The roles that a node can have in a configuration.
-  public enum Standing: Hashable, Sendable {
+  public enum MemberRole: Hashable, Sendable {
     /// A voter. In a joint configuration, it is in both halves.
     case voter
     /// A voter in the incoming half only, so it is joining.

@@ -12,7 +12,7 @@ public struct NodeRow: Sendable {
   /// Whether the node is a learner in its own configuration.
   public var isLearner: Bool
   /// The node's role in the leader's configuration.
-  public var standing: MembershipView.Standing
+  public var standing: MembershipView.MemberRole
   public var term: Term
   /// The candidate that the node voted for in its current term.
   public var vote: NodeID
@@ -31,7 +31,7 @@ public struct NodeRow: Sendable {
   /// The index of the node's latest snapshot.
   public var snapshotIndex: LogIndex
   /// Why the fast track is closed. Set only on a leader.
-  public var fastClosure: String?
+  public var fastTrackClosedText: String?
   /// The node's own fast proposals whose outcome it doesn't know yet.
   public var pendingProposals: [FastStatus.Pending]
   /// The election timer, or nil if the node is down.

@@ -17,13 +17,13 @@ extension Run {
   }
 
   /// The details of a message that was delivered or dropped in an event.
-  func endedMessage(_ number: MessageNumber, in event: Int) -> FlowItem? {
+  func endedMessage(_ number: MessageNumber, in event: Int) -> MessageDetails? {
     for fact in record(of: event)?.facts ?? [] {
       switch fact {
       case .delivered(let item) where item.number == number, .dropped(let item) where item.number == number:
-        return FlowItem(item: item, text: text(of: item), status: .inFlight, passage: .inFlight)
+        return MessageDetails(item: item, text: text(of: item), status: .inFlight, statusIfReleased: .inFlight)
       case .lost(let item, let status) where item.number == number:
-        return FlowItem(item: item, text: text(of: item), status: status, passage: status)
+        return MessageDetails(item: item, text: text(of: item), status: status, statusIfReleased: status)
       default: continue
       }
     }

@@ -51,10 +51,10 @@ struct ViewBuilder {
     return ids.flatMap { from in ids.compactMap { to in LinkImpairment(Link(from: from, to: to), in: cluster.network) } }
   }
 
-  var flow: [FlowItem] {
+  var flow: [MessageDetails] {
     cluster.network.messages.map {
-      FlowItem(
-        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), passage: cluster.network.linkStatus(of: $0))
+      MessageDetails(
+        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), statusIfReleased: cluster.network.linkStatus(of: $0))
     }
   }
 
@@ -66,7 +66,7 @@ struct ViewBuilder {
     let outgoing = state.votersOutgoing.count
     return MembershipView(
       voters: state.voters, votersOutgoing: state.votersOutgoing, learners: state.learners, learnersNext: state.learnersNext,
-      leavesByItself: state.autoLeave, classicQuorum: QuorumSize.classic(voters: count), fastQuorum: QuorumSize.fast(voters: count),
+      autoLeave: state.autoLeave, classicQuorum: QuorumSize.classic(voters: count), fastQuorum: QuorumSize.fast(voters: count),
       classicQuorumOutgoing: outgoing == 0 ? 0 : QuorumSize.classic(voters: outgoing), pending: pendingChange, barrier: barrier)
   }
 
@@ -89,7 +89,7 @@ extension ViewBuilder {
     return cluster.nodes.map { row(of: $0, standing: members.standing(of: $0.id)) }
   }
 
-  private func row(of node: SimulatedNode, standing: MembershipView.Standing) -> NodeRow {
+  private func row(of node: SimulatedNode, standing: MembershipView.MemberRole) -> NodeRow {
     let replica = node.raft?.replica
     let state = node.currentHardState
     let fast = node.raft?.fastStatus
@@ -100,7 +100,7 @@ extension ViewBuilder {
       vote: state.voteOrNoNode,
       leader: replica?.leader ?? noNode, commit: state.commit, fast: fast?.fast ?? 0, applied: node.application.appliedIndex,
       logFirst: node.firstLogIndex, logLast: node.lastLogIndex,
-      snapshotIndex: node.disk.snapshot().index, fastClosure: closure, pendingProposals: fast?.pending ?? [],
+      snapshotIndex: node.disk.snapshot().index, fastTrackClosedText: closure, pendingProposals: fast?.pending ?? [],
       electionClock: replica.map { ElectionClock(elapsedTicks: $0.electionElapsed, timeoutTicks: $0.randomizedElectionTimeout) },
       progress: leader?.raft?.replica.tracker.progress[node.id].map(ProgressView.init),
       waitingWrites: node.waitingWrites.enumerated().map { WriteView(node: node.id, position: $0.offset, write: $0.element.storageWrite) },

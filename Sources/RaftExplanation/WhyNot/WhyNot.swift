@@ -27,7 +27,7 @@ public struct WhyNot: Hashable, Sendable {
     /// The number of queued writes to complete. Zero if the step delivers a message.
     public var writeCount: Int = 0
     /// Whether every message that the step triggers is delivered too, recursively.
-    public var isFollowed: Bool = false
+    public var includesCascade: Bool = false
     /// Whether the step delivers every message in flight and all the messages that those trigger.
     public var isEverything: Bool = false
     /// The contents of the write, if the step completes exactly one.
@@ -40,7 +40,7 @@ public struct WhyNot: Hashable, Sendable {
 
   /// A solution: a sequence of steps that reaches the goal, none of which can be left out. It is empty if the ``WhyNot/opening`` inputs are
   /// enough.
-  public struct Way: Hashable, Sendable {
+  public struct Solution: Hashable, Sendable {
     public var steps: [Step]
     var result: Outcome
 
@@ -85,7 +85,7 @@ public struct WhyNot: Hashable, Sendable {
   public var expected: Entry?
   public var hasHappened: Bool
   /// Whether the goal is impossible, no matter which messages are delivered or how much time passes. ``headline`` says why.
-  public var isOutOfQuestion: Bool
+  public var isImpossible: Bool
   /// The conclusion, followed by its main causes.
   public var headline: String
   /// The inputs to apply before any of the solutions in ``ways``, such as starting a campaign.
@@ -93,14 +93,14 @@ public struct WhyNot: Hashable, Sendable {
   public var needs: [Need]
   public var obstacles: [Obstacle]
   /// The solutions, shortest first. Among solutions of equal length, those with older messages come first.
-  public var ways: [Way]
+  public var ways: [Solution]
   /// What waiting would achieve. Nil if ``ways`` is not empty, or if a few election timeouts change nothing.
   public var wait: Wait?
   /// False if the search ran out of budget before it had tried every set.
   public var isComplete: Bool
   public var rule: Rule?
   /// The text to show if ``ways`` is empty. It says what waiting would achieve and what would unblock the cluster.
-  public var noWay: String
+  public var noSolutionText: String
   /// Everything that the answer asserts.
   public var statements: [Statement]
   var claims: [Claim]
@@ -114,14 +114,14 @@ extension WhyNot {
   init(_ findings: Findings, _ wording: Wording) {
     let search: SearchResult = findings.search
     (subject, expected) = (findings.goal.subject, findings.goal.expected)
-    (hasHappened, isOutOfQuestion) = (findings.status == .happened, findings.status == .impossible)
+    (hasHappened, isImpossible) = (findings.status == .happened, findings.status == .impossible)
     (opening, ways, wait, remedy, isComplete) = (search.opening, search.ways, search.wait, search.remedy, search.isComplete)
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
     obstacles = findings.rows.sorted { $0.key < $1.key }.map { Obstacle(node: $0.key, text: wording.row($0.value, of: $0.key)) }
     let outlook: [Claim] = findings.status == .pending ? search.claims(about: findings.goal) : []
-    noWay = outlook.isEmpty || !search.ways.isEmpty ? "No way forward was found." : wording.sentences(outlook) + "."
+    noSolutionText = outlook.isEmpty || !search.ways.isEmpty ? "No way forward was found." : wording.sentences(outlook) + "."
     claims = findings.stateClaims + outlook
     statements = claims.map { Statement($0, text: wording.sentences([$0])) }
   }
@@ -161,7 +161,7 @@ extension WhyNot {
   /// The whole answer as plain text.
   public var lines: [String] {
     var lines: [String] = [headline] + needs.map { "  \($0.text)" } + obstacles.map { "  \(nodeName($0.node)): \($0.text)" }
-    if !hasHappened && !isOutOfQuestion { lines += ways.isEmpty ? [noWay] : [waysTitle] + wayTexts.map { "  \($0)" } }
+    if !hasHappened && !isImpossible { lines += ways.isEmpty ? [noSolutionText] : [waysTitle] + wayTexts.map { "  \($0)" } }
     if !isComplete { lines.append("There are too many messages to try every combination.") }
     if let rule { lines.append(rule.citation) }
     return lines

@@ -18,7 +18,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var y1: Int
     public var x2: Int
     public var y2: Int
-    public var ink: Ink
+    public var ink: SemanticColor
     public var status: MessageView.Status
     public var sentIn: Int
     public var endedIn: Int?
@@ -29,7 +29,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var x: Int
     public var y: Int
     public var text: String
-    public var ink: Ink
+    public var ink: SemanticColor
     public var event: Int
   }
 
@@ -38,7 +38,7 @@ public struct TimeDiagram: Hashable, Sendable {
     /// The vertical position of the label's time. `textY` is further down if earlier labels are in the way.
     public var y: Int
     public var textY: Int
-    public var ink: Ink
+    public var ink: SemanticColor
     public var text: String
     public var event: Int
     /// For a group of messages, the number of message delays so far, such as `delay 2`. The next three fields hold the senders and

@@ -26,7 +26,7 @@ struct ViewEncoder {
   mutating func changes(in view: ClusterView, headline: Headline) -> String {
     let pending: [Int] = [MessageView.Status.inFlight, .held, .blocked].map { status in view.messages.count { $0.status == status } }
     var members: [(String, String)] = [
-      ("headline", part(JSONText.array([Ink(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
+      ("headline", part(JSONText.array([SemanticColor(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
       ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { node($0) }), ("rows", rows(of: view)),
       ("pending", JSONText.array(pending.map { "\($0)" })), ("lastIndex", "\(view.lastIndex)"),
       ("hiddenTallies", "\(view.tallies.dropFirst(Self.tallyCount).count { $0.outcome == .open })"),
@@ -123,9 +123,9 @@ struct ViewEncoder {
   private static func json(of tally: VoteTally) -> String {
     let options: String = tally.options.jsonArray { (option: VoteTally.Option) -> String in
       let marks: [(String, String)] = option.marks.sorted { $0.key < $1.key }.map { ("\($0.key)", $0.value.symbol.json) }
-      let (result, ink): (String, Ink) =
+      let (result, ink): (String, SemanticColor) =
         switch tally.outcome {
-        case .open: ("\(option.count) of \(option.marks.count)", Ink(tally.purpose, isRival: option.isRival))
+        case .open: ("\(option.count) of \(option.marks.count)", SemanticColor(tally.purpose, isRival: option.isRival))
         case .reached(let word): (option.hasLost ? "" : word, .committed)
         case .failed(let word): (word, .quiet)
         }

@@ -75,7 +75,7 @@ public struct LessonQuestion: Hashable, Sendable {
   /// The possible answers, in the order of the lesson file.
   public var options: [Option]
   /// Whether the reader answers by selecting a node. The options are then the nodes, and the run determines the right one.
-  public var isPointedAt = false
+  public var isAnsweredByNode = false
   /// The checked statements inside ``text``. They are evaluated at the point where the question is asked.
   public var claims: [Lesson.Span] = []
 }

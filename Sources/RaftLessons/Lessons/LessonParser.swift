@@ -185,7 +185,7 @@ extension LessonParser {
     try add(
       .question(
         LessonQuestion(
-          line: lineNumber, text: spans.map(\.text).joined(), query: query, options: [], isPointedAt: query.namesNodes,
+          line: lineNumber, text: spans.map(\.text).joined(), query: query, options: [], isAnsweredByNode: query.namesNodes,
           claims: spans.filter { $0.claim != nil })))
   }
 
@@ -195,7 +195,7 @@ extension LessonParser {
     }
     lesson.pages[lesson.pages.count - 1].items.removeLast()
     question.options.append(LessonQuestion.Option(text: text, isRight: isRight))
-    question.isPointedAt = false
+    question.isAnsweredByNode = false
     try add(.question(question))
   }
 }
@@ -240,7 +240,7 @@ extension LessonParser {
   }
 
   private mutating func check(_ question: LessonQuestion) throws(CommandSyntaxError) {
-    if question.isPointedAt || question.options.count >= 2 && question.options.count(where: \.isRight) == 1 { return }
+    if question.isAnsweredByNode || question.options.count >= 2 && question.options.count(where: \.isRight) == 1 { return }
     lineNumber = question.line
     throw CommandSyntaxError(
       "a question needs at least two options, exactly one of them right",

@@ -65,7 +65,7 @@ extension LessonPlayback {
         try apply(&cues, to: &stop)
         try check(question.claims)
         checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
-        if question.isPointedAt { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
+        if question.isAnsweredByNode { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
         stop.question = question
         if case .log = question.query {
           stop.question?.options = question.options.map {
@@ -139,7 +139,7 @@ extension LessonPlayback {
     guard let question = pending else { return }
     pending = nil
     let answer = try answer(question.query, line: question.line)
-    if question.isPointedAt { return try takeAnswer(answer, to: question) }
+    if question.isAnsweredByNode { return try takeAnswer(answer, to: question) }
     for option in question.options where agrees(option.text, with: answer, to: question.query) != option.isRight {
       let mark = option.isRight ? "is marked as right" : "is marked as wrong"
       throw failure(question.line, "the option \"\(option.text)\" \(mark), but the answer is \"\(answer)\"")

@@ -176,26 +176,26 @@ extension Race {
 
   /// The time range from the last proposal until every node has learned of its commit, or until now. It grows in steps so that a
   /// diagram does not rescale on every event. Nil before the first proposal.
-  public var lastStory: ClosedRange<UInt64>? {
+  public var lastProposalTimeRange: ClosedRange<UInt64>? {
     guard let row = rows.last else { return nil }
     let times = [row.fast.microseconds, row.classic.microseconds].compactMap { $0 }
     let needed = times.count == 2 ? (times.max() ?? 0) * 3 / 2 : time - min(row.proposedAt, time)
-    var span = Self.storyMicroseconds
+    var span = Self.timeRangeMicrosecondsMin
     while span < needed { span += span / 2 }
     return row.proposedAt...row.proposedAt + span
   }
 
   /// The shortest range, which covers a commit on a healthy network.
-  private static let storyMicroseconds: UInt64 = 60_000
+  private static let timeRangeMicrosecondsMin: UInt64 = 60_000
 
   /// The network traffic of each cluster so far.
   public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 
   /// The overall score of the race so far.
-  public var standing: RaceStanding {
+  public var standing: RaceScore {
     let rows = rows
     let compared = rows.compactMap(\.delaysAhead)
-    return RaceStanding(
+    return RaceScore(
       proposalCount: rows.count, fastCommitCount: rows.count(where: \.fast.isCommitted),
       classicCommitCount: rows.count(where: \.classic.isCommitted), comparedCount: compared.count, delaysAhead: compared.reduce(0, +),
       microsecondsAhead: rows.compactMap(\.microsecondsAhead).reduce(0, +), fallBackCount: rows.count { !$0.fast.fallBacks.isEmpty })

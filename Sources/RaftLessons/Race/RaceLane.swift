@@ -121,7 +121,7 @@ extension RaceLane {
     guard cluster.running(submission.node)?.replica.proposer.pending.isEmpty == true else { return false }
     let requests: [RequestID?] = submission.attempts.map { lane.proposals[$0].request }
     let isInFlight: Bool = cluster.network.messages.contains { item in
-      item.message.kind == .propose && item.message.to == leader.replica.id && !item.isSwallowed && requests.contains(item.request)
+      item.message.kind == .propose && item.message.to == leader.replica.id && !item.isDroppedByLink && requests.contains(item.request)
     }
     if isInFlight { return false }
     var index: LogIndex = leader.replica.log.lastPosition.index

@@ -96,7 +96,7 @@ public struct RaceRow: Hashable, Sendable {
 }
 
 /// The overall score of a race, summed over its proposals.
-public struct RaceStanding: Hashable, Sendable {
+public struct RaceScore: Hashable, Sendable {
   public var proposalCount: Int
   public var fastCommitCount: Int
   public var classicCommitCount: Int

@@ -16,8 +16,8 @@ struct InFlightMessages: Sendable {
   let comparesPayloads: Bool
   /// Whether to bound memory use, as live streams require. If so, duplicates are reported as unknown and very old sends are forgotten.
   private let isBounded: Bool
-  private var underway: [UInt64: UInt32] = [:]
-  /// When memory is bounded, the previous contents of `underway`. They are discarded the next time `underway` fills up.
+  private var sentCounts: [UInt64: UInt32] = [:]
+  /// When memory is bounded, the previous contents of `sentCounts`. They are discarded the next time `sentCounts` fills up.
   private var older: [UInt64: UInt32] = [:]
   private var arrived: Set<UInt64> = []
 
@@ -43,12 +43,12 @@ struct InFlightMessages: Sendable {
 
   /// Registers a sent message.
   mutating func send(_ message: Message) {
-    if isBounded && underway.count >= Self.generationSize { (older, underway) = (underway, [:]) }
-    underway[key(of: message), default: 0] += 1
+    if isBounded && sentCounts.count >= Self.generationSize { (older, sentCounts) = (sentCounts, [:]) }
+    sentCounts[key(of: message), default: 0] += 1
   }
 
   /// Returns whether a message with this key is in flight.
-  func holds(_ key: UInt64) -> Bool { underway[key] != nil || older[key] != nil }
+  func holds(_ key: UInt64) -> Bool { sentCounts[key] != nil || older[key] != nil }
 
   /// Registers a received message and matches it to a send.
   mutating func take(_ key: UInt64) -> Arrival {
@@ -56,8 +56,8 @@ struct InFlightMessages: Sendable {
       older[key] = count == 1 ? nil : count - 1
       return .sent
     }
-    guard let count = underway[key] else { return arrived.contains(key) ? .again : .unknown }
-    underway[key] = count == 1 ? nil : count - 1
+    guard let count = sentCounts[key] else { return arrived.contains(key) ? .again : .unknown }
+    sentCounts[key] = count == 1 ? nil : count - 1
     if !isBounded { arrived.insert(key) }
     return .sent
   }

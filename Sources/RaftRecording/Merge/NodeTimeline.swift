@@ -35,7 +35,7 @@ struct NodeTimeline: Sendable {
   /// The final state of the previous recording, kept in case the next one continues from it.
   private var former: NodeReplay?
   /// The header of the most recently opened recording.
-  private var lastHeading: RecordingHeader?
+  private var lastHeader: RecordingHeader?
 
   /// Creates a timeline from the node's recordings, which must be ordered oldest first.
   init(_ id: NodeID, _ files: [Recording], _ inFlight: InFlightMessages) {
@@ -129,12 +129,12 @@ struct NodeTimeline: Sendable {
 
   /// Whether the next recording starts exactly where the previous one ended.
   private var isContinued: Bool {
-    guard let header = files.first?.header, let former, let before = lastHeading else { return false }
+    guard let header = files.first?.header, let former, let before = lastHeader else { return false }
     return header.recorderStart == before.recorderStart && header.inputCount == former.inputCount
   }
 
-  private static func words(forGapBefore name: String, isSameLife: Bool, _ missing: UInt64?) -> String {
-    if !isSameLife { return "the time before it restarted in \(name)" }
+  private static func words(forGapBefore name: String, isSameProcess: Bool, _ missing: UInt64?) -> String {
+    if !isSameProcess { return "the time before it restarted in \(name)" }
     return missing.map { "\($0) inputs before \(name)" } ?? "the inputs before \(name)"
   }
 
@@ -146,19 +146,19 @@ struct NodeTimeline: Sendable {
       beginning = .continues
       report.comparedCount += 1
       if let difference = former?.difference(from: header) { report.problems.append("\(file.name): \(difference)") }
-    } else if let before = lastHeading {
+    } else if let before = lastHeader {
       if header.time < report.times.upperBound {
         report.problems.append("\(file.name) overlaps the previous recording: two nodes have this id")
       }
       let missing = header.recorderStart == before.recorderStart ? former.map { header.inputCount &- $0.inputCount } : nil
-      report.gaps.append(Self.words(forGapBefore: file.name, isSameLife: header.recorderStart == before.recorderStart, missing))
+      report.gaps.append(Self.words(forGapBefore: file.name, isSameProcess: header.recorderStart == before.recorderStart, missing))
       beginning = .afterGap(missingInputs: missing)
     } else {
       beginning = .first
       if header.inputCount > 0 { report.gaps.append("\(header.inputCount) inputs before \(file.name)") }
     }
     files.removeFirst()
-    lastHeading = header
+    lastHeader = header
     current = file
     next = Next(time: header.time, event: .begins(header, beginning))
   }

@@ -75,7 +75,7 @@ package final class RecordingStream: Sendable {
   ///
   /// - Returns: Whether the stream is still open.
   func take(_ batch: RecordBatch) -> Bool {
-    let (isOver, isNews) = waiting.withLock { waiting in
+    let (isOver, shouldNotify) = waiting.withLock { waiting in
       if waiting.isOver { return (true, false) }
       if waiting.byteCount + batch.bytes.count > byteCountMax {
         waiting = Waiting(isOver: true)
@@ -85,7 +85,7 @@ package final class RecordingStream: Sendable {
       waiting.byteCount += batch.bytes.count
       return (false, waiting.parts.count == 1)
     }
-    if isNews { onData() }
+    if shouldNotify { onData() }
     return !isOver
   }
 }

@@ -8,11 +8,11 @@ struct RecordEncoder {
   /// Streams that have received the node's state and get every subsequent record.
   private var observers: [RecordingStream] = []
   /// Streams that are still waiting for the node's state.
-  private var newcomers: [RecordingStream] = []
+  private var newObservers: [RecordingStream] = []
   /// The records to send to observers at the next flush.
   private var batch = RecordBatch()
   /// Which consumers are waiting for a copy of the node's state: the next file, new observers, or both. Nil if none was requested.
-  private var asked: (forFile: Bool, forNewcomers: Bool)?
+  private var asked: (forFile: Bool, forNewObservers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false
   /// Whether the last `Ready` may not have been persisted yet. Cleared by `advance()` or, with asynchronous writes, by the next input.
@@ -47,7 +47,7 @@ struct RecordEncoder {
     flush()
     // If the state wasn't requested, it comes from a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
-    let asked = asked ?? (forFile: true, forNewcomers: true)
+    let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
     if !isRecording { time = max(now, time) }
     if !isRecording || asked.forFile { (firstIndex, snapshotIndex) = (node.storage.firstIndex(), node.storage.snapshot().index) }
@@ -55,10 +55,10 @@ struct RecordEncoder {
     (header.hashesPayloads, header.recorderStart) = (writer.hashesPayloads, start)
     (header.inputCount, header.time) = (inputCount, time)
     if asked.forFile { file?.begin(with: header) }
-    if asked.forNewcomers {
-      for stream in newcomers { stream.begin(with: header) }
-      observers += newcomers
-      newcomers = []
+    if asked.forNewObservers {
+      for stream in newObservers { stream.begin(with: header) }
+      observers += newObservers
+      newObservers = []
     }
   }
 
@@ -77,7 +77,7 @@ struct RecordEncoder {
     if file?.isDue(atInput: inputCount, firstIndex: replica.log.storage.firstIndex()) == true { isFileDue = true }
     if rate?.isExceeded == true { isFileDue = false }
     // Don't capture the state while a `Ready` is outstanding: its write may not be in storage yet, and the replay would miss it.
-    asked = !isReadyOutstanding && (isFileDue || !newcomers.isEmpty) ? (isFileDue, !newcomers.isEmpty) : nil
+    asked = !isReadyOutstanding && (isFileDue || !newObservers.isEmpty) ? (isFileDue, !newObservers.isEmpty) : nil
     return asked != nil
   }
 
@@ -130,7 +130,7 @@ struct RecordEncoder {
   }
 
   /// Attaches an observer's stream, starting at the node's next input.
-  mutating func add(_ stream: RecordingStream) { newcomers.append(stream) }
+  mutating func add(_ stream: RecordingStream) { newObservers.append(stream) }
 
   /// Passes the buffered records to the file and the observers.
   mutating func flush() {
@@ -151,7 +151,7 @@ struct RecordEncoder {
     flush()
     file?.close()
     endObservers()
-    for stream in newcomers { stream.end() }
+    for stream in newObservers { stream.end() }
   }
 
   private mutating func endObservers() {

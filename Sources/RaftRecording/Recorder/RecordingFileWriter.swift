@@ -3,7 +3,7 @@ import Raft
 /// The file output of a ``RecordEncoder``. Buffers records, rotates files and tracks write failures.
 struct RecordingFileWriter {
   /// The number of inputs between attempts to resume recording after a failure.
-  private static let inputsPerTrial: UInt64 = 4096
+  private static let inputsPerRetry: UInt64 = 4096
   /// The maximum size of the record buffer. A larger buffer is flushed to the file.
   private static let bytesHeldMax = 1 << 16
   /// The largest node state that is written on the node's own thread. A larger one is written in the background, so that the node can keep
@@ -21,7 +21,7 @@ struct RecordingFileWriter {
   private var records = RecordFrames()
   /// The size of the current file's header. A file isn't rotated until it holds at least this many bytes of inputs, because a large state
   /// would otherwise cause a rotation on every input.
-  private var headingByteCount = 0
+  private var fileHeaderByteCount = 0
   /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
   private var backlog: RecordBatch = RecordBatch()
@@ -37,8 +37,8 @@ struct RecordingFileWriter {
   /// Returns whether it is time to rotate the file or, after a failure, to retry.
   func isDue(atInput inputCount: UInt64, firstIndex: @autoclosure () -> LogIndex) -> Bool {
     if next != nil { return false }
-    if !isRecording { return problem != nil && inputCount % Self.inputsPerTrial == 0 && firstIndex() != oversizedFrom }
-    return (ring?.bytesInFile ?? 0) >= max(ring?.bytesInFileMax ?? .max, 2 * headingByteCount)
+    if !isRecording { return problem != nil && inputCount % Self.inputsPerRetry == 0 && firstIndex() != oversizedFrom }
+    return (ring?.bytesInFile ?? 0) >= max(ring?.bytesInFileMax ?? .max, 2 * fileHeaderByteCount)
   }
 
   /// Starts a new file.
@@ -76,12 +76,12 @@ struct RecordingFileWriter {
   /// Stops recording and reports the reason. The node keeps running.
   mutating func stop(_ reason: String) {
     if next != nil { finishHeader() }
-    let isNews = problem == nil
+    let shouldNotify = problem == nil
     problem = "recording paused: \(reason)"
     isRecording = false
     records = RecordFrames()
     ring?.close()
-    if isNews { options.report?("recording paused: \(reason)") }
+    if shouldNotify { options.report?("recording paused: \(reason)") }
   }
 
   /// Writes the buffered records to the file, unless its header is still being written.
@@ -99,7 +99,7 @@ struct RecordingFileWriter {
   }
 
   private mutating func continueFile(after outcome: NewRecordingFile.Outcome) {
-    (next, ring, records, headingByteCount) = (nil, outcome.ring, outcome.frames, outcome.headerByteCount)
+    (next, ring, records, fileHeaderByteCount) = (nil, outcome.ring, outcome.frames, outcome.headerByteCount)
     defer { backlog = RecordBatch() }
     if let reason: String = outcome.problem { return stop(reason) }
     records.append(backlog)

@@ -72,12 +72,12 @@ extension Run {
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it completes a pending write, or
   /// else delivers the oldest deliverable message, or else ticks every clock.
   @discardableResult
-  public mutating func stepForward() -> EventRecord { redo() ?? apply(looking { $0.nextStepInput }) }
+  public mutating func stepForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextStepInput }) }
 
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it applies the input that is due
   /// next in simulated time.
   @discardableResult
-  public mutating func playForward() -> EventRecord { redo() ?? apply(looking { $0.nextDueInput }) }
+  public mutating func playForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextDueInput }) }
 
   /// Steps from the end of the branch to the next event that is marked on the timeline. If there is none within `eventCountMax` events, the
   /// run is unchanged, so that idle heartbeats don't fill the journal.
@@ -108,7 +108,7 @@ extension Run {
   }
 
   /// Passes the cluster to `look` as `inout`, which avoids copying it.
-  private mutating func looking(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
+  private mutating func withCluster(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
 
   private mutating func redo() -> EventRecord? {
     guard let input = journal.input(of: cursor + 1, on: branch) else { return nil }

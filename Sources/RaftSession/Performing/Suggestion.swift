@@ -56,7 +56,7 @@ extension Run {
     let selectable = cluster.network.messages.prefix(32).map { item in
       Suggestion(text: "\(item.number)", help: "\(item.link) \(MessageNames.current.name(of: item.message.kind)) \(describe(item.message))")
     }
-    let kinds = MessageKind.travelling.compactMap { kind -> Suggestion? in
+    let kinds = MessageKind.networkKinds.compactMap { kind -> Suggestion? in
       let count = cluster.network.messages.count { $0.message.kind == kind }
       return count == 0
         ? nil

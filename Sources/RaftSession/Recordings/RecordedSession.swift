@@ -26,11 +26,11 @@ package struct RecordedSession: Sendable {
   package init(_ recordings: [Recording]) throws {
     try self.init(opening: recordings)
     while !isAtEnd {
-      for event in readOn() { run.apply(.recorded(event)) }
+      for event in readMore() { run.apply(.recorded(event)) }
     }
   }
 
-  /// Replays only the first `inputCount` inputs of the recordings. Call ``readOn(inputCount:)`` to get the rest.
+  /// Replays only the first `inputCount` inputs of the recordings. Call ``readMore(inputCount:)`` to get the rest.
   ///
   /// - Throws: ``Problem`` if the screen can't show the nodes, or ``MergeError``.
   package init(opening recordings: [Recording], inputCount: Int = openingInputCount) throws {
@@ -38,14 +38,14 @@ package struct RecordedSession: Sendable {
     var settings = try RecordedNodeTraits.settings(for: recordings.map { RecordedNodeTraits($0.header) })
     merge = try RecordingMerge(recordings)
     run = Run(settings: settings)
-    let events = readOn(inputCount: inputCount)
+    let events = readMore(inputCount: inputCount)
     if let tick = steps.tickMicroseconds { settings.tickMicroseconds = tick }
     run = Run(settings: settings)
     for event in events { run.apply(.recorded(event)) }
   }
 
   /// Reads up to `inputCount` more recorded inputs and returns the completed events. The default count takes about 10 ms.
-  package mutating func readOn(inputCount: Int = 1_000) -> [RecordedStep] {
+  package mutating func readMore(inputCount: Int = 1_000) -> [RecordedStep] {
     if isAtEnd { return [] }
     for _ in 0..<inputCount {
       guard let step = merge.next() else {

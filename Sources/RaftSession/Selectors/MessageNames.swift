@@ -44,10 +44,10 @@ public enum MessageNames: String, CaseIterable, Sendable {
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
 
   /// The names, in both schemes, of every message kind that is sent between nodes.
-  static let travellingNames: [String] = allCases.flatMap { MessageKind.travelling.map($0.name) }
+  static let networkKindNames: [String] = allCases.flatMap { MessageKind.networkKinds.map($0.name) }
 
   private static let kindsByKey: [String: MessageKind] = Dictionary(
-    MessageKind.travelling.flatMap { (kind: MessageKind) -> [(String, MessageKind)] in
+    MessageKind.networkKinds.flatMap { (kind: MessageKind) -> [(String, MessageKind)] in
       let (code, rpc): (String, String) = (etcd.name(of: kind), paper.name(of: kind))
       return [code, String(code.dropFirst(3)), rpc, rpc.replacing("Reply", with: "Response"), rpc.replacing("Reply", with: "Resp")].map {
         (Keyword.key($0), kind)

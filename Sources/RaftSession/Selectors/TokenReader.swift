@@ -287,11 +287,11 @@ extension TokenReader {
       position += 1
       return kind
     }
-    attempted += MessageNames.travellingNames
+    attempted += MessageNames.networkKindNames
     guard word.hasPrefix("msg") else { return nil }
     throw CommandSyntaxError(
       "unknown message kind \(SourceText.excerpt(tokens[position].text))",
-      expected: "one of \(MessageKind.travelling.map(MessageNames.current.name).joined(separator: ", "))",
-      suggestion: Keyword.suggestion(for: word, in: MessageNames.travellingNames))
+      expected: "one of \(MessageKind.networkKinds.map(MessageNames.current.name).joined(separator: ", "))",
+      suggestion: Keyword.suggestion(for: word, in: MessageNames.networkKindNames))
   }
 }

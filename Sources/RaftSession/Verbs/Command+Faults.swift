@@ -43,7 +43,7 @@ extension Command {
     "rollback", .node(.down), help: "restores the disk of a crashed node from its backup", codes: 52,
     input: Input.oldDisk,
     condition: { run, node throws(CommandFailure) in
-      if run.cluster.node(node)?.hasKeptDisk != true {
+      if run.cluster.node(node)?.hasSavedDisk != true {
         throw CommandFailure(.impossible, "\(nodeName(node)) has no backup; run backup \(node) while it is up")
       }
       return true

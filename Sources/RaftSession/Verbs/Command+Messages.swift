@@ -8,7 +8,7 @@ extension Command {
   package static let deliver = InputVerb(
     "deliver",
     .messages { @Sendable cluster, item in
-      if item.isSwallowed { return "message \(item.number) is lost: the link \(item.link) is lossy" }
+      if item.isDroppedByLink { return "message \(item.number) is lost: the link \(item.link) is lossy" }
       if cluster.network.linkStatus(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
       let isUp = cluster.node(item.message.to)?.isAlive == true
       return isUp ? nil : "message \(item.number) cannot arrive: \(nodeName(item.message.to)) is down"

@@ -100,7 +100,7 @@ extension Command {
     let isForOneKind: Bool =
       arguments.count > 1
       && (last.hasPrefix("msg") || MessageNames.kind(last) != nil || MessageNames.kind(lastTwo) != nil
-        || Keyword.suggestion(for: last, in: MessageNames.travellingNames) != nil)
+        || Keyword.suggestion(for: last, in: MessageNames.networkKindNames) != nil)
     if verb.name == cut.name { return isForOneKind ? (block, arguments) : (verb, arguments) }
     if arguments.count == 1 && last == "all" { return (heal, []) }
     if isForOneKind { return (unblock, arguments) }

@@ -1,6 +1,6 @@
 extension Invariants {
   /// Returns the classic Raft rules that a checker's property depends on. Violations cite these when the fast track is disabled.
-  static func rulesOfRaft(behind checker: String) -> String {
+  static func classicRules(behind checker: String) -> String {
     switch checker {
     case ElectionSafety.name: "one vote a term, majority, durability"
     case OneVote.name: "one vote a term, durability"

@@ -69,7 +69,7 @@ extension Cluster {
       guard kind == .readIndex, let read = leadership.readOnly.pending.last else { return }
       draft.add(.confirming(id, index: read.index))
     } else if replica.leader != noNode {
-      draft.add(.passedOn(id, to: replica.leader, kind == .readIndex ? .read : kind == .propose ? .proposal : .transfer))
+      draft.add(.forwarded(id, to: replica.leader, kind == .readIndex ? .read : kind == .propose ? .proposal : .transfer))
     } else {
       draft.add(.denied(id, .noLeader(term: replica.term)))
     }

@@ -18,17 +18,17 @@ extension Cluster {
   /// that copy.
   mutating func saveDiskCopy(_ id: NodeID, isLying: Bool) {
     guard let position = knownPosition(of: id) else { return }
-    nodes[position].keptDisk = nodes[position].copyOfDisk
+    nodes[position].savedDisk = nodes[position].copyOfDisk
     nodes[position].isDiskLying = isLying && nodes[position].isAlive
     nodes[position].firstLieEvent = nil
     nodes[position].keptDiskEvent = eventCount
-    draft.add(.diskKept(id, isLying: nodes[position].isDiskLying))
+    draft.add(.diskCopySaved(id, isLying: nodes[position].isDiskLying))
     if isLying { draft.mark(.fault) }
   }
 
   /// Replaces the disk of a crashed node with the saved copy or with an empty disk.
   mutating func replaceDisk(_ id: NodeID, byCopy: Bool) {
-    guard let position = position(of: id), !nodes[position].isAlive, !byCopy || nodes[position].keptDisk != nil else {
+    guard let position = position(of: id), !nodes[position].isAlive, !byCopy || nodes[position].savedDisk != nil else {
       let reason = node(id).map { $0.isAlive ? "\(nodeName(id)) is up; crash it first" : "no copy of the disk of \(nodeName(id)) was saved" }
       noteImpossible(reason ?? "there is no \(nodeName(id))")
       return
@@ -37,7 +37,7 @@ extension Cluster {
       storage: MemoryStorage(snapshot: Snapshot(confState: storedConfState), hardState: HardState()), application: Application(),
       confState: storedConfState)
     let former = nodes[position].copyOfDisk
-    nodes[position].installDisk(byCopy ? nodes[position].keptDisk ?? empty : empty)
+    nodes[position].installDisk(byCopy ? nodes[position].savedDisk ?? empty : empty)
     if nodes[position].copyOfDisk.keepsPromises(of: former) {
       draft.add(.diskReplaced(id))
       return
@@ -48,7 +48,7 @@ extension Cluster {
 
   /// Records the first event in which a node's disk acknowledged, without persisting, a write that other nodes rely on.
   mutating func noteLie(at position: Int) {
-    guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].keptDisk,
+    guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].savedDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)
     else { return }
     nodes[position].firstLieEvent = eventCount
@@ -86,7 +86,7 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  package var hasKeptDisk: Bool { keptDisk != nil }
+  package var hasSavedDisk: Bool { savedDisk != nil }
 
   var copyOfDisk: SavedDisk { SavedDisk(storage: disk, application: application, confState: confState) }
 }

@@ -39,7 +39,7 @@ extension Cluster {
   /// One fault for each disk that has acknowledged writes without persisting them, describing what a crash would lose.
   var lies: [DiskFault] {
     nodes.indices.compactMap { position in
-      guard nodes[position].isDiskLying, let event = nodes[position].firstLieEvent, let kept = nodes[position].keptDisk else { return nil }
+      guard nodes[position].isDiskLying, let event = nodes[position].firstLieEvent, let kept = nodes[position].savedDisk else { return nil }
       return DiskFault(node: nodes[position].id, kind: .lied, event: event, before: nodes[position].copyOfDisk, after: kept)
     }
   }

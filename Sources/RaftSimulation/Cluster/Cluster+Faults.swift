@@ -25,7 +25,7 @@ extension Cluster {
     // If the disk has been acknowledging writes without persisting them, lose those writes now, provided that any were made.
     let isLying = nodes[position].isDiskLying
     nodes[position].isDiskLying = false
-    if isLying, let kept = nodes[position].keptDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {
+    if isLying, let kept = nodes[position].savedDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {
       let (event, former) = (nodes[position].firstLieEvent ?? eventCount, nodes[position].copyOfDisk)
       nodes[position].installDisk(kept)
       note(DiskFault(node: nodes[position].id, kind: .lied, event: event, before: former, after: kept))

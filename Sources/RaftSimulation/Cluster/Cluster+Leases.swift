@@ -17,7 +17,7 @@ extension Cluster {
       missed = LeaseOverrun.Missed(index: record.index, value: pair.value, event: record.event)
     }
     let forgetful = won?.forgetfulVoters ?? []
-    let way = won?.isTransfer == true ? LeaseOverrun.Way.transfer : forgetful.isEmpty ? .time : .restarts(forgetful)
+    let way = won?.isTransfer == true ? LeaseOverrun.Reason.transfer : forgetful.isEmpty ? .time : .restarts(forgetful)
     draft.add(.leaseOverrun(LeaseOverrun(leader: leader, term: leaderTermLast, way: way, missed: missed)))
     guard let missed else { return }
     let explanation =

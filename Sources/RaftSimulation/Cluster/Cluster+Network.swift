@@ -94,7 +94,7 @@ extension Cluster {
     network.restoreLinks()
     let hadBlocked = network.unblockAll()
     if wasImpaired { draft.add(.linksRestored) }
-    if hadBlocked { draft.add(.everythingPasses) }
+    if hadBlocked { draft.add(.allKindsUnblocked) }
     if !network.cutLinks.isEmpty {
       setCut(network.cutLinks, false)
     } else if !hadBlocked && !wasImpaired {

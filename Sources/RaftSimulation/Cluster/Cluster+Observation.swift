@@ -10,7 +10,7 @@ extension Cluster {
     if found.isEmpty { return }
     var found = found
     if !settings.fastPath {
-      for position in found.indices { found[position].rule = Invariants.rulesOfRaft(behind: found[position].checker) }
+      for position in found.indices { found[position].rule = Invariants.classicRules(behind: found[position].checker) }
     }
     // With a protocol rule disabled, the violation may be due to that rule, so do not blame it on a disk fault.
     if settings.mutants.isEmpty {
@@ -110,7 +110,7 @@ extension Cluster {
     if commits.note(entry, track: track, node: id, event: eventCount, cause: cause) {
       draft.mark(track == .fast ? .commitFast : .commitClassic)
     } else if let before = commits[entry.index], !entry.hasSameValue(as: before.entry) {
-      draft.add(.committedOtherwise(id, entry.index, EntryValue(entry)))
+      draft.add(.committedConflictingValue(id, entry.index, EntryValue(entry)))
     }
   }
 

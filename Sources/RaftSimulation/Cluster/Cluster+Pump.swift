@@ -192,7 +192,7 @@ extension Cluster {
       if case .entriesCut(let leader, _, _) = decision, let place = self.position(of: leader),
         let last = inspect(place, { $0.replica.log.lastIndex })
       {
-        draft.add(.leaderReaches(leader, last))
+        draft.add(.leaderLastIndex(leader, last))
       }
       draft.add(.decision(id, decision))
       if let kind = decision.milestone { draft.mark(kind) }

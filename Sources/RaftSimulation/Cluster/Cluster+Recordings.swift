@@ -4,7 +4,7 @@ import Raft
 /// points. The simulation generates no inputs of its own.
 extension Cluster {
   /// How long a message may stay in flight before it is presumed lost, in microseconds.
-  private static let patience: UInt64 = 2_000_000
+  private static let messageLossTimeout: UInt64 = 2_000_000
 
   /// Replays one recorded step.
   mutating func follow(_ step: RecordedStep) {
@@ -31,7 +31,7 @@ extension Cluster {
         if place >= tickCount { replay(input, at: position) }
         take(input, at: position)
       }
-      settleRecorded(at: position)
+      observeRecordedNode(at: position)
     }
   }
 
@@ -57,7 +57,7 @@ extension Cluster {
       nodes.insert(SimulatedNode(id: id, confState: node.replica.tracker.confState), at: place)
     }
     guard let position = position(of: id) else { return }
-    nodes[position].follow(node, isSameLife: beginning == .continues)
+    nodes[position].follow(node, continuesRecording: beginning == .continues)
     network.setDown(id, false)
     for entry in node.replica.log.allEntries + node.replica.slots.entries { values.learn(entry) }
     if beginning == .continues { return draft.add(.recorded(id, .continues)) }
@@ -130,7 +130,7 @@ extension Cluster {
 
   /// Drops messages that have been in flight for too long. If the receiver is being recorded, it would have recorded their arrival by now.
   private mutating func dropExpiredMessages() {
-    let late = network.messages.filter { $0.sentAt + Self.patience < time }
+    let late = network.messages.filter { $0.sentAt + Self.messageLossTimeout < time }
     if late.isEmpty { return }
     for item in late { _ = network.take(item.number) }
     for id in nodes.map(\.id) {
@@ -206,7 +206,7 @@ extension Cluster {
   }
 
   /// Reports a replayed node's commits, role and halt status to the checkers after it has processed a recorded step.
-  private mutating func settleRecorded(at position: Int) {
+  private mutating func observeRecordedNode(at position: Int) {
     guard nodes[position].isAlive else { return }
     noteFrontiers(at: position)
     noteRole(at: position)

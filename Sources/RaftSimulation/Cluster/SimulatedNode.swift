@@ -21,7 +21,7 @@ public struct SimulatedNode: Sendable {
   /// The committed entries queued for the application, oldest first, as messages to the apply thread.
   public internal(set) var waitingApplies: [Message] = []
   public internal(set) var isDiskStalled = false
-  /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts it to ``keptDisk``.
+  /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts it to ``savedDisk``.
   public internal(set) var isDiskLying = false
   /// The clock rate as a percentage of normal.
   public internal(set) var clockPercent = 100
@@ -32,8 +32,8 @@ public struct SimulatedNode: Sendable {
   /// The first event in which the disk acknowledged a write without persisting it.
   var firstLieEvent: Int?
   /// A saved copy of the disk, which a disk fault can later restore.
-  @Boxed var keptDisk: SavedDisk?
-  /// The event in which `keptDisk` was saved.
+  @Boxed var savedDisk: SavedDisk?
+  /// The event in which `savedDisk` was saved.
   var keptDiskEvent: Int?
   /// A snapshot waiting for the classic commit index to reach it (rule R15).
   @Boxed package internal(set) var unpublishedSnapshot: UnpublishedSnapshot?
@@ -89,14 +89,14 @@ extension SimulatedNode {
   }
 
   /// Replaces the node's state with the state at the start of a recording. Recordings do not include the application's data.
-  mutating func follow(_ node: RawNode<MemoryStorage>, isSameLife: Bool) {
+  mutating func follow(_ node: RawNode<MemoryStorage>, continuesRecording: Bool) {
     raft = RunningNode(raw: node)
     raft?.storage.appliedConfState = node.replica.tracker.confState
     diskWhileDown = MemoryStorage()
-    var state = isSameLife ? recorded ?? RecordedState() : RecordedState()
+    var state = continuesRecording ? recorded ?? RecordedState() : RecordedState()
     (state.isKnown, state.hasDisk, state.isFollowing, state.config) = (true, true, true, node.replica.config)
     recorded = state
-    if isSameLife { return }
+    if continuesRecording { return }
     startCount += 1
     (waitingWrites, waitingApplies) = ([], [])
     application = Application(unknownAt: node.replica.log.applied)
@@ -196,7 +196,7 @@ extension SimulatedNode: StateEncodable {
     encoder.encode(clockPercent)
     encoder.encode(clockRemainder)
     encoder.encode(ownSettings)
-    encoder.encode(keptDisk)
+    encoder.encode(savedDisk)
     encoder.encode(id)
     encoder.encode(raft)
     if !isAlive { encoder.encode(diskWhileDown) }

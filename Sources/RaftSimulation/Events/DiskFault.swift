@@ -62,13 +62,13 @@ public struct DiskFault: Hashable, Sendable {
       ? [] : ["its fast vote for \(lostSlots.map { "\(EntryValue($0).quoted) at \($0.index)" }.joined(separator: ", ")) is lost"]
     if let lostVote, let candidate = lostVote.vote { losses.append("its vote for \(nodeName(candidate)) in term \(lostVote.term) is lost") }
     if last != lastBefore || losses.isEmpty { losses.insert("its log ended at \(lastBefore), and ends at \(last) now", at: 0) }
-    return "\(deed(in: event)); \(losses.joined(separator: "; "))"
+    return "\(summaryText(in: event)); \(losses.joined(separator: "; "))"
   }
 
   /// Describes the fault without listing what was lost, such as `S2's disk came back empty (event 12)`.
   ///
   /// - Parameter told: The event being described. The fault's event number is omitted if it is the same.
-  package func deed(in told: Int) -> String {
+  package func summaryText(in told: Int) -> String {
     let what =
       switch kind {
       case .lied: "lost writes that it had acknowledged"

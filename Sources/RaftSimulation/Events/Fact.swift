@@ -33,11 +33,11 @@ public enum Fact: Hashable, Sendable {
   /// A message kind was blocked (true) or unblocked (false) on these links.
   case kindBlocked([Link], MessageKind, Bool)
   /// All message kinds were unblocked.
-  case everythingPasses
+  case allKindsUnblocked
   /// A node's slow disk stalled (true) or resumed (false).
   case diskStalled(NodeID, Bool)
   /// A copy of a node's disk was saved. If `isLying`, later writes are acknowledged but not persisted, so the next crash restores the copy.
-  case diskKept(NodeID, isLying: Bool)
+  case diskCopySaved(NodeID, isLying: Bool)
   /// The loss rate of these links changed.
   case lossSet([Link], percent: Int)
   /// The minimum latency of these links changed.
@@ -90,11 +90,11 @@ public enum Fact: Hashable, Sendable {
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
   /// A leader's last log index. It precedes the decision in which that leader's entries truncate a follower's log.
-  case leaderReaches(NodeID, LogIndex)
+  case leaderLastIndex(NodeID, LogIndex)
   /// A node's Raft core recorded a decision.
   case decision(NodeID, Decision)
   /// A node committed a different value at an index that was already committed, which is a safety violation.
-  case committedOtherwise(NodeID, LogIndex, EntryValue)
+  case committedConflictingValue(NodeID, LogIndex, EntryValue)
   /// A node's application applied the entry at this index.
   case applied(NodeID, LogIndex, Effect)
   /// An application's state was restored from a snapshot.
@@ -107,7 +107,7 @@ public enum Fact: Hashable, Sendable {
   /// A client retried a read that had timed out.
   case readRepeated(ReadRequest)
   /// A node forwarded a request to its leader.
-  case passedOn(NodeID, to: NodeID, LeaderRequest)
+  case forwarded(NodeID, to: NodeID, LeaderRequest)
   /// A leader is confirming its leadership with a quorum before serving a read at the index.
   case confirming(NodeID, index: LogIndex)
   /// A leader updated a follower's replication progress.

@@ -7,12 +7,12 @@ public struct LeaseOverrun: Hashable, Sendable {
   /// The newer leader's term.
   public var term: Term
   /// Why the old leader's lease did not prevent the newer leader's election.
-  public var way: Way
+  public var way: Reason
   /// The latest write to the key that the read missed even though it was committed before the read began. Nil if the read was not stale.
   public var missed: Missed?
 
   /// How a node can be elected before the old leader's lease expires.
-  public enum Way: Hashable, Sendable {
+  public enum Reason: Hashable, Sendable {
     /// These voters restarted and forgot that they had recently heard from a leader.
     case restarts([NodeID])
     /// The old leader transferred leadership, which bypasses the lease.

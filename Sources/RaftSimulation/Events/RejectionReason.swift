@@ -30,9 +30,9 @@ public enum RejectionReason: Hashable, Sendable {
   /// A leadership transfer to this node is already in progress.
   case underWay(NodeID)
   /// The node was asked to forget its leader, but is the leader itself.
-  case followsItself(term: Term)
+  case cannotForgetSelf(term: Term)
   /// The node has no known leader to forget.
-  case forgetsNobody
+  case noLeaderToForget
   /// The node may not forget its leader, because lease-based reads rely on followers remembering it.
   case leaseHolds
   /// No new snapshot is needed, because nothing has been applied since the node's latest snapshot.
@@ -87,7 +87,7 @@ extension Replica {
 
   /// Explains why the node did not forget its leader.
   func forgetLeaderRejectionReason() -> RejectionReason {
-    if role == .leader { return .followsItself(term: term) }
-    return leader == noNode ? .forgetsNobody : .leaseHolds
+    if role == .leader { return .cannotForgetSelf(term: term) }
+    return leader == noNode ? .noLeaderToForget : .leaseHolds
   }
 }

@@ -20,15 +20,15 @@ public struct InFlightMessage: Hashable, Sendable {
   /// Whether the message is held back until released.
   public var isHeld = false
   /// Whether a lossy link dropped the message, so that it will never arrive.
-  public var isSwallowed = false
+  public var isDroppedByLink = false
   /// The number of the original message, if this message is a duplicate.
   public var copyOf: MessageNumber?
   /// The node that sent the message, if it differs from `message.from`. In a forwarded request, `from` names the original requester. In a
   /// leadership transfer request, it names the transferee.
-  public var passedOnBy: NodeID?
+  public var forwardedBy: NodeID?
 
   /// The node that actually sent the message.
-  public var sender: NodeID { passedOnBy ?? message.from }
+  public var sender: NodeID { forwardedBy ?? message.from }
 
   public var link: Link { Link(from: sender, to: message.to) }
 
@@ -40,8 +40,8 @@ extension InFlightMessage: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(message)
     encoder.encode(isHeld)
-    encoder.encode(isSwallowed)
-    if let passedOnBy { encoder.encode(passedOnBy) }
+    encoder.encode(isDroppedByLink)
+    if let forwardedBy { encoder.encode(forwardedBy) }
     if encoder.omits(.arrivals) { return }
     encoder.encode(number)
     encoder.encode(dueAt)

@@ -43,7 +43,7 @@ package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
 
 extension LinkTable {
   /// Encodes only the links whose value differs from `usual`.
-  func encode(butFor usual: Value, into encoder: inout StateEncoder, number: (Value) -> UInt64) {
+  func encode(omitting usual: Value, into encoder: inout StateEncoder, number: (Value) -> UInt64) {
     for position in values.indices where values[position] != usual {
       encoder.encode(position)
       encoder.encode(number(values[position]))

@@ -39,7 +39,7 @@ extension Network {
   /// Like `status(of:)`, but ignores whether the message is held. Returns ``MessageStatus/inFlight``, ``MessageStatus/swallowed``,
   /// ``MessageStatus/cutOff`` or ``MessageStatus/receiverDown``.
   public func linkStatus(of message: InFlightMessage) -> MessageStatus {
-    if message.isSwallowed { return .swallowed }
+    if message.isDroppedByLink { return .swallowed }
     if cuts[message.link] { return .cutOff }
     if !blocked.isEmpty && blocked.contains(BlockedKind(link: message.link, kind: message.message.kind)) { return .cutOff }
     let receiver: Int = Int(message.message.to)
@@ -69,8 +69,8 @@ extension Network {
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
-    if sender != message.from { item.passedOnBy = sender }
-    item.isSwallowed =
+    if sender != message.from { item.forwardedBy = sender }
+    item.isDroppedByLink =
       !isReal
       && latency.randomness.happens(
         .linkLoss, subject: link.from.value << 8 | link.to.value, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
@@ -96,7 +96,7 @@ extension Network {
     copy.copyOf = copy.copyOf ?? copy.number
     copy.number = sentCount
     copy.isHeld = false
-    copy.isSwallowed = false
+    copy.isDroppedByLink = false
     messages.insert(copy, at: position + 1)
     return copy
   }
@@ -230,15 +230,15 @@ extension BlockedKind: StateEncodable {
 
 extension Network: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    cuts.encode(butFor: false, into: &encoder) { _ in 1 }
-    losses.encode(butFor: 0, into: &encoder) { UInt64($0) }
+    cuts.encode(omitting: false, into: &encoder) { _ in 1 }
+    losses.encode(omitting: 0, into: &encoder) { UInt64($0) }
     for isDown in downNodes { encoder.encode(isDown) }
     encoder.encode(blocked.sorted())
     if encoder.omits(.arrivals) { return encoder.encode(unordered: messages) }
     encoder.encode(messages)
     encoder.encode(sentCount)
-    carried.encode(butFor: 0, into: &encoder) { $0 }
-    lastDue.encode(butFor: 0, into: &encoder) { $0 }
-    latency.own.encode(butFor: nil, into: &encoder) { $0 ?? 0 }
+    carried.encode(omitting: 0, into: &encoder) { $0 }
+    lastDue.encode(omitting: 0, into: &encoder) { $0 }
+    latency.own.encode(omitting: nil, into: &encoder) { $0 ?? 0 }
   }
 }

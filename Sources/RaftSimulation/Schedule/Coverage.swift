@@ -85,8 +85,8 @@ extension Coverage {
     func isOlder(_ node: NodeID) -> Bool { restarts[node].map { item.sentByEvent < $0 } ?? false }
     let message = item.message
     guard isOlder(message.from) || isOlder(message.to) else { return }
-    count(.messageAcrossLives)
-    count(.grantAcrossLives, if: message.kind == .voteResponse && !message.reject && isOlder(message.to))
+    count(.messageAcrossRestart)
+    count(.grantAcrossRestart, if: message.kind == .voteResponse && !message.reject && isOlder(message.to))
   }
 
   /// Counts an event after which replication to some follower is blocked by the in-flight limit.

@@ -61,9 +61,9 @@ enum EventDraw: UInt64 {
   case isRestartedAfterPromise = 39
 
   // Choices for electing a leader that is then isolated and replaced.
-  case risingNode = 45
+  case isolatedNode = 45
   case successor = 46
-  case proposalsAlone = 47
+  case isolatedProposalCount = 47
 
   // Choices for testing quorum intersection: a minimal quorum commits a value, then another minimal quorum elects a rival.
   case isRareStateFollowed = 50

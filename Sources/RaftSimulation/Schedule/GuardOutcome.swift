@@ -7,7 +7,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case voteGranted
   case preVoteGranted
   /// A vote was rejected because the node had already voted for another candidate in this term.
-  case voteGivenAway
+  case voteAlreadyCast
   /// A vote was rejected because the node already has a leader in this term.
   case voteLeaderKnown
   /// A vote was rejected because the candidate's log is not up to date (rule R8).
@@ -60,7 +60,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A leader counted a fast vote.
   case fastVoteCounted
   /// A leader ignored a fast vote from a non-voter (rule R14.6).
-  case fastVoteOfStranger
+  case fastVoteFromNonVoter
   /// A leader ignored a duplicate fast vote.
   case fastVoteRepeated
   /// A leader ignored a fast vote because its index is already settled or is too far beyond the end of the log.
@@ -91,7 +91,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
     switch self {
     case .voteGranted: "votes granted"
     case .preVoteGranted: "pre-votes granted"
-    case .voteGivenAway: "votes refused: already voted"
+    case .voteAlreadyCast: "votes refused: already voted"
     case .voteLeaderKnown: "votes refused: a leader is known"
     case .voteLogOlder: "votes refused: an older log"
     case .voteBelowCompacted: "votes refused: the log ends below the compacted index"
@@ -116,7 +116,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
     case .classicGateClosed: "classic proposals: the log is behind the leader's term"
     case .classicWindowFull: "classic proposals: the window is full"
     case .fastVoteCounted: "fast votes counted"
-    case .fastVoteOfStranger: "fast votes ignored: not from a voter"
+    case .fastVoteFromNonVoter: "fast votes ignored: not from a voter"
     case .fastVoteRepeated: "fast votes ignored: repeated"
     case .fastVoteOutOfRange: "fast votes ignored: settled or beyond the window"
     case .decidedByQuorum: "indexes decided: by a quorum of votes"
@@ -166,7 +166,7 @@ extension GuardOutcome {
     case .classicProposed(_, .gateClosed): self = .classicGateClosed
     case .classicProposed(_, .windowFull), .classicProposed(_, .proposalsFull): self = .classicWindowFull
     case .fastVoteCounted: self = .fastVoteCounted
-    case .fastVoteIgnored(_, _, .notVoter): self = .fastVoteOfStranger
+    case .fastVoteIgnored(_, _, .notVoter): self = .fastVoteFromNonVoter
     case .fastVoteIgnored(_, _, .repeated): self = .fastVoteRepeated
     case .fastVoteIgnored(_, _, .outOfRange): self = .fastVoteOutOfRange
     case .decided(_, _, _, _, _, _, .quorum): self = .decidedByQuorum
@@ -182,7 +182,7 @@ extension GuardOutcome {
 
   private init(_ refusal: VoteRefusal) {
     switch refusal {
-    case .votedFor: self = .voteGivenAway
+    case .votedFor: self = .voteAlreadyCast
     case .leaderKnown: self = .voteLeaderKnown
     case .logNotUpToDate: self = .voteLogOlder
     case .belowCompacted: self = .voteBelowCompacted

@@ -11,7 +11,7 @@ package struct Operator: Sendable {
   /// Whether the membership has ever changed. If not, no intervention is needed.
   private var hasMembershipChanged = false
   /// Whether the operator is forcing elections until the leader's term catches up with a member that has a higher term.
-  private var isOvertaking = false
+  private var isForcingElections = false
   /// The node that the operator has just stopped and will restart next, or `noNode`.
   private var restarting: NodeID = noNode
 
@@ -37,11 +37,11 @@ package struct Operator: Sendable {
 
   /// Returns whether the cluster has been stalled for longer than bad luck can explain.
   private func hasStalledTooLong(_ cluster: Cluster, _ settling: Settling) -> Bool {
-    settling.ticksWithoutProgress > Self.timeoutsUntilHelp * cluster.settings.electionTicks
+    settling.ticksWithoutProgress > Self.timeoutsBeforeIntervention * cluster.settings.electionTicks
   }
 
   /// The number of election timeouts without progress before the operator intervenes in a cluster whose membership has changed.
-  private static let timeoutsUntilHelp = 24
+  private static let timeoutsBeforeIntervention = 24
 }
 
 extension Operator {
@@ -93,7 +93,7 @@ extension Operator {
   /// long, so the operator makes the node with the most up-to-date log campaign until it wins. PreVote keeps terms from rising and makes
   /// this unnecessary.
   private func electionIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
-    guard cluster.leader == nil, !cluster.settings.preVote, isOvertaking || hasStalledTooLong(cluster, settling) else { return nil }
+    guard cluster.leader == nil, !cluster.settings.preVote, isForcingElections || hasStalledTooLong(cluster, settling) else { return nil }
     return Self.mostUpToDateVoter(of: cluster, besides: noNode).map { .campaign($0) }
   }
 
@@ -110,8 +110,8 @@ extension Operator {
       guard let term = node.raft?.replica.term else { return false }
       return term > leading.term && (config.voters.contains(node.id) || config.learners.contains(node.id))
     }
-    isOvertaking = isIgnored && (isOvertaking || hasStalledTooLong(cluster, settling))
-    guard isOvertaking else { return nil }
+    isForcingElections = isIgnored && (isForcingElections || hasStalledTooLong(cluster, settling))
+    guard isForcingElections else { return nil }
     if let other = Self.mostUpToDateVoter(of: cluster, besides: leader), isAsUpToDate(other, as: leading.log.lastPosition, in: cluster) {
       return .campaign(other)
     }

@@ -5,9 +5,9 @@ extension RandomSchedule {
   mutating func nextInput() -> Input {
     let ordinal = UInt64(inputs.count)
     var draw = WeightedChoice(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
-    if isFastCommitNews, let input = electionAfterFastCommit() { return input }
+    if justCommittedFast, let input = electionAfterFastCommit() { return input }
     if !isCalm && happens(.isCrashAfterPromise, swarm.crashAfterPromise), let input = crashAfterPromise() { return input }
-    if hasNews && happens(.isRareStateFollowed, swarm.duelAfterRareState), let input = duel() { return input }
+    if sawNewGuardOutcome && happens(.isRareStateFollowed, swarm.duelAfterRareState), let input = duel() { return input }
     if inputs.count < readAfterElectionEnd, let input = readAfterElection() { return input }
     let isWriting = cluster.settings.hasSlowDisks && cluster.nodes.contains { !$0.waitingWrites.isEmpty }
     if isWriting && draw.selects(isCalm ? 500 : swarm.persist), let input = persist() { return input }
@@ -222,14 +222,14 @@ extension RandomSchedule {
   }
 
   /// Once this many messages are in flight, the schedule stops delaying any kind of message, so that they cannot pile up without bound.
-  private static let patienceMax = 100
+  private static let stalledMessagesMax = 100
 
   /// Returns an input that delivers the next message or a random one, usually skipping the kinds that this phase delays. If no message is
   /// deliverable, the input ticks all clocks.
   private mutating func delivery() -> Input {
     let isReordered = !isCalm && happens(.isReordered, swarm.reorder)
     let isPatient =
-      cluster.network.messages.count < Self.patienceMax && happens(.isStalledMessageSpared, 900)
+      cluster.network.messages.count < Self.stalledMessagesMax && happens(.isStalledMessageSpared, 900)
     let stalled = swarm.stall > 0 && isPatient ? stalledKinds : 0
     if !isReordered && stalled == 0 { return cluster.network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil) }
     let messages = cluster.network.messages

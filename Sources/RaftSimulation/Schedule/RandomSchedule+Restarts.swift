@@ -31,14 +31,14 @@ extension RandomSchedule {
   mutating func isolatedLeader() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }
-    let node = any(followers, .risingNode).id
+    let node = any(followers, .isolatedNode).id
     let successor = any(followers.filter { $0.id != node }, .successor).id
     add(.propose(node: node, value: nextValue()))
     dropAllMessages(from: node)
     elect(node)
     let links = cluster.nodes.filter { $0.id != node }.flatMap { Link.both(node, $0.id) }.filter { !cluster.network.isCut($0) }
     if !links.isEmpty { add(.cut(links.sorted())) }
-    for _ in 0...drawn(.proposalsAlone, below: 8) { add(.propose(node: node, value: nextValue())) }
+    for _ in 0...drawn(.isolatedProposalCount, below: 8) { add(.propose(node: node, value: nextValue())) }
     elect(successor)
     leadBriefly(successor)
     exchange(.appendResponse) { $0.to == successor }

@@ -16,13 +16,13 @@ public struct RandomSchedule: Sendable {
   var valueCount = 0
   /// The simulated human operator, who intervenes when the cluster cannot recover on its own.
   private var supervisor = Operator()
-  private var patience: SlotDeadlineChecker
+  private var deadlineChecker: SlotDeadlineChecker
   /// Whether the last event was a fast commit, or a non-leader applying one.
-  var isFastCommitNews = false
+  var justCommittedFast = false
   /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
-  var hasNews = false
+  var sawNewGuardOutcome = false
   /// The checkers whose violations are ignored, so that their downstream effects can be observed.
-  private let passedOver: [String]
+  private let ignoredCheckers: [String]
   /// Reads are more frequent after an election. This is the event number at which that period ends.
   var readAfterElectionEnd = 0
 
@@ -31,14 +31,14 @@ public struct RandomSchedule: Sendable {
   /// - Parameters:
   ///   - options: The extensions of the fast track to enable.
   ///   - mutants: The rules to disable.
-  ///   - passedOver: The names of checkers whose violations do not end the schedule.
+  ///   - ignoredCheckers: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   public init(
     seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(), mutants: [Mutant] = [],
     bootstrap: Bool = false,
-    passingOver passedOver: [String] = []
+    passingOver ignoredCheckers: [String] = []
   ) {
-    self.passedOver = passedOver
+    self.ignoredCheckers = ignoredCheckers
     randomness = Randomness(seed: seed)
     swarm = Swarm(randomness: randomness)
     let count = nodeCount ?? 3 + Int(randomness.draw(.settings, ordinal: SettingDraw.nodeCount.rawValue, below: 3))
@@ -46,7 +46,7 @@ public struct RandomSchedule: Sendable {
     settings.mutants = mutants
     if fastPath { settings.options = options.including(mutants.broken) }
     cluster = Cluster(settings: settings)
-    patience = SlotDeadlineChecker(ticksMax: settings.limits.fastDecisionTicks)
+    deadlineChecker = SlotDeadlineChecker(ticksMax: settings.limits.fastDecisionTicks)
   }
 
   /// The number of events after an election during which reads are frequent.
@@ -68,13 +68,13 @@ public struct RandomSchedule: Sendable {
     let record = cluster.apply(input)
     let outcomesMet = coverage.outcomesMet
     coverage.count(record, in: cluster)
-    hasNews = coverage.outcomesMet > outcomesMet
+    sawNewGuardOutcome = coverage.outcomesMet > outcomesMet
     supervisor.observe(record)
-    isFastCommitNews = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
+    justCommittedFast = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
-    if let overdue = patience.observe(record, in: cluster) { failure = overdue }
+    if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
     if cluster.settings.avoidsStalls, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) { failure = wrong }
-    if let violation = record.violations.first(where: { !passedOver.contains($0.checker) }) { failure = .violation(violation) }
+    if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }
   }
 }
 

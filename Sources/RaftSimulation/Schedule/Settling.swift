@@ -24,7 +24,7 @@ package struct Settling: Sendable {
   package static let timeoutsWithoutProgressMax = 64
 
   /// The number of deliveries between progress checks.
-  private static let deliveriesBetweenLooks = 512
+  private static let deliveriesBetweenChecks = 512
   /// The number of deliveries without progress allowed between two ticks before a message loop is assumed. Four more are allowed for each
   /// in-flight message, because retransmitting proposals on every tick can leave about 20,000 messages in flight when the faults end.
   private static let idleDeliveriesMax = 2048
@@ -35,7 +35,7 @@ package struct Settling: Sendable {
   var ticksWithoutProgress: Int { ticks }
 
   private var ticks = 0
-  private var ticksAltogether = 0
+  private var totalTicks = 0
   private var mark: UInt64 = 0
   private var deliveries = 0
   private var idleDeliveries = 0
@@ -48,8 +48,8 @@ package struct Settling: Sendable {
     if let writing = cluster.firstWriting { return .apply(.persist(writing)) }
     if let next = cluster.network.nextDeliverable {
       deliveries += 1
-      if deliveries % Self.deliveriesBetweenLooks == 0 {
-        idleDeliveries = cluster.progressMark == mark ? idleDeliveries + Self.deliveriesBetweenLooks : 0
+      if deliveries % Self.deliveriesBetweenChecks == 0 {
+        idleDeliveries = cluster.progressMark == mark ? idleDeliveries + Self.deliveriesBetweenChecks : 0
         mark = cluster.progressMark
         inFlightMax = max(inFlightMax, cluster.network.messages.count)
         if idleDeliveries > Self.idleDeliveriesMax + 4 * inFlightMax { return .end(.stuck(ticks: ticks)) }
@@ -63,10 +63,10 @@ package struct Settling: Sendable {
       ticks = 0
     }
     ticks += 1
-    ticksAltogether += 1
+    totalTicks += 1
     (deliveries, idleDeliveries, inFlightMax) = (0, 0, 0)
     if ticks > Self.timeoutsWithoutProgressMax * cluster.settings.electionTicks { return .end(.stuck(ticks: ticks - 1)) }
-    if ticksAltogether > Self.timeoutsMax * cluster.settings.electionTicks { return .end(.stuck(ticks: ticksAltogether - 1)) }
+    if totalTicks > Self.timeoutsMax * cluster.settings.electionTicks { return .end(.stuck(ticks: totalTicks - 1)) }
     return .apply(.tick(nil))
   }
 }

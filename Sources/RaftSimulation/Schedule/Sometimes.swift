@@ -59,9 +59,9 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   /// A node restarted from its disk.
   case restart
   /// A message was delivered after its sender or receiver had restarted.
-  case messageAcrossLives
+  case messageAcrossRestart
   /// A node was granted a vote that it had requested before restarting.
-  case grantAcrossLives
+  case grantAcrossRestart
   /// A node's application was paused, so that committed entries waited to be applied.
   case heldApplication
   /// A node restored a snapshot from its leader.
@@ -136,8 +136,8 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
     case .crashWithWritesWaiting: "crashes with writes waiting"
     case .crashAfterPromise: "crashes right after a vote or ack"
     case .restart: "restarts"
-    case .messageAcrossLives: "messages delivered across a restart"
-    case .grantAcrossLives: "votes granted before the candidate restarted"
+    case .messageAcrossRestart: "messages delivered across a restart"
+    case .grantAcrossRestart: "votes granted before the candidate restarted"
     case .heldApplication: "paused applications"
     case .snapshotRestored: "snapshots restored"
     case .snapshotRebased: "logs re-based on a snapshot"

@@ -81,7 +81,7 @@ extension EntryValue {
       let end: Int = (tagByteCountMax - 3...tagByteCountMax).last { bytes[$0] & 0xC0 != 0x80 } ?? tagByteCountMax
       return tag(of: Array(bytes[..<end])) + "…"
     }
-    if let text = text(in: bytes[...]) ?? text(behindLabelIn: bytes) { return text }
+    if let text = text(in: bytes[...]) ?? text(afterRequestIDIn: bytes) { return text }
     return "0x"
       + bytes.map { byte in
         let digits = String(byte, radix: 16)
@@ -104,7 +104,7 @@ extension EntryValue {
 
   /// Decodes text proposed through RaftServer's `ReplicatedNode`, skipping its 16-byte request ID. The ID is a random number followed by a
   /// counter, and is recognized by the counter's upper four bytes being zero.
-  private static func text(behindLabelIn bytes: [UInt8]) -> String? {
+  private static func text(afterRequestIDIn bytes: [UInt8]) -> String? {
     guard bytes.count > 16, bytes[12..<16].allSatisfy({ $0 == 0 }) else { return nil }
     return text(in: bytes[16...])
   }

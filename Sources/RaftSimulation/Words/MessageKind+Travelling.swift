@@ -2,5 +2,5 @@ import Raft
 
 extension MessageKind {
   /// The message kinds that are sent between nodes and can therefore be named in commands.
-  package static let travelling = allCases.filter { !$0.isLocal && $0 != .forgetLeader }
+  package static let networkKinds = allCases.filter { !$0.isLocal && $0 != .forgetLeader }
 }

@@ -41,9 +41,9 @@ struct LogCheck {
       guard let term = entry.term else { continue }
       // The program may print an entry before printing the snapshot that precedes it, so the previous entry may not be final yet.
       let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
-      let isFirm: Bool =
+      let isPreviousFinal: Bool =
         index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
-      let previousTerm: Int = isFirm ? previous?.term ?? 0 : 0
+      let previousTerm: Int = isPreviousFinal ? previous?.term ?? 0 : 0
       let seen: KnownEntries.Facts = known.add(KnownEntries.Facts(previousTerm: previousTerm, value: entry.value), index: index, term: term)
       if let value = entry.value, let other = seen.value, value != other {
         report(node, line, index: index, term: term, differingAt: index, &findings)

@@ -8,7 +8,7 @@ extension ClusterModel {
     let new = table[state.nodes[column]]
     if new.isHalted && !old.isHalted {
       let reason = table.states[Int(state.nodes[column])].raft.haltReason ?? ""
-      object(.noHalt, "\(nodeName(NodeID(column + 1))) halts: \(reason)")
+      reportViolation(.noHalt, "\(nodeName(NodeID(column + 1))) halts: \(reason)")
     }
     if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
@@ -35,7 +35,7 @@ extension ClusterModel {
         state.committedTerms[index] = min(state.committedTerms[index], UInt8(new.term))
       } else {
         let before = state.committed[index]
-        object(
+        reportViolation(
           .oneValue,
           "\(nodeName(NodeID(column + 1))) commits \(Content.name(ofCode: code)) at \(index), where \(Content.name(ofCode: before)) was committed"
         )
@@ -49,7 +49,7 @@ extension ClusterModel {
     for later in (term + 1)...Int(state.termLast) where state.logs[later] > 0 {
       let log = table.log(state.logs[later] - 1)
       if index >= log.first && log.entry(at: index).map(self.code) != code {
-        object(
+        reportViolation(
           .leaderCompleteness, "the leader of term \(later) lacks \(Content.name(ofCode: code)) at \(index), committed in term \(term)")
       }
     }
@@ -68,14 +68,14 @@ extension ClusterModel {
       if Int(state.committedTerms[index]) >= term { continue }
       if log.entry(at: index).map(code) == state.committed[index] { continue }
       let lost = Content.name(ofCode: state.committed[index])
-      object(.leaderCompleteness, "\(nodeName(NodeID(column + 1))) leads term \(term) without \(lost) at \(index)")
+      reportViolation(.leaderCompleteness, "\(nodeName(NodeID(column + 1))) leads term \(term) without \(lost) at \(index)")
     }
   }
 
   /// Records an election and checks that the term has only one leader.
   private mutating func recordElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
-      object(
+      reportViolation(
         .oneLeader,
         "\(nodeName(NodeID(column + 1))) leads term \(term), which \(nodeName(NodeID(Int(state.owners[term]) + 1))) leads or has led"
       )
@@ -108,7 +108,7 @@ extension ClusterModel {
         counterpart.content != entry.content || counterpart.data != entry.data
       else { continue }
       let names = [entry, counterpart].map { Content.name(ofCode: code($0)) }
-      object(
+      reportViolation(
         .logMatching,
         "\(nodeName(NodeID(column + 1))) holds \(names[0]) and \(nodeName(NodeID(otherColumn + 1))) holds \(names[1]) at \(entry.index), "
           + "both of term \(entry.term)")
@@ -126,7 +126,7 @@ extension ClusterModel {
       if held.entry(at: index)?.term != sent.entry(at: index)?.term || held.entry(at: index)?.content != sent.entry(at: index)?.content
         || held.entry(at: index)?.data != sent.entry(at: index)?.data
       {
-        return object(
+        return reportViolation(
           .trueAcknowledgement,
           "\(nodeName(message.from)) acknowledges \(message.index) of term \(message.term) without its entry at \(index)")
       }
@@ -144,7 +144,7 @@ extension ClusterModel {
       guard let before = sent.entry(at: index) else { continue }
       if let now = held.entry(at: index), now.term == before.term, code(now) == code(before) { continue }
       let names = [before, held.entry(at: index)].map { $0.map { Content.name(ofCode: code($0)) } ?? "nothing" }
-      return object(
+      return reportViolation(
         .oneLeader,
         "\(nodeName(NodeID(column + 1))) leads term \(summary.term) twice, with \(names[0]) at \(index) before a restart and "
           + "\(names[1]) after it")

@@ -39,13 +39,13 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
     let isSwapping = swapsValues && triesBothTies && areAlike && Steps.granularity == .macroSteps
     table = NodeTable(
       nodeCount: bounds.nodeCount, change: bounds.change, broken: mutants.broken,
-      exchangeCount: isSwapping ? ValueSwap.count(userIndexMax: bounds.userIndexMax) : 1, granularity: Steps.granularity)
+      swapCount: isSwapping ? ValueSwap.count(userIndexMax: bounds.userIndexMax) : 1, granularity: Steps.granularity)
     table.distinguishesEncodings = bounds.distinguishesEncodings
   }
 
   func summary(_ state: SystemState, _ column: Int) -> NodeSummary { table[state.nodes[column]] }
 
-  mutating func object(_ property: ExplorationViolation.Property, _ explanation: @autoclosure () -> String) {
+  mutating func reportViolation(_ property: ExplorationViolation.Property, _ explanation: @autoclosure () -> String) {
     guard violation == nil, properties.contains(property) else { return }
     violation = ExplorationViolation(property: property, explanation: explanation())
   }

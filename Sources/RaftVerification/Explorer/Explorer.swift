@@ -61,7 +61,7 @@ public struct Explorer: Sendable {
   }
 
   /// Returns one shard of this search, starting from the initial states.
-  public func shard(_ place: ShardPlace) -> any SearchShard<ExplorationReport.Counterexample> {
+  public func shard(_ place: ShardContext) -> any SearchShard<ExplorationReport.Counterexample> {
     if let macroSteps { return macroSteps.shard(place) }
     guard let singleMessages else { preconditionFailure("an explorer has one of the two searches") }
     return singleMessages.shard(place)
@@ -86,9 +86,9 @@ public struct Explorer: Sendable {
   /// The distinct node states that the first CPU core has interned.
   package var nodeStates: [NodeState] { table?.states ?? [] }
 
-  /// Returns the states along `wayCount` random walks, and the model's fingerprint function.
-  package func samples(wayCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint)? {
-    macroSteps?.beginning.model.samples(wayCount: wayCount) ?? singleMessages?.beginning.model.samples(wayCount: wayCount)
+  /// Returns the states along `walkCount` random walks, and the model's fingerprint function.
+  package func samples(walkCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint)? {
+    macroSteps?.beginning.model.samples(walkCount: walkCount) ?? singleMessages?.beginning.model.samples(walkCount: walkCount)
   }
 
   /// Returns a fingerprint of a node's state that includes node IDs, so that symmetric states are not merged.
@@ -98,11 +98,11 @@ public struct Explorer: Sendable {
 }
 
 extension ClusterModel {
-  fileprivate func samples(wayCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint) {
+  fileprivate func samples(walkCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint) {
     var model = self
     let starts = model.initialStates()
     var states: [SystemState] = []
-    for way in 0..<wayCount {
+    for way in 0..<walkCount {
       var state = starts[way % starts.count]
       for ordinal in 0..<40 as Range<UInt64> {
         var actions: [Action] = []

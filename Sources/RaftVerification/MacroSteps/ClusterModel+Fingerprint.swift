@@ -8,8 +8,8 @@ extension ClusterModel where Steps == MacroSteps {
   /// is the lowest fingerprint over all value swaps (``ValueSwap``). An index with only one value needs no search: that value is always
   /// renamed to x.
   func symmetricFingerprint(of state: SystemState) -> Fingerprint {
-    if table.exchangeCount == 1 { return fingerprint(of: state, exchange: 0) }
-    let (forced, open) = values(of: state).exchanges(count: table.exchangeCount)
+    if table.swapCount == 1 { return fingerprint(of: state, exchange: 0) }
+    let (forced, open) = values(of: state).exchanges(count: table.swapCount)
     var lowest = fingerprint(of: state, exchange: forced)
     var part = open
     while part != 0 {
@@ -56,7 +56,7 @@ extension ClusterModel where Steps == MacroSteps {
     let count = bounds.nodeCount
     for column in 0..<count {
       let id = Int(state.nodes[column])
-      let position = id * table.exchangeCount + exchange
+      let position = id * table.swapCount + exchange
       let isElecting = state.electing >> UInt8(table.summaries[id].term) & 1 == 1
       columns[column].add(isElecting ? table.ownFingerprints[position] : table.ownFingerprintsAfterElection[position])
       let start = table.summaries[id].peerFingerprintsStart
@@ -66,7 +66,7 @@ extension ClusterModel where Steps == MacroSteps {
     for grant in state.grants {
       var fingerprint = Fingerprint(4)
       fingerprint.combine(UInt64(grant.term))
-      fingerprint.combine(table.messageFingerprints[Int(grant.message) * table.exchangeCount + exchange])
+      fingerprint.combine(table.messageFingerprints[Int(grant.message) * table.swapCount + exchange])
       columns[Int(grant.voter) - 1].add(fingerprint)
     }
     if bounds.keepsRequests { addIncarnations(columns, state) }
@@ -75,7 +75,7 @@ extension ClusterModel where Steps == MacroSteps {
       var fingerprint = Fingerprint(6)
       fingerprint.combine(message.term.value)
       fingerprint.combine(message.to.value)
-      fingerprint.combine(table.messageFingerprints[Int(vote) * table.exchangeCount + exchange])
+      fingerprint.combine(table.messageFingerprints[Int(vote) * table.swapCount + exchange])
       columns[Int(message.from) - 1].add(fingerprint)
     }
   }
@@ -84,7 +84,7 @@ extension ClusterModel where Steps == MacroSteps {
     fingerprint.combine(UInt64(state.termLast))
     for term in 1...Int(state.termLast) where state.logs[term] > 0 || state.origins[term] > 0 {
       fingerprint.combine(UInt64(term))
-      if state.logs[term] > 0 { fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.exchangeCount + exchange]) }
+      if state.logs[term] > 0 { fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.swapCount + exchange]) }
       fingerprint.combine(UInt64(state.commits[term]) << 16 | UInt64(state.fasts[term]) << 8 | UInt64(state.origins[term]))
     }
     let traded = ValueSwap(number: exchange)

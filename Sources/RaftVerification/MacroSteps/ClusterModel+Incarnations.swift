@@ -31,7 +31,7 @@ extension ClusterModel where Steps == MacroSteps {
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
-    for voters in winningSets(node, summary, state, hearsMore: !summary.hasOwnVote && !bounds.isClassic) {
+    for voters in winningSets(node, summary, state, collectsBeyondQuorum: !summary.hasOwnVote && !bounds.isClassic) {
       addWins(node, voters, ago: 0, position: 0, state, summary.term, &steps)
     }
   }

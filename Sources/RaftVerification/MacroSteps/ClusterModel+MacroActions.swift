@@ -34,14 +34,14 @@ extension ClusterModel where Steps == MacroSteps {
   /// Returns every set of voters whose votes can elect the candidate. Sets in which no vote is decisive are omitted, because the candidate
   /// would have won before receiving all of them.
   ///
-  /// - Parameter hearsMore: Whether the candidate keeps collecting votes after it has a quorum.
-  func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, hearsMore: Bool = false) -> [[NodeID]] {
+  /// - Parameter collectsBeyondQuorum: Whether the candidate keeps collecting votes after it has a quorum.
+  func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, collectsBeyondQuorum: Bool = false) -> [[NodeID]] {
     let granters = state.granters(inTerm: candidate.term)
     guard wins(node, candidate, with: granters), !wins(node, candidate, with: 0) else { return [] }
     return (1...granters).compactMap { bits in
       guard bits & ~granters == 0, wins(node, candidate, with: bits) else { return nil }
       let voters = (1...NodeID(bounds.nodeCount)).filter { bits >> $0.value & 1 == 1 }
-      return hearsMore || voters.contains { !wins(node, candidate, with: bits & ~(1 << $0.value)) } ? voters : nil
+      return collectsBeyondQuorum || voters.contains { !wins(node, candidate, with: bits & ~(1 << $0.value)) } ? voters : nil
     }
   }
 

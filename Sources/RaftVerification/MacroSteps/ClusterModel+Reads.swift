@@ -14,7 +14,7 @@ extension ClusterModel where Steps == MacroSteps {
       let index = table.envelope(table.sent[Int(position)]).index
       if index >= known { continue }
       let value = Content.name(ofCode: state.committed[known])
-      object(.linearizable, "\(nodeName(leader)) answers a read at index \(index), although \(value) is committed at \(known)")
+      reportViolation(.linearizable, "\(nodeName(leader)) answers a read at index \(index), although \(value) is committed at \(known)")
     }
   }
 }

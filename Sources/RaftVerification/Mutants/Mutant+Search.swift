@@ -5,7 +5,7 @@ extension Mutant {
   /// Describes what a search lacks to expose this mutant, or returns nil if a search within `bounds` can expose it.
   ///
   /// - Parameter bounds: The features that the search covers: membership changes, reads, slow disks and the fast track.
-  public func beyondSearch(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
+  public func missingSearchFeature(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
     switch rules {
     case [.barrierMissing]: bounds.change != nil ? nil : "configuration changes"
     case [.campaignWithUnappliedConfChange], [.commitIndexStoredLate], [.confChangesInSlots]:

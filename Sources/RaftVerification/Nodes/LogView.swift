@@ -10,7 +10,7 @@ struct LogView: Hashable, Sendable {
   var last: Int { Int(previous.index) + entries.count }
 
   /// Returns the entries with `insertedBy` reset. That field is only used for display and must not make two logs differ.
-  static func alike(_ entries: [Entry]) -> [Entry] {
+  static func normalized(_ entries: [Entry]) -> [Entry] {
     var entries = entries
     for position in entries.indices { entries[position].insertedBy = .leader }
     return entries

@@ -26,7 +26,7 @@ package struct NodeState: Sendable {
     let storage = raft.storage
     let first = storage.firstIndex()
     let previous = EntryPosition(term: (try? storage.term(at: first - 1)) ?? 0, index: first - 1)
-    return LogView(previous: previous, entries: LogView.alike(diskEntries))
+    return LogView(previous: previous, entries: LogView.normalized(diskEntries))
   }
 
   /// The persisted log entries.

@@ -12,7 +12,7 @@ struct NodeSummarizer {
   var knownLog: LogView {
     let index = replica.log.firstIndex - 1
     let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)
-    return LogView(previous: previous, entries: LogView.alike(replica.log.allEntries))
+    return LogView(previous: previous, entries: LogView.normalized(replica.log.allEntries))
   }
 
   /// Whether the node is a candidate that has received responses from others before its own vote is durable.

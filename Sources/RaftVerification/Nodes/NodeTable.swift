@@ -10,7 +10,7 @@ struct NodeTable: Sendable {
   let broken: BrokenRules
   let granularity: Granularity
   /// The number of ways to swap competing values (``ValueSwap``). Arrays used for symmetry reduction hold one fingerprint for each swap.
-  let exchangeCount: Int
+  let swapCount: Int
   /// Whether to compare node states by their full encoding. See ``ExplorationBounds/distinguishesEncodings``.
   var distinguishesEncodings = false
   private(set) var summaries: [NodeSummary] = []
@@ -53,12 +53,12 @@ struct NodeTable: Sendable {
     var stimulus: Stimulus
   }
 
-  init(nodeCount: Int, change: PlannedChange?, broken: BrokenRules, exchangeCount: Int, granularity: Granularity) {
+  init(nodeCount: Int, change: PlannedChange?, broken: BrokenRules, swapCount: Int, granularity: Granularity) {
     self.granularity = granularity
     self.nodeCount = nodeCount
     self.change = change
     self.broken = broken
-    self.exchangeCount = exchangeCount
+    self.swapCount = swapCount
   }
 
   subscript(id: NodeStateID) -> NodeSummary {
@@ -128,7 +128,7 @@ extension NodeTable {
     envelopes.append(Envelope(message))
     exactMessageFingerprints.append(message.fingerprint())
     messageValues.append(values(of: message.entries))
-    for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueSwap(number: number))) }
+    for number in 0..<swapCount { messageFingerprints.append(fingerprint(message, ValueSwap(number: number))) }
     messageIDs[message] = id
     return id
   }
@@ -153,7 +153,7 @@ extension NodeTable {
     let id = LogID(logs.count)
     logs.append(log)
     logValues.append(values(of: log.entries))
-    for number in 0..<exchangeCount { logFingerprints.append(fingerprint(log, ValueSwap(number: number))) }
+    for number in 0..<swapCount { logFingerprints.append(fingerprint(log, ValueSwap(number: number))) }
     logIDs[log] = id
     return id
   }
@@ -193,7 +193,7 @@ extension NodeTable {
 
   private mutating func addSymmetricFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
     let afterElection = fingerprinter.afterElection
-    for number in 0..<exchangeCount {
+    for number in 0..<swapCount {
       let exchange = ValueSwap(number: number)
       ownFingerprints.append(fingerprinter.own(exchange))
       ownFingerprintsAfterElection.append(afterElection.own(exchange))

@@ -7,14 +7,14 @@ extension OnwardReport.Counterexample {
     /// The scenario command for the step, written so that it does not depend on this particular run.
     public var command: String
     /// The number of messages delivered immediately after the command.
-    public var followerCount: Int
+    public var immediateDeliveryCount: Int
 
     /// Text to print after the command, such as ` and 2 immediate deliveries`. Empty if no messages were delivered.
     public var followers: String {
-      switch followerCount {
+      switch immediateDeliveryCount {
       case 0: ""
       case 1: "   and 1 immediate delivery"
-      default: "   and \(followerCount) immediate deliveries"
+      default: "   and \(immediateDeliveryCount) immediate deliveries"
       }
     }
   }
@@ -27,7 +27,7 @@ extension OnwardReport.Counterexample {
     return steps.map { step in
       let command = step.first.map { "\(replay.stableCommand(for: $0))" } ?? ""
       for input in step { replay.apply(input) }
-      return StepText(command: command, followerCount: step.count - 1)
+      return StepText(command: command, immediateDeliveryCount: step.count - 1)
     }
   }
 }

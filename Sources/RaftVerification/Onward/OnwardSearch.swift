@@ -41,7 +41,7 @@ public struct OnwardSearch: Sendable {
   public var report: OnwardReport { OnwardReport(search) }
 
   /// Returns one shard of this search, from its starting state.
-  public func shard(_ place: ShardPlace) -> any SearchShard<OnwardReport.Counterexample> {
+  public func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {
     // A simulated cluster takes about ten times as long to expand as a model state, so expand fewer states between checkpoints.
     var place = place
     place.statesPerPiece = max(place.statesPerPiece / 10, 1)

@@ -41,17 +41,17 @@ extension ExplorationReport.Counterexample {
   /// Converts the counterexample to a minimized scenario that violates a safety property in the simulation. Returns nil if the simulation
   /// cannot reproduce the schedule.
   public func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
-    for (isSparing, relabelled) in [false, true].flatMap({ isSparing in relabelledSchedules(bounds).map { (isSparing, $0) } }) {
+    for (stopsAppendsEarly, relabelled) in [false, true].flatMap({ stopsAppendsEarly in relabelledSchedules(bounds).map { (stopsAppendsEarly, $0) } }) {
       guard let replay = ScheduleReplay(relabelled, breaking: violation.property, bounds: bounds, mutants: mutants) else { continue }
       var writer = ScenarioWriter(replay: replay, schedule: relabelled, bounds: bounds, mutants: mutants)
-      writer.isSparing = isSparing
+      writer.stopsAppendsEarly = stopsAppendsEarly
       guard writer.write(), writer.isDone, let broken = writer.run.cluster.violations.first else { continue }
       let opening = ScenarioWriter.opening
       let text = writer.run.journalText(title: title, opening: opening, eventCount: writer.openingEventCount)
       guard let whole = try? Scenario.parse(text, file: "schedule") else { continue }
       let checker = bounds.hasSlowDisks ? violation.property.rawValue : broken.checker
       return ScenarioShrinker(
-        scenario: whole, checker: checker, keeping: opening.count, passesOthers: bounds.hasSlowDisks
+        scenario: whole, checker: checker, keeping: opening.count, toleratesOtherViolations: bounds.hasSlowDisks
       ).shrunk()
     }
     return nil

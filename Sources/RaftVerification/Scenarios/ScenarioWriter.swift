@@ -13,7 +13,7 @@ struct ScenarioWriter {
   var run: Run
   /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. A further append could advance
   /// its commit index too far.
-  var isSparing = false
+  var stopsAppendsEarly = false
   /// The number of events that the opening commands produce.
   private(set) var openingEventCount = 0
 
@@ -47,7 +47,7 @@ struct ScenarioWriter {
     for (number, step) in schedule.enumerated() {
       position = number
       if !execute(step.step) { return false }
-      quiet()
+      deliverImmediateMessages()
       if isDone { return true }
     }
     return true
@@ -145,7 +145,7 @@ extension ScenarioWriter {
     let isNeededAgain = schedule[(position + 1)...].contains { $0.step.node == id && $0.step.index == index && $0.step.value == value }
     if isNeededAgain { apply(.duplicate(found.number)) }
     apply(.deliver(found.number))
-    quiet()
+    deliverImmediateMessages()
     return true
   }
 
@@ -186,7 +186,7 @@ extension ScenarioWriter {
     return node(id)?.replica.role == .leader || isDone
   }
 
-  private mutating func quiet() {
+  private mutating func deliverImmediateMessages() {
     flushFastDisks()
     while run.deliverPendingResponses(nodeCount: nodeCount) { flushFastDisks() }
     if replay.property == .linearizable { replicateToClients(above: NodeID(nodeCount)) }
@@ -202,8 +202,8 @@ extension ScenarioWriter {
       }
       if let append = appends.first {
         apply(.deliver(append.number))
-        quiet()
-        if isSparing && matchesSearchState(id) { return true }
+        deliverImmediateMessages()
+        if stopsAppendsEarly && matchesSearchState(id) { return true }
         continue
       }
       if holds(term, through, id) {
@@ -245,7 +245,7 @@ extension ScenarioWriter {
     apply(.tick(leader))
     for beat in messages(.heartbeat, from: leader, to: id).suffix(1) { apply(.deliver(beat.number)) }
     for answer in messages(.heartbeatResponse, from: id, to: leader).suffix(1) { apply(.deliver(answer.number)) }
-    quiet()
+    deliverImmediateMessages()
   }
 
   /// Delivers the appends that the follower will reject, so that the leader learns how far behind it is. Drops the others, which would make
@@ -255,7 +255,7 @@ extension ScenarioWriter {
       let isBeyond = append.message.index > node(id)?.replica.log.lastIndex ?? 0
       apply(isBeyond ? .deliver(append.number) : .drop(append.number))
     }
-    quiet()
+    deliverImmediateMessages()
   }
 
   private mutating func snapshot(_ leader: NodeID, _ id: NodeID) -> Bool {

@@ -70,7 +70,7 @@ public struct ScheduleReader {
   private static func validationError(to settings: ClusterSettings) -> String? {
     if settings.options != FastTrackOptions() { return "macro steps cannot resume a scenario with optional settings; use fastraft onward" }
     for mutant in settings.mutants {
-      guard let reason = mutant.beyondSearch() else { continue }
+      guard let reason = mutant.missingSearchFeature() else { continue }
       return "\(mutant.name) needs \(reason); expected a mutant that a search can expose"
     }
     if !settings.fastPath { return "the cluster is classic; expected one with the fast track, which searches start from" }

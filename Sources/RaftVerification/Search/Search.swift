@@ -98,13 +98,13 @@ extension Search {
   private mutating func searchRound(countMax: Int, statesMax: Int) -> Int {
     let positions = frontier.next(countMax: countMax)
     if positions.isEmpty { return 0 }
-    deal(positions)
+    distribute(positions)
     work()
     return mergeResults(positions, statesMax: statesMax)
   }
 
   /// Distributes states evenly among the cores, leaving each with the core that found it when possible.
-  private mutating func deal(_ positions: Range<Int>) {
+  private mutating func distribute(_ positions: Range<Int>) {
     let share = (positions.count + expanders.count - 1) / expanders.count
     var counts = Array(repeating: 0, count: expanders.count)
     for position in positions { counts[frontier[position].owner] += 1 }

@@ -1,13 +1,13 @@
 /// Writes the new states that a shard has at one search depth, in batches called pieces. Each piece has a file of paths, which is deleted
 /// once the states are expanded, and a file of hashes, which is kept.
 struct LevelWriter {
-  private let place: ShardPlace
+  private let place: ShardContext
   private let depth: Int
   private var level = ShardCheckpoint.Level()
   private var states: FrontierFile
   private var hashes: ShardFile
 
-  init(depth: Int, place: ShardPlace) {
+  init(depth: Int, place: ShardContext) {
     (self.depth, self.place) = (depth, place)
     (states, hashes) = Self.emptyPiece(0, depth, place)
   }
@@ -31,7 +31,7 @@ struct LevelWriter {
     (states, hashes) = Self.emptyPiece(level.pieceCount, depth, place)
   }
 
-  private static func emptyPiece(_ piece: Int, _ depth: Int, _ place: ShardPlace) -> (FrontierFile, ShardFile) {
+  private static func emptyPiece(_ piece: Int, _ depth: Int, _ place: ShardContext) -> (FrontierFile, ShardFile) {
     (FrontierFile(ShardFile(place.statesName(depth, piece))), ShardFile(place.hashesName(depth, piece)))
   }
 }

@@ -2,13 +2,13 @@ import Raft
 
 /// The implementation of ``SearchShard``, generic over the model.
 struct ModelShard<Model: SearchModel>: SearchShard {
-  private let place: ShardPlace
+  private let place: ShardContext
   private let stepsMax: Int
   private var walker: PathReplayer<Model>
   private var checkpoint = ShardCheckpoint()
   private var visited = StateHashes()
 
-  init(_ model: Model, stepsMax: Int, place: ShardPlace) {
+  init(_ model: Model, stepsMax: Int, place: ShardContext) {
     (self.place, self.stepsMax) = (place, stepsMax)
     walker = PathReplayer(model)
   }
@@ -93,7 +93,7 @@ extension ModelShard {
   /// Merges the successors that all shards found for this shard, and writes the new ones as the next depth.
   private mutating func gather(_ checkpoints: [ShardCheckpoint]) throws {
     let names = checkpoints.enumerated().map { finder, checkpoint in
-      (0..<checkpoint.levels[depth].pieceCount).map { ShardPlace.foundName(by: finder + 1, for: place.shard.number, depth, $0) }
+      (0..<checkpoint.levels[depth].pieceCount).map { ShardContext.foundName(by: finder + 1, for: place.shard.number, depth, $0) }
     }
     var writer = LevelWriter(depth: depth + 1, place: place)
     try StateMerge(names: names, place: place).read { hash, path in
@@ -111,7 +111,7 @@ extension ModelShard {
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, checkpoint.levels[depth].piecesDone)
     var states = FrontierFile(try ShardFile(place.statesName(depth, piece), at: place))
-    var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
+    var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardContext.foundName(by: place.shard.number, for: $0, depth, piece))) }
     // Most duplicate states are found close together, so a small cache of recent hashes avoids writing them twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while checkpoint.breaking.isEmpty, try states.advance() {
@@ -146,5 +146,5 @@ extension ModelShard {
 
 extension Search {
   /// Returns one shard of this search, starting from the initial states.
-  func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(beginning.model, stepsMax: stepsMax, place: place) }
+  func shard(_ place: ShardContext) -> ModelShard<Model> { ModelShard(beginning.model, stepsMax: stepsMax, place: place) }
 }

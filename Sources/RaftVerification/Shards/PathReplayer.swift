@@ -13,8 +13,8 @@ extension ChoicePath {
 
 /// Replays paths through a model. It caches the states along the last path, so replaying a similar one takes only a step or two.
 struct PathReplayer<Model: SearchModel>: Sendable {
-  /// The maximum number of variants of one action. A path encodes each step as `actionPosition * endingsMax + variant`.
-  private static var endingsMax: UInt32 { 1 << 9 }
+  /// The maximum number of variants of one action. A path encodes each step as `actionPosition * variantsMax + variant`.
+  private static var variantsMax: UInt32 { 1 << 9 }
 
   private(set) var model: Model
   let starts: [Model.State]
@@ -48,7 +48,7 @@ struct PathReplayer<Model: SearchModel>: Sendable {
   }
 
   private mutating func take(_ choice: UInt32) -> Model.State? {
-    let (position, ending) = choice.quotientAndRemainder(dividingBy: Self.endingsMax)
+    let (position, ending) = choice.quotientAndRemainder(dividingBy: Self.variantsMax)
     guard let state = states.last, let first = actions[path.count - 1].dropFirst(Int(position)).first else { return nil }
     var (action, next) = (first, model.next(after: first, from: state))
     for _ in 0..<ending {
@@ -64,7 +64,7 @@ struct PathReplayer<Model: SearchModel>: Sendable {
   /// - Parameter found: Called for each choice that leads to a state within the boundary.
   /// - Returns: The number of choices tried, and the violating choice, if any.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
-    func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
+    func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.variantsMax + UInt32(next.ending) }
     let (triedCount, breaking) = model.tryAll(actions[path.count - 1], from: states[path.count - 1]) { next, _, successor, model in
       found(choice(of: successor), next, model)
     }

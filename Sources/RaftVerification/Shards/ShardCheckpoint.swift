@@ -27,7 +27,7 @@ struct ShardCheckpoint: Sendable {
 extension ShardCheckpoint {
   /// Reads a shard's checkpoint, which is empty if the shard has not started. The checkpoint stores the search's full title, so that a
   /// mismatch can be reported by name.
-  init(of shard: Int, at place: ShardPlace) throws {
+  init(of shard: Int, at place: ShardContext) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []
     try file.next(into: &title)
@@ -44,7 +44,7 @@ extension ShardCheckpoint {
     }
   }
 
-  func write(at place: ShardPlace) throws {
+  func write(at place: ShardContext) throws {
     var file = ShardFile(Self.name(place.shard.number))
     file.add(all: place.title.utf8)
     file.add(all: breaking)

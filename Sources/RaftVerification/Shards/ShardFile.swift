@@ -18,13 +18,13 @@ struct ShardFile: Sendable {
   }
 
   /// Reads a file that must exist.
-  init(_ name: String, at place: ShardPlace) throws {
+  init(_ name: String, at place: ShardContext) throws {
     guard let file = try ShardFile(name, ifIn: place.files, title: place.title) else { throw ShardError(name, "is missing") }
     self = file
   }
 
   func write(to files: any SearchFiles, title: String) throws { try files.write(name, bytes + checkSum(title)) }
-  func write(at place: ShardPlace) throws { try write(to: place.files, title: place.title) }
+  func write(at place: ShardContext) throws { try write(to: place.files, title: place.title) }
 
   var isAtEnd: Bool { position == bytes.count }
   var damaged: ShardError { ShardError(name, "is damaged") }

@@ -4,7 +4,7 @@ struct StateMerge {
     var names: ArraySlice<String>
     var states = FrontierFile(ShardFile(""))
 
-    mutating func advance(_ place: ShardPlace) throws -> Bool {
+    mutating func advance(_ place: ShardContext) throws -> Bool {
       while try !states.advance() {
         guard let name = names.popFirst() else { return false }
         states = FrontierFile(try ShardFile(name, at: place))
@@ -15,7 +15,7 @@ struct StateMerge {
 
   /// For each shard, the names of the files that it wrote, in order.
   let names: [[String]]
-  let place: ShardPlace
+  let place: ShardContext
 
   func read(into take: (StateHash, ChoicePath) throws -> Void) throws {
     var sources = try names.compactMap { names in

@@ -10,15 +10,15 @@ public struct ScenarioShrinker: Sendable {
   private let scenario: Scenario
   private let checker: String
   private let openingCount: Int
-  private let passesOthers: Bool
+  private let toleratesOtherViolations: Bool
 
   /// Creates a shrinker for a scenario that fails the named checker.
   ///
   /// - Parameters:
   ///   - openingCount: The number of leading lines to keep even if they are not needed.
-  ///   - passesOthers: Whether to tolerate earlier violations of other properties.
-  public init(scenario: Scenario, checker: String, keeping openingCount: Int = 0, passesOthers: Bool = false) {
-    self.passesOthers = passesOthers
+  ///   - toleratesOtherViolations: Whether to tolerate earlier violations of other properties.
+  public init(scenario: Scenario, checker: String, keeping openingCount: Int = 0, toleratesOtherViolations: Bool = false) {
+    self.toleratesOtherViolations = toleratesOtherViolations
     self.scenario = scenario
     self.checker = checker
     self.openingCount = openingCount
@@ -33,7 +33,7 @@ public struct ScenarioShrinker: Sendable {
       steps = shrink(steps, by: size)
       if size > 1 { size = max(size / 2, 1) } else if steps.count == before { break }
     }
-    return announced(steps)
+    return withExpectedViolations(steps)
   }
 
   /// Tries removing each chunk of `size` lines, from last to first, and keeps the removals that preserve the violation.
@@ -62,12 +62,12 @@ public struct ScenarioShrinker: Sendable {
       kept.append(step)
       if run.cluster.violations.isEmpty { continue }
       if run.cluster.violations.contains(where: { $0.checker == checker }) { return kept }
-      if !passesOthers { return nil }
+      if !toleratesOtherViolations { return nil }
     }
     return nil
   }
 
-  private func announced(_ steps: [Scenario.Step]) -> Scenario {
+  private func withExpectedViolations(_ steps: [Scenario.Step]) -> Scenario {
     var run = Run(settings: scenario.settings)
     for step in steps { _ = try? run.perform(step.command) }
     var checkers: [String] = []

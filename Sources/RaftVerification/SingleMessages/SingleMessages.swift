@@ -67,7 +67,7 @@ enum SingleMessages: StepGranularity {
     fingerprint.combine(sum)
     for term in 1...Int(state.termLast) where state.logs[term] > 0 {
       fingerprint.combine(UInt64(term) << 8 | UInt64(state.owners[term]))
-      fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.exchangeCount])
+      fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.swapCount])
     }
     for index in 1...ExplorationBounds.numberMax {
       fingerprint.combine(UInt64(state.committedTerms[index]) << 32 | UInt64(state.committed[index]))

@@ -47,6 +47,6 @@ public struct SoakSeed: Sendable {
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }
-    return ScenarioShrinker(scenario: scenario, checker: violation.checker, passesOthers: !passedOver.isEmpty).shrunk().text
+    return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: !passedOver.isEmpty).shrunk().text
   }
 }

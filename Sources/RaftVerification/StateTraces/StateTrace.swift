@@ -41,19 +41,19 @@ public enum StateTrace {
 
   /// Lists the features in a run that etcd/raft's specification does not model. They may cause it to reject the trace, as they do for
   /// etcd/raft's own traces.
-  public static func undescribed(in run: Run) -> [String] {
+  public static func unmodeledFeatures(in run: Run) -> [String] {
     var found = (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
     var cluster = Cluster(settings: run.settings)
     for input in (0..<run.cursor).compactMap({ run.input(of: $0 + 1) }) {
       let before = cluster
       for fact in cluster.apply(input).facts {
-        if let words = undescribed(fact, before), !found.contains(words) { found.append(words) }
+        if let words = unmodeledFeatures(fact, before), !found.contains(words) { found.append(words) }
       }
     }
     return found
   }
 
-  private static func undescribed(_ fact: Fact, _ before: Cluster) -> String? {
+  private static func unmodeledFeatures(_ fact: Fact, _ before: Cluster) -> String? {
     switch fact {
     case .restarted: "restarts"
     case .duplicated: "duplicated messages"

@@ -7,7 +7,7 @@ extension GlyphSet {
   ]
 
   /// ASCII replacements for non-ASCII characters.
-  static let standIns: [Character: String] = [
+  static let asciiFallbacks: [Character: String] = [
     "→": ">", "←": "<", "↑": "^", "↓": "v", "▸": ">", "▾": "v", "▴": "^", "✓": "y", "✗": "x", "×": "x", "…": "~", "·": ".", "•": "*",
     "█": "#", "▓": "#", "▒": "+", "░": ".", "●": "@", "○": "o", "»": ">", "«": "<", "◆": "*", "▼": "v", "▲": "^", "■": "#", "▔": "'",
     "▏": "|",

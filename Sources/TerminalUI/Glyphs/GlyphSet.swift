@@ -67,8 +67,8 @@ public struct GlyphSet: Hashable, Sendable {
   public func show(_ text: String) -> String {
     var text = text
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }
-    text = Self.withoutLowDigits(text)
-    if isConsole { return text.map { Self.missingOnConsoles.contains($0) ? Self.standIns[$0] ?? "?" : String($0) }.joined() }
+    text = Self.replacingSubscripts(text)
+    if isConsole { return text.map { Self.missingOnConsoles.contains($0) ? Self.asciiFallbacks[$0] ?? "?" : String($0) }.joined() }
     let characters = Array(text)
     return characters.indices.map { asciiReplacement(for: characters, at: $0) }.joined()
   }
@@ -84,7 +84,7 @@ public struct GlyphSet: Hashable, Sendable {
   }
 
   /// Replaces subscript digits with ASCII, so that `x₁₂` becomes `x:12`.
-  private static func withoutLowDigits(_ text: String) -> String {
+  private static func replacingSubscripts(_ text: String) -> String {
     var (result, wasLow) = ("", false)
     for scalar in text.unicodeScalars {
       let isLow = (0x2080...0x2089).contains(scalar.value)
@@ -102,6 +102,6 @@ public struct GlyphSet: Hashable, Sendable {
     if character == "·" && index > 0 && index + 1 < characters.count && characters[index - 1].isNumber && characters[index + 1].isNumber {
       return "*"
     }
-    return Self.standIns[character] ?? String(repeating: "?", count: max(1, character.columns))
+    return Self.asciiFallbacks[character] ?? String(repeating: "?", count: max(1, character.columns))
   }
 }

@@ -9,7 +9,7 @@ public struct OutputFile: Hashable, Sendable {
   /// Validates the name without touching the file system.
   public init(named name: String, environment: (String) -> String?) throws(OutputFileError) {
     if name.allSatisfy(\.isWhitespace) { throw .nameIsEmpty }
-    if name.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) { throw .nameIsHidden }
+    if name.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) { throw .nameHasControlCharacter }
     path = UserPath.expanded(name, environment: environment)
   }
 
@@ -18,7 +18,7 @@ public struct OutputFile: Hashable, Sendable {
   public var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }
-    guard stat(path, &entry) == 0 else { return .leadsNowhere }
+    guard stat(path, &entry) == 0 else { return .danglingSymlink }
     return switch entry.st_mode & S_IFMT {
     case S_IFDIR: .isDirectory
     case S_IFREG: .exists
@@ -77,21 +77,21 @@ public struct OutputFile: Hashable, Sendable {
 public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible {
   case nameIsEmpty
   /// The name contains a control character.
-  case nameIsHidden
+  case nameHasControlCharacter
   case exists
   case isDirectory
   /// The path is a dangling symbolic link.
-  case leadsNowhere
+  case danglingSymlink
   /// A system call failed.
   case refused
 
   public var description: String {
     switch self {
     case .nameIsEmpty: "the file name is empty"
-    case .nameIsHidden: "the name contains a control character; choose another name"
+    case .nameHasControlCharacter: "the name contains a control character; choose another name"
     case .exists: "already exists; choose another name"
     case .isDirectory: "is a directory; expected a file name"
-    case .leadsNowhere: "is a dangling symbolic link; choose another name"
+    case .danglingSymlink: "is a dangling symbolic link; choose another name"
     case .refused: "cannot be written; check that its directory exists and is writable"
     }
   }

@@ -65,7 +65,7 @@ public struct SessionFiles {
   /// never deleted.
   ///
   /// - Returns: The new path of the most recent file, if any.
-  public static func takeLeft(environment: (String) -> String?) -> String? {
+  public static func claimLeftoverSessions(environment: (String) -> String?) -> String? {
     guard let directory = directory(environment: environment) else { return nil }
     let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
     var newest: (path: String, time: Int)?

@@ -25,7 +25,7 @@ final class HTTPExchange {
     (places, deadline) = (address.places[...], .now + timeout)
   }
 
-  deinit { socket?.hangUp() }
+  deinit { socket?.disconnect() }
 
   func wait() -> Outcome {
     while true {
@@ -37,7 +37,7 @@ final class HTTPExchange {
   /// The outcome, or nil while the request is pending.
   func poll() -> Outcome? {
     do { try sendRequest() } catch {
-      socket?.hangUp()
+      socket?.disconnect()
       socket = nil
       return places.isEmpty ? .failed("\(error)") : nil
     }

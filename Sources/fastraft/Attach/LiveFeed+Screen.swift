@@ -25,7 +25,7 @@ extension LiveFeed {
     loop.feed = { model in
       do {
         let hasChanged = model.follow(try feed.events(), feed.state)
-        return feed.isBehind ? .changesOn : hasChanged ? .changed : .same
+        return feed.isBehind ? .changedWithMorePending : hasChanged ? .changed : .same
       } catch {
         model.report(problem: "\(error)")
         return .changed

@@ -83,7 +83,7 @@ struct NodeConnection {
 
   private mutating func end(because reason: String, at now: UInt64) -> Event {
     switch state {
-    case .connecting(let socket), .awaitingReply(let socket), .streaming(let socket): socket.hangUp()
+    case .connecting(let socket), .awaitingReply(let socket), .streaming(let socket): socket.disconnect()
     case .waiting: break
     }
     state = .waiting(until: now + Self.pause)

@@ -5,7 +5,7 @@ struct ServedCluster {
   /// How many times to check the supervisor's output for the observer addresses, at intervals of 20 ms.
   private static let stepsMax = 500
   /// The prefixes that mark the observer addresses and the example client command in the supervisor's output.
-  private static let (invitation, example) = ("fastraft attach ", "try: ")
+  private static let (attachPrefix, example) = ("fastraft attach ", "try: ")
 
   private let process: Subprogram
   private let input: Int32
@@ -41,7 +41,7 @@ struct ServedCluster {
     for _ in 0..<Self.stepsMax {
       let hasEnded = process.hasExited()
       let lines = printed.split(separator: "\n")
-      if let addresses = rest(of: lines, after: Self.invitation) {
+      if let addresses = rest(of: lines, after: Self.attachPrefix) {
         return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)
       }
       if hasEnded { throw Failure.unusable("the cluster did not start: \(lines.first.map(String.init) ?? "no output")") }

@@ -102,7 +102,7 @@ struct StreamSocket {
     return [EAGAIN, EWOULDBLOCK, EINTR].contains(error) ? .nothing : .ended(Self.reason(error))
   }
 
-  func hangUp() {
+  func disconnect() {
     close(descriptor)
     relay?.terminate()
   }

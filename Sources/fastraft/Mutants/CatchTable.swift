@@ -6,13 +6,13 @@ struct CatchRow {
   /// For each check, a short description of the failure that it found, or nil if the mutant survived it.
   let seen: [String?]
 
-  var isNoticed: Bool { seen.contains { $0 != nil } }
+  var isCaught: Bool { seen.contains { $0 != nil } }
 }
 
 /// The table that shows which checks caught which mutants.
 struct CatchTable {
   let rows: [CatchRow]
-  let instruments: [MutantInstrument]
+  let instruments: [MutantCheck]
 
   private var columns: [String] { ["mutant", "rule", "expected"] + instruments.map(\.rawValue) }
 
@@ -41,9 +41,9 @@ struct CatchTable {
       let kind = rows.filter { $0.mutant.verdict == verdict }
       if kind.isEmpty { return nil }
       let each = instruments.indices.map { position in "\(kind.count { $0.seen[position] != nil }) by \(instruments[position].rawValue)" }
-      let unnoticed = kind.filter { !$0.isNoticed }.map(\.mutant.name)
+      let unnoticed = kind.filter { !$0.isCaught }.map(\.mutant.name)
       let rest = unnoticed.isEmpty ? "" : "; not caught: \(unnoticed.joined(separator: " "))"
-      return "\(verdict.words): \(kind.count { $0.isNoticed }) of \(kind.count) caught, \(each.joined(separator: ", "))\(rest)"
+      return "\(verdict.words): \(kind.count { $0.isCaught }) of \(kind.count) caught, \(each.joined(separator: ", "))\(rest)"
     }
   }
 }

@@ -37,7 +37,7 @@ struct MutantRun {
   }
 
   private static func notice(
-    _ mutant: Mutant, _ instrument: MutantInstrument, _ command: Mutants, _ program: String
+    _ mutant: Mutant, _ instrument: MutantCheck, _ command: Mutants, _ program: String
   ) throws -> String? {
     let result = try Subprogram.run(program, instrument.arguments(mutant, command))
     if result.isTrap { return "trap" }

@@ -47,7 +47,7 @@ struct Mutants: ParsableCommand {
 
   /// A hidden option that makes this process run a single check on one mutant. The parent process passes it to its children.
   @Option(name: .long, help: .hidden)
-  var instrument: MutantInstrument?
+  var instrument: MutantCheck?
 
   func validate() throws {
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
@@ -75,8 +75,8 @@ struct Mutants: ParsableCommand {
     for line in markdown ? table.markdown : table.text { try Output.line(line) }
     try Output.line("")
     for line in table.summary { try Output.line(line) }
-    if rows.contains(where: { $0.mutant.verdict == .unsafe && !$0.isNoticed }) { throw ExitCode(1) }
+    if rows.contains(where: { $0.mutant.verdict == .unsafe && !$0.isCaught }) { throw ExitCode(1) }
   }
 
-  var instruments: [MutantInstrument] { MutantInstrument.allCases.filter { $0 != .tests || tests != nil } }
+  var instruments: [MutantCheck] { MutantCheck.allCases.filter { $0 != .tests || tests != nil } }
 }

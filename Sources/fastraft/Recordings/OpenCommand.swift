@@ -80,8 +80,8 @@ struct OpenCommand: ParsableCommand {
     var loop = try ScreenLoop(model: model, setting: setting)
     if !recorded.isAtEnd {
       loop.feed = { model in
-        model.readOn(recorded.readOn(), isAtEnd: recorded.isAtEnd)
-        return recorded.isAtEnd ? .last : .changesOn
+        model.readMore(recorded.readMore(), isAtEnd: recorded.isAtEnd)
+        return recorded.isAtEnd ? .last : .changedWithMorePending
       }
     }
     try loop.run()

@@ -25,7 +25,7 @@ struct PresentationOptions: ParsableArguments {
 extension ClusterScreen {
   /// Applies the options and the saved lesson progress.
   mutating func begin(with options: PresentationOptions, _ configuration: Configuration) throws {
-    hasMotion = !options.noMotion
+    isAnimationEnabled = !options.noMotion
     if let names = try options.naming.with(configuration) { use(names) }
     remember(LessonProgress(text: StateFile.lessons.read()))
     if options.present { present(true) }

@@ -22,7 +22,7 @@ struct ScreenLoop<Model: ScreenModel> {
   enum PollResult {
     case same, changed
     /// The model changed, and more events are waiting.
-    case changesOn
+    case changedWithMorePending
     /// The model changed, and there will be no more events.
     case last
   }
@@ -49,7 +49,7 @@ struct ScreenLoop<Model: ScreenModel> {
       throw Failure.unusable("\(error)")
     }
     if setting.options.mouse { session.setMouse(true) }
-    if setting.letsTerminalDecide && session.depth > .monochrome && brightness() == .light { use(theme: ThemeLibrary.lightName) }
+    if setting.isThemeAutomatic && session.depth > .monochrome && brightness() == .light { use(theme: ThemeLibrary.lightName) }
   }
 
   /// Whether the terminal's background is light or dark. Queries the terminal, and falls back to `COLORFGBG` if it doesn't reply in time.
@@ -70,7 +70,7 @@ struct ScreenLoop<Model: ScreenModel> {
   /// Offers to resume a session that ended without a chance to save.
   mutating func offerUnsavedSession() {
     let environment = ProcessInfo.processInfo.environment
-    if let path = SessionFiles.takeLeft(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
+    if let path = SessionFiles.claimLeftoverSessions(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
   }
 
   /// Runs until the user quits or a signal arrives. The terminal is always restored.
@@ -78,11 +78,11 @@ struct ScreenLoop<Model: ScreenModel> {
     defer { session.close() }
     var isDirty = true
     var last = ContinuousClock.now
-    var painted = last - Self.paintingLatest
+    var painted = last - Self.frameDelayMax
     while !isOver {
       // Skip frames while input is waiting, so that painting never delays key handling.
-      let isBusy = session.hasWaitingInput || pollResult == .changesOn
-      if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.paintingLatest) {
+      let isBusy = session.hasWaitingInput || pollResult == .changedWithMorePending
+      if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.frameDelayMax) {
         session.paint(application.frame(size: session.size, glyphs: session.glyphs))
         isDirty = false
         painted = ContinuousClock.now
@@ -120,7 +120,7 @@ struct ScreenLoop<Model: ScreenModel> {
   /// How long the loop may sleep. External events are polled often enough to appear immediate.
   private var wakeAfterMilliseconds: Int? {
     let next = application.wakeAfterMilliseconds
-    return feed == nil ? next : min(next ?? 50, pollResult == .changesOn ? 1 : 50)
+    return feed == nil ? next : min(next ?? 50, pollResult == .changedWithMorePending ? 1 : 50)
   }
 
   /// Updates the autosave file right away, so that a crash loses nothing.
@@ -139,7 +139,7 @@ struct ScreenLoop<Model: ScreenModel> {
   }
 
   /// The longest time that pending input can postpone a frame.
-  private static var paintingLatest: Duration { .milliseconds(100) }
+  private static var frameDelayMax: Duration { .milliseconds(100) }
 
   private mutating func performEffects() {
     for effect in application.takeEffects() {

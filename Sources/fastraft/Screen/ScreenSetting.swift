@@ -12,7 +12,7 @@ struct ScreenSetting {
   var library: ThemeLibrary
   var theme: Theme
   /// Whether the theme is `auto`, in which case the terminal's background colour decides between light and dark.
-  let letsTerminalDecide: Bool
+  let isThemeAutomatic: Bool
 
   /// The name under which the theme was requested.
   var themeName: String { options.theme ?? theme.name }
@@ -26,8 +26,8 @@ struct ScreenSetting {
     options = try given.with(configuration)
     keyMap = try Self.keyMap(configuration)
     library = ThemeLibrary { environment[$0] }
-    letsTerminalDecide = options.theme?.lowercased() == ThemeLibrary.automaticName
-    if letsTerminalDecide { options.theme = ThemeLibrary.defaultName }
+    isThemeAutomatic = options.theme?.lowercased() == ThemeLibrary.automaticName
+    if isThemeAutomatic { options.theme = ThemeLibrary.defaultName }
     let loaded: LoadedTheme
     do { loaded = try library.load(named: options.theme ?? ThemeLibrary.defaultName) } catch {
       let isConfigured: Bool = given.theme == nil && error.file == nil

@@ -97,7 +97,7 @@ struct Explore: ParsableCommand {
     if let validationError = limits.bounds.validationError { throw ValidationError("--\(validationError)") }
     try Mutant.requireKnown(`break`, option: "--break")
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
-      guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
+      guard let reason = mutant.missingSearchFeature(bounds: limits.bounds) else { continue }
       throw ValidationError(
         "--break \(mutant.name): it needs \(reason), which this search does not include; expected \(limits.needed(by: mutant))another "
           + "rule, or: "

@@ -66,9 +66,9 @@ struct ExploreLimits: ParsableArguments {
   func needed(by mutant: Mutant) -> String {
     var (changing, slow, reading) = (bounds, bounds, bounds)
     (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)
-    if mutant.beyondSearch(bounds: changing) == nil { return "--joining, " }
-    if mutant.beyondSearch(bounds: slow) == nil { return "--slow-disks, " }
-    return mutant.beyondSearch(bounds: reading) == nil ? "--reads, " : ""
+    if mutant.missingSearchFeature(bounds: changing) == nil { return "--joining, " }
+    if mutant.missingSearchFeature(bounds: slow) == nil { return "--slow-disks, " }
+    return mutant.missingSearchFeature(bounds: reading) == nil ? "--reads, " : ""
   }
 
   var bounds: ExplorationBounds {

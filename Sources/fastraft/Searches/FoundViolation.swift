@@ -13,7 +13,7 @@ struct FoundViolation {
 
   /// Saves the scenario if requested, and explains the violation.
   func report(output: String?, isSilent: Bool = false) throws {
-    let path = try output.map { try TextFile.writeFound($0, text) }
+    let path = try output.map { try TextFile.writeSearchResult($0, text) }
     if isSilent { return }
     if let why = run.explainViolation() { try Output.line(why.paragraph) }
     if let path { try Output.line("written to \(path); see it with: fastraft \(path)") }

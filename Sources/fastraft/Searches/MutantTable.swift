@@ -69,7 +69,7 @@ struct MutantTable {
       Output.error("\(search.scenarioName): the simulation cannot reproduce this schedule")
       return
     }
-    _ = try TextFile.writeFound("\(directory)/\(search.scenarioName).fastraft", scenario.text)
+    _ = try TextFile.writeSearchResult("\(directory)/\(search.scenarioName).fastraft", scenario.text)
   }
 }
 

@@ -13,13 +13,13 @@ struct ShardedSearch<Counterexample: Sendable> {
   /// Opens the checkpoint directory and locks this process's shards.
   ///
   /// - Parameter title: Identifies the search. It must include every setting that affects which states are reached.
-  init(in path: String, title: String, options: SearchOptions, shard: (ShardPlace) -> any SearchShard<Counterexample>) throws {
+  init(in path: String, title: String, options: SearchOptions, shard: (ShardContext) -> any SearchShard<Counterexample>) throws {
     let directory = try SearchDirectory(path)
     (self.options, self.directory) = (options, directory)
     // With `--time 0` this process only reports progress. It takes no locks, so that it can run alongside the workers.
     for part in options.shards where options.time != 0 { try directory.claim(part) }
     shards = options.shards.map {
-      (shard(ShardPlace($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
+      (shard(ShardContext($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
     }
   }
 

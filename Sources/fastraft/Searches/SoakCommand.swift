@@ -106,7 +106,7 @@ struct Soak: ParsableCommand {
   private func finish(_ totals: SoakTotals) throws {
     for line in totals.lines { try Output.line(line) }
     if let failed = totals.failed {
-      let path = try TextFile.writeFound("\(output)/seed-\(failed.seed).fastraft", failed.scenarioText())
+      let path = try TextFile.writeSearchResult("\(output)/seed-\(failed.seed).fastraft", failed.scenarioText())
       try Output.line("seed \(failed.seed): \(failed.failure?.description ?? "")")
       try Output.line("written to \(path); see it with: fastraft \(path)")
       throw ExitCode(1)

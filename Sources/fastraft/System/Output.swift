@@ -35,11 +35,11 @@ enum Output {
   /// Whether output is limited to ASCII. Looks for `--ascii` in the raw arguments, because some errors are printed before they are parsed.
   private static var hasASCIIOnly: Bool {
     let options = CommandLine.arguments.prefix { $0 != "--" }
-    return options.contains("--ascii") || !localeHasMore
+    return options.contains("--ascii") || !localeSupportsUnicode
   }
 
   /// Whether the locale supports Unicode. With no locale at all, as in a container or cron job, files and pipes still get Unicode.
-  private static var localeHasMore: Bool {
+  private static var localeSupportsUnicode: Bool {
     let environment = ProcessInfo.processInfo.environment
     let name = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }
     guard let name else { return isatty(STDOUT_FILENO) == 0 }

@@ -69,7 +69,7 @@ enum TextFile {
   /// Writes a search result. If the name is taken by a file with other contents, a number is added to it.
   ///
   /// - Returns: The name that was used.
-  static func writeFound(_ name: String, _ text: String) throws -> String {
+  static func writeSearchResult(_ name: String, _ text: String) throws -> String {
     let (base, ending) = parts(of: name)
     for number in 1...999 {
       let candidate = number == 1 ? name : "\(base)-\(number)\(ending)"

@@ -74,7 +74,7 @@ struct FuzzEpisode {
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }
-    ensemble.isForgiving = true
+    ensemble.skipsInvalidConfChanges = true
   }
 
   /// Performs one random, legitimate operation.

@@ -56,7 +56,7 @@ struct Chaos {
       $0.mergesMessages = seed % 13 >= 7
       $0.sizePerMessageMax = sizeMax
     }
-    script.cluster.isForgiving = true
+    script.cluster.skipsInvalidConfChanges = true
   }
 
   private mutating func anyNode() -> NodeID { NodeID(1 + random.below(script.cluster.nodes.count)) }

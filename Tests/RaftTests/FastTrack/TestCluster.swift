@@ -13,7 +13,7 @@ struct TestCluster {
   /// Messages that match this predicate are dropped.
   var isLost: (Message) -> Bool = { _ in false }
   /// Whether invalid configuration changes are skipped instead of throwing.
-  var isForgiving = false
+  var skipsInvalidConfChanges = false
   private var configs: [Config] = []
   private let mutants: BrokenRules
 
@@ -106,7 +106,7 @@ struct TestCluster {
       do {
         if let change = try entry.confChange() { try nodes[position].applyConfChange(change) }
       } catch {
-        if !isForgiving { throw error }
+        if !skipsInvalidConfChanges { throw error }
       }
     }
   }

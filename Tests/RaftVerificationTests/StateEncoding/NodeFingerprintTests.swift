@@ -7,7 +7,7 @@ import Testing
 /// progress are each replaced as a whole.
 @Suite("A node's search fingerprint covers every field", .serialized) struct NodeFingerprintTests {
   /// The structs whose fields are mutated individually.
-  private static let takenApart: Set = [
+  private static let flattenedTypes: Set = [
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
   ]
 
@@ -24,7 +24,7 @@ import Testing
     values.search(String?("stopped") as Any)
     for node in samples { values.search(node) }
     var met: Set<String> = []
-    for field in StoredField.all(of: NodeState.self, isTakenApart: { Self.takenApart.contains(typeName($0)) }) {
+    for field in StoredField.all(of: NodeState.self, isFlattened: { Self.flattenedTypes.contains(typeName($0)) }) {
       met.insert(field.name)
       if NotInNodeFingerprint.reasons[field.name] != nil { continue }
       let isNoticed = samples.contains { node in

@@ -19,7 +19,7 @@ struct StateEncodingTests {
 
   /// States captured in the middle of reads, a fast commit, snapshots waiting for the classic commit, contention, a decision and an
   /// election.
-  private static func statesOnTheWay() throws -> [Cluster] {
+  private static func intermediateStates() throws -> [Cluster] {
     var run = Run(settings: ClusterSettings(nodeCount: 5))
     var states: [Cluster] = []
     for line in ["campaign 1", "settle", "read 1 k", "propose 2 x"] { try run.perform(line: line) }
@@ -64,7 +64,7 @@ struct StateEncodingTests {
   private nonisolated(unsafe) static let foundValues = Result {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
-    for cluster in try statesOnTheWay() { values.search(cluster) }
+    for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
     return values
   }
@@ -85,7 +85,7 @@ struct StateEncodingTests {
       let states = found.compactMap { $0.value as? any StateEncodable }
       guard let first = states.first, !(first is UInt64) else { continue }
       typeCount += 1
-      for field in StoredField.all(of: type(of: first), isTakenApart: Self.isTakenApart) {
+      for field in StoredField.all(of: type(of: first), isFlattened: Self.isFlattened) {
         let name = "\(typeName(type(of: first))).\(field.name)"
         if let exception = exceptions.keys.first(where: { name == $0 || name.hasPrefix($0 + ".") }) {
           met.insert(exception)
@@ -100,7 +100,7 @@ struct StateEncodingTests {
   }
 
   /// Whether a type is one of our structs that has no encoding of its own, so that its fields are mutated individually.
-  private static func isTakenApart(_ type: Any.Type) -> Bool {
+  private static func isFlattened(_ type: Any.Type) -> Bool {
     String(reflecting: type).hasPrefix("Raft") && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
       && !NotEncoded.wholes.contains { typeName(type).hasPrefix($0) }
   }

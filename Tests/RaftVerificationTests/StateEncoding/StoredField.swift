@@ -14,13 +14,13 @@ struct StoredField {
   var offset: Int
   var type: Any.Type
 
-  /// Returns the fields of a type, flattening the nested structs for which `isTakenApart` returns true.
-  static func all(of type: Any.Type, isTakenApart: (Any.Type) -> Bool) -> [StoredField] {
+  /// Returns the fields of a type, flattening the nested structs for which `isFlattened` returns true.
+  static func all(of type: Any.Type, isFlattened: (Any.Type) -> Bool) -> [StoredField] {
     var fields: [StoredField] = []
     _ = _forEachField(of: type, options: _EachFieldOptions(rawValue: type is AnyClass ? 1 : 0)) { name, offset, type, kind in
       let field = StoredField(name: fieldName(String(cString: name)), offset: offset, type: type)
-      if kind == .struct && isTakenApart(type) {
-        fields += all(of: type, isTakenApart: isTakenApart).map {
+      if kind == .struct && isFlattened(type) {
+        fields += all(of: type, isFlattened: isFlattened).map {
           StoredField(name: "\(field.name).\($0.name)", offset: offset + $0.offset, type: $0.type)
         }
       } else {

@@ -27,7 +27,7 @@ import Testing
 
   /// Returns the fields that never affect the fingerprint, whichever sample value they are set to.
   private func unnoticed(by explorer: Explorer) throws -> Set<String> {
-    let (states, fingerprint) = try #require(explorer.samples(wayCount: 60))
+    let (states, fingerprint) = try #require(explorer.samples(walkCount: 60))
     let samples = stride(from: 0, to: states.count, by: 17).map { states[$0] }
     let fields = StoredField.all(of: SystemState.self) { _ in false }.filter { field in
       var values = samples.map { state in

@@ -116,10 +116,10 @@ import Testing
       ("isolate 3;propose 1 x;settle;drop all;compact 1;heal", ["snapshot responses"]), ("joint add 4 add 5", ["joint changes"]),
       ("add 2", ["changes that leave the members as they are"]),
     ])
-  func undescribed(commands: String, expected: [String]) throws {
+  func unmodeledFeatures(commands: String, expected: [String]) throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))
     for line in "campaign 1;settle;\(commands);settle".split(separator: ";") { try run.perform(line: String(line)) }
-    #expect(StateTrace.undescribed(in: run) == expected)
+    #expect(StateTrace.unmodeledFeatures(in: run) == expected)
   }
 
   @Test("Unsupported settings are rejected or reported")
@@ -134,7 +134,7 @@ import Testing
     settings.hasSlowDisks = false
     settings.preVote = true
     settings.checkQuorum = true
-    #expect(StateTrace.undescribed(in: Run(settings: settings)) == ["prevote", "checkquorum"])
+    #expect(StateTrace.unmodeledFeatures(in: Run(settings: settings)) == ["prevote", "checkquorum"])
     #expect(StateTrace.isTrace(try StateTrace.text(of: Run(settings: settings))))
   }
 

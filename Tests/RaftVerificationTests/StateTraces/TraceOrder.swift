@@ -36,7 +36,7 @@ struct TraceOrder {
     if event.name == "InitState" { return start(event) }
     guard let node = nodes[event.nid] else { return expect(false, event, "InitState comes first") }
     lookAtState(event, node)
-    lookAtMessage(event)
+    checkMessage(event)
     nodes[event.nid]?.last = event
     if event.name == "Ready" { nodes[event.nid]?.durable = event }
     if event.name == "BecomeFollower" { nodes[event.nid]?.isStarting = false }
@@ -95,7 +95,7 @@ struct TraceOrder {
   }
 
   /// A message can only be received after it was sent and then released in a `Ready`.
-  private mutating func lookAtMessage(_ event: TracedEvent) {
+  private mutating func checkMessage(_ event: TracedEvent) {
     if event.name == "Ready" {
       for message in pending[event.nid] ?? [] { network[message, default: 0] += 1 }
       pending[event.nid] = nil

@@ -4,7 +4,7 @@ import TerminalUI
 /// Shows the cluster's current state. The pane handles clicks but can't be focused.
 struct ClusterPane: Component, Hashable {
   static let place: String = "the cluster"
-  static let sees: RenderContext.Aspects = [.node, .travel]
+  static let observedAspects: RenderContext.Aspects = [.node, .travel]
   static let allKeyHints: [KeyHintSpec] = []
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }

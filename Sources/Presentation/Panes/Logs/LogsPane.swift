@@ -7,8 +7,8 @@ import TerminalUI
 /// Shows each node's log. This pane is visible in every layout.
 struct LogsPane: Component, Hashable {
   static let place: String = "the logs"
-  static let sees: RenderContext.Aspects = .node
-  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
+  static let observedAspects: RenderContext.Aspects = .node
+  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).listedInKeyTable]
 
   /// The last index that is shown, or nil to follow the end of the logs.
   private var lastShown: LogIndex?

@@ -18,7 +18,7 @@ struct MessagesPane: Component, Hashable {
     KeyHintSpec(.changeLook, label: "unfold all"), KeyHintSpec(.zoomOut, .zoomIn, label: "zoom", place: .help),
   ]
   static let allKeyHints: [KeyHintSpec] =
-    (messageKeyHints + viewKeyHints).map(\.asInTable) + [
+    (messageKeyHints + viewKeyHints).map(\.listedInKeyTable) + [
       KeyHintSpec(.olderIndexes, .newerIndexes, label: "Go back or forward by a page.", place: .help)
     ]
   private static let delayStepMicroseconds: UInt64 = 10_000

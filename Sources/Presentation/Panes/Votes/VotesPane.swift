@@ -4,8 +4,8 @@ import TerminalUI
 /// Shows the vote tallies: undecided ones first, then the most recently decided.
 struct VotesPane: Component, Hashable {
   static let place: String = "the votes"
-  static let sees: RenderContext.Aspects = []
-  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.whyNot, label: "what is missing").asInTable]
+  static let observedAspects: RenderContext.Aspects = []
+  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.whyNot, label: "what is missing").listedInKeyTable]
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
 

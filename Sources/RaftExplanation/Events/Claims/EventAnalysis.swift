@@ -16,10 +16,10 @@ struct EventAnalysis {
     var prefix: [Fact] = []
     for (position, fact) in record.facts.enumerated() {
       switch fact {
-      case .was, .leaderReaches:
+      case .was, .leaderLastIndex:
         prefix.append(fact)
         continue
-      case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
+      case .committedConflictingValue, .decision(_, .classicProposed(nil, .noLeader)): break
       // Don't report a queued write that contains only the commit index, because no message has to wait for it.
       case .writeWaits(_, let write, _) where !write.isReliedOn: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
@@ -74,7 +74,7 @@ struct EventAnalysis {
       let isChanged: Bool = record.facts.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
       return !isChanged && context.summary(of: node)?.last ?? 0 >= last ? [.alreadyHad(node: node, last: last)] : []
     case .decision(let node, .committedClassic(let from, let to, _)):
-      for case .committedOtherwise(node, _, _) in record.facts { return [] }
+      for case .committedConflictingValue(node, _, _) in record.facts { return [] }
       let isFast: Bool = from < to && (from + 1...to).allSatisfy { run.cluster.commits[$0]?.track == .fast }
       return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
     case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)

@@ -29,7 +29,7 @@ extension Transition {
     case .linksCut(let links): return links.allSatisfy { !old.isCut($0) && new.isCut($0) }
     case .linksHealed(let links): return links.allSatisfy { old.isCut($0) && !new.isCut($0) }
     case .kindBlocked(let links, let kind, let isOn): return links.allSatisfy { after.faults.contains(.blocked($0, kind)) == isOn }
-    case .everythingPasses: return !old.blocked.isEmpty && new.blocked.isEmpty
+    case .allKindsUnblocked: return !old.blocked.isEmpty && new.blocked.isEmpty
     case .lossSet(let links, let percent): return links.allSatisfy { new.lossPercent(on: $0) == percent }
     case .latencySet(let links, let time): return links.allSatisfy { new.ownLatencyMicroseconds(on: $0) ?? 0 == time }
     case .linksRestored: return old.isImpaired && !new.isImpaired
@@ -37,7 +37,7 @@ extension Transition {
     case .clockRan(let node, let ticks): return before.node(node).map { abs(100 * ticks - $0.clockPercent) < 100 } == true
     case .configured(let node, let setting, let isUp): return state(node) { $1.ownSettings.contains(setting) && $1.isAlive == isUp }
     case .diskStalled(let node, let isStalled): return after.node(node)?.isDiskStalled == isStalled
-    case .diskKept(let node, let isLying): return input == (isLying ? .lyingDisk(node) : .copyDisk(node))
+    case .diskCopySaved(let node, let isLying): return input == (isLying ? .lyingDisk(node) : .copyDisk(node))
     case .diskReplaced(let node): return state(node) { $0.lastLogIndex == $1.lastLogIndex } && before.diskFaults == after.diskFaults
     case .diskFailed(let fault): return after.diskFaults.last == fault && after.node(fault.node)?.lastLogIndex == fault.last
     case .campaignAsked(let node): return input == .campaign(node)
@@ -69,11 +69,11 @@ extension Transition {
       if case .recorded(let text) = effect { return value == .text(text) }
       if case .stored(let pair) = effect { return value == .put(pair) }
       return true
-    case .committedOtherwise(_, let index, let value): return after.commits[index].map { $0.value != value } == true
+    case .committedConflictingValue(_, let index, let value): return after.commits[index].map { $0.value != value } == true
     case .was(let node, let summary):
       return before.replica(of: node) == nil || was(node) { $0.role == summary.role && $0.term == summary.term }
         || record.facts.contains { if case .decision(node, .roleChanged(summary.role, summary.term, _)) = $0 { true } else { false } }
-    case .leaderReaches(let leader, let last): return after.node(leader)?.lastLogIndex == last
+    case .leaderLastIndex(let leader, let last): return after.node(leader)?.lastLogIndex == last
     case .voteSplit(let split):
       return after.nodes.allSatisfy { after.votes(for: $0.id, in: split.term)?.isOutOfReach != false }
         && split.shares.allSatisfy { share in share.count.agreeing.allSatisfy { after.node($0)?.currentHardState.vote == share.candidate } }
@@ -86,7 +86,7 @@ extension Transition {
         && overrun.missed.map { after.commits[$0.index]?.event == $0.event } != false
     case .readsLost(let node, let reads): return state(node) { $0.reads.count <= reads.count && $1.reads.isEmpty }
     case .readRepeated(let read): return before.pendingRead(read.number).map { $0.index == nil } == true
-    case .passedOn(let node, let leader, _):
+    case .forwarded(let node, let leader, _):
       return ever(node) { $0.leader == leader }
         && sends(node) { $0.to == leader && [.propose, .readIndex, .transferLeader].contains($0.kind) }
     case .confirming(let node, let index):
@@ -184,14 +184,14 @@ extension Transition {
     case .handingOver(let successor), .underWay(let successor): node.transferee == successor
     case .removed: node.role == .leader && node.tracker.progress[node.id] == nil
     case .tailFull(_, _, _, _, let limit): node.config.uncommittedEntriesSizeMax == limit && now(node.id) { $0.role == .leader }
-    case .leads(let term), .followsItself(let term): node.role == .leader && node.term == term
+    case .leads(let term), .cannotForgetSelf(let term): node.role == .leader && node.term == term
     case .learner(let other): node.tracker.config.learners.contains(other)
     case .stranger(let other), .successorUnknown(let other): node.tracker.progress[other] == nil
     case .promotionUnapplied(let leader): Claim.voterElsewhere(node: node.id, viewer: leader).holds(in: after)
     case .installing: after.node(node.id)?.waitingWrites.contains { $0.snapshot != nil } == true
     case .alreadyCampaigning: (node.role == .candidate || node.role == .preCandidate) && sent.isEmpty
     case .unappliedChange(_, let commit): after.pendingChange(at: node.id).map { $0.entry.index <= commit } == true
-    case .forgetsNobody: node.leader == noNode
+    case .noLeaderToForget: node.leader == noNode
     case .leaseHolds: after.settings.readsByLease
     case .snapshotCurrent(let index):
       after.node(node.id).map { $0.disk.snapshot().index == index && $0.application.appliedIndex <= index } == true

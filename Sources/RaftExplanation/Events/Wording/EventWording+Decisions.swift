@@ -212,7 +212,7 @@ extension EventWording {
     // Find where the leader's log ends. Entries beyond that point don't conflict themselves, and are discarded only because they follow a
     // conflict. If the sender no longer leads, use the last entry in its message.
     var end: LogIndex = message?.entries.last?.index ?? .max
-    for case .leaderReaches(_, let last) in claims.facts where claims.details.isEmpty { end = last }
+    for case .leaderLastIndex(_, let last) in claims.facts where claims.details.isEmpty { end = last }
     let replaced: [LogIndex] = positions.map(\.index).filter { $0 <= end }
     let who: String = "\(nodeName(leader)), \(leaderTitle)"
     let place: String = replaced.count == positions.count ? "there" : "at \(indexRange(replaced.first ?? 0, replaced.last ?? 0))"
@@ -231,7 +231,7 @@ extension EventWording {
   private func committedClassic(_ node: NodeID, _ first: LogIndex, _ last: LogIndex, _ count: QuorumCount) -> Line {
     let values: String = valuesAt(
       stride(from: first, through: last, by: 1).map { index in
-        for case .committedOtherwise(node, index, let value) in facts { return (index, value.phrase) }
+        for case .committedConflictingValue(node, index, let value) in facts { return (index, value.phrase) }
         return (index, explainer.committedValue(at: index))
       })
     let holders: String = count.words(joinedBy: ", and ") { half, voter in

@@ -39,7 +39,7 @@ extension EventWording {
     case .impossible(let reason): return line(nil, "nothing happens: \(reason)", .refused, reason.contains(" its log") ? .r12 : nil)
     case .denied(let node, let reason): return rejected(node, reason)
     case .unneeded(let node, let reason): return ignored(node, reason)
-    case .passedOn(let node, let leader, let request):
+    case .forwarded(let node, let leader, let request):
       let (text, task): (String, String) =
         switch request {
         case .proposal: ("forwards the proposal to its leader, \(nodeName(leader))", "append to the log")
@@ -69,7 +69,7 @@ extension EventWording {
     case .linksHealed(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
     case .kindBlocked(let links, let kind, true): return network("\(kind) is blocked on \(names(links))")
     case .kindBlocked(let links, let kind, false): return network("\(kind) is unblocked on \(names(links))", .heal)
-    case .everythingPasses: return network("all kinds of message are unblocked", .heal)
+    case .allKindsUnblocked: return network("all kinds of message are unblocked", .heal)
     case .lossSet(let links, 0): return network("messages are no longer lost on \(names(links))", .heal)
     case .lossSet(let links, let percent): return network("\(percent)% of messages are now lost on \(names(links))")
     case .latencySet(let links, 0): return network("latency is back to normal on \(names(links))", .heal)
@@ -110,9 +110,9 @@ extension EventWording {
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
     case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault, .r11)
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
-    case .diskKept(let node, true):
+    case .diskCopySaved(let node, true):
       return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
-    case .diskKept(let node, false): return host(node, "has its disk backed up", .neutral)
+    case .diskCopySaved(let node, false): return host(node, "has its disk backed up", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
       return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)
@@ -200,8 +200,8 @@ extension EventWording {
     // MARK: Facts that support another line
 
     case .was(let node, let summary): return line(node, "was \(summary.phrase)")
-    case .leaderReaches(let leader, let last): return line(leader, "has a log that ends at index \(last)")
-    case .committedOtherwise(let node, let index, let value): return line(node, "commits \(value.phrase) at index \(index) instead")
+    case .leaderLastIndex(let leader, let last): return line(leader, "has a log that ends at index \(last)")
+    case .committedConflictingValue(let node, let index, let value): return line(node, "commits \(value.phrase) at index \(index) instead")
     }
   }
 

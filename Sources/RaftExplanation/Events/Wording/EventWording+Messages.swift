@@ -32,7 +32,7 @@ extension EventWording {
     }
     return switch message.kind {
     case .transferLeader: "\(nodeName(item.sender)) forwards the request to make \(from) the leader, because only the leader can do that."
-    case _ where item.passedOnBy != nil:
+    case _ where item.forwardedBy != nil:
       "\(nodeName(item.sender)) is not the leader, so it forwards the request from the client at \(from)."
     case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
     case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."

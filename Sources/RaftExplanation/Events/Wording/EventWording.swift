@@ -69,7 +69,7 @@ struct EventWording {
     case .afterwards(let rule)?: premise = "\(sentence(.afterwards(rule))). So this is not guaranteed: \(line.principle.afterColon)"
     case .diskFault(let fault)? where !line.principle.isEmpty:
       premise =
-        "This would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) But \(fault.deed(in: event))."
+        "This would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) But \(fault.summaryText(in: event))."
     default: premise = line.principle
     }
     return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
@@ -124,7 +124,7 @@ struct EventWording {
     case .blocked(_, _, .closed(let closure)): "the fast track is closed (\(closure.phrase))"
     case .cause(_, let fact, _): cause(fact)
     case .guaranteed: main.principle
-    case .diskFault(let fault): fault.deed(in: event)
+    case .diskFault(let fault): fault.summaryText(in: event)
     case .wouldStepDown(let leader, _): "If the reply arrives, \(nodeName(leader)) learns of the newer term and steps down"
     case .avoidable(.without(let event, _)): "Without event \(event), the same commands cause no violation"
     case .avoidable(.withAllRules(let isComplete, let divergence)):
@@ -161,7 +161,7 @@ struct EventWording {
     let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
     let off: [Rule] = settings.mutants.flatMap(\.switchedOff).compactMap(explainer.cited)
     let rule: Rule? = off.first(where: rules.contains) ?? off.first ?? rules.first
-    let note: String = settings.mutants.first { $0.bears(on: rule) }.map { " (\(explainer.switchedOff($0, rule: rule)))" } ?? ""
+    let note: String = settings.mutants.first { $0.hasEffect(on: rule) }.map { " (\(explainer.switchedOff($0, rule: rule)))" } ?? ""
     let mutants: [String] = settings.mutants.map { mutant in
       let names: Set<String> = Set(mutant.switchedOff.compactMap(explainer.cited).map(\.name))
       let rules: String = settings.fastPath || names.isEmpty ? mutant.rule : names.sorted().joined(separator: ", ")

@@ -14,8 +14,8 @@ extension Run {
     let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, isFast: settings.fastPath, keyLimit: isBrief ? 6 : .max)
     var sections: [InspectorView.Section] = details.rows.filter { $0.id == node }.map(builder.section)
     if let item = cluster.network.messages.first(where: { $0.number == message }) {
-      let flow: FlowItem = FlowItem(
-        item: item, text: text(of: item), status: cluster.network.status(of: item), passage: cluster.network.linkStatus(of: item))
+      let flow: MessageDetails = MessageDetails(
+        item: item, text: text(of: item), status: cluster.network.status(of: item), statusIfReleased: cluster.network.linkStatus(of: item))
       sections.append(builder.section(flow))
     } else if let message,
       let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,
@@ -48,7 +48,7 @@ private struct InspectorViewBuilder {
     if let clock = node.electionClock {
       rows.append(.field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed"))
     }
-    if let reason = node.fastClosure { rows.append(.field("fast track", "closed: \(reason)")) }
+    if let reason = node.fastTrackClosedText { rows.append(.field("fast track", "closed: \(reason)")) }
     rows += node.pendingProposals.map { .field("proposing", "at \($0.index), attempt \($0.attempt)") }
     if let reason = node.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
     if !node.keyValues.isEmpty {
@@ -62,7 +62,7 @@ private struct InspectorViewBuilder {
     return InspectorView.Section(nodeName(node.id), subtitle: "\(role.rawValue), term \(node.term)", rows: rows)
   }
 
-  func section(_ item: FlowItem) -> InspectorView.Section {
+  func section(_ item: MessageDetails) -> InspectorView.Section {
     let message: Message = item.item.message
     var rows: [InspectorView.Row] = [.field("content", item.text)]
     if message.term > 0 { rows.append(.field("term", "\(message.term)")) }

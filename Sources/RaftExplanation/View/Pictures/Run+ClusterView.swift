@@ -79,7 +79,7 @@ extension MembershipView {
     if let pending {
       parts.append("\(pending.tag) is pending at index \(pending.index)")
     } else if isJoint {
-      parts.append(leavesByItself ? "ends automatically" : ":leave ends it")
+      parts.append(autoLeave ? "ends automatically" : ":leave ends it")
     } else if let barrier {
       parts.append("fast track waits for index \(barrier)")
     }

@@ -122,7 +122,7 @@ indirect enum Claim: Hashable, Sendable {
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.
   case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int)
-  case enough(goal: Goal, opening: [Input], way: WhyNot.Way)
+  case enough(goal: Goal, opening: [Input], way: WhyNot.Solution)
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)
   case remedy(goal: Goal, remedy: Remedy)

@@ -54,7 +54,7 @@ struct Wording {
     case .fault(let fault): Self.phrase(fault)
     case .ruleOff(let mutant): (nil, explainer.switchedOff(mutant))
     case .inFlight(let item): (nil, "\(name(item)) is \(item.isHeld ? "held back" : "in flight")")
-    case .undeliverable(let item): (nil, "\(name(item)) \(item.isSwallowed ? "was lost on the link" : "cannot be delivered")")
+    case .undeliverable(let item): (nil, "\(name(item)) \(item.isDroppedByLink ? "was lost on the link" : "cannot be delivered")")
     case .nothingInFlight(let node, let receiver, let quorum):
       (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
     case .replyMissing(let node, let receiver, let quorum):
@@ -387,12 +387,12 @@ extension WhyNot.Step {
   /// The step as an instruction: `deliver MsgFastVote #17 S5>S1`.
   public var text: String {
     if isEverything { return "deliver everything in flight and all that follows from it" }
-    let rest: String = isFollowed ? " and all that follows from it" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
+    let rest: String = includesCascade ? " and all that follows from it" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
     guard let message, let kind else {
       let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
       let what: String = write.map { "write \($0.phrase)" } ?? "finish \(counted(writeCount, "write"))"
       return "let \(nodeName(link.from)) \(what) (\(persist))"
-        + (rest.isEmpty ? "" : isFollowed ? " and deliver all that follows" : " and deliver its reply")
+        + (rest.isEmpty ? "" : includesCascade ? " and deliver all that follows" : " and deliver its reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
     let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") \(link)"

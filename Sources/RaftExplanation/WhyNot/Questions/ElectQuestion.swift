@@ -20,7 +20,7 @@ struct ElectQuestion: Question {
     }
     if replica.role == .follower && !cluster.isVoter(id, at: id) { return nonVoter(findings) }
     if replica.role == .follower, addTransfer(to: &findings) { return findings }
-    let opening: Script = opening
+    let opening: RecordingCluster = opening
     if opening.state.running(id)?.role == .follower {
       findings.summary += facts(replica.campaignRejectionReason().map { .cannotCampaign(node: id, denial: $0) })
       findings.rule = replica.campaignRejectionReason() == .installing ? .snapshots : .oneChange
@@ -74,8 +74,8 @@ struct ElectQuestion: Question {
 
   /// The inputs that make the node a candidate and get its vote requests sent. With a slow disk, the requests are sent only after its own
   /// vote is persisted (rule R18).
-  private var opening: Script {
-    var script: Script = Script(cluster)
+  private var opening: RecordingCluster {
+    var script: RecordingCluster = RecordingCluster(cluster)
     if cluster.running(id)?.role == .follower {
       let request: InFlightMessage? = timeoutNow.flatMap { cluster.network.linkStatus(of: $0) == .inFlight ? $0 : nil }
       let start: Input = request.map { .deliver($0.number) } ?? .campaign(id)
@@ -90,7 +90,7 @@ struct ElectQuestion: Question {
   /// Adds a prediction of the election's result if messages are delivered in order and the user does nothing else.
   private func addPrediction(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
-    let script: Script = isRunning ? Script(cluster) : opening
+    let script: RecordingCluster = isRunning ? RecordingCluster(cluster) : opening
     func afterOpening(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
     findings.summary += facts(
       .notCampaigning(node: id), .campaigning(nodes: [id], isPreVote: false), .campaigning(nodes: [id], isPreVote: true),
@@ -126,7 +126,7 @@ struct ElectQuestion: Question {
   /// that it campaigns now.
   func addBallots(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
-    let script: Script = opening
+    let script: RecordingCluster = opening
     let state: Cluster = isRunning ? cluster : script.state
     func afterOpening(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
     findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id).filter { $0 != .pausedApplication(id) }), to: id)
@@ -263,8 +263,8 @@ extension ElectQuestion {
   }
 
   /// Returns the inputs that carry out the approach, or nil if it does not apply to the current state.
-  private func script(for approach: Approach) -> Script? {
-    var script: Script = Script(cluster)
+  private func script(for approach: Approach) -> RecordingCluster? {
+    var script: RecordingCluster = RecordingCluster(cluster)
     if approach.isTransfer {
       guard let leader = cluster.actingLeader, leader != id, cluster.replica(of: leader)?.transferee != id else { return nil }
       for item in cluster.network.messages where approach.releasesHeld && item.isHeld && item.link.joins(leader, id) {
@@ -312,7 +312,7 @@ extension ElectQuestion {
   private func ballotSteps(in state: Cluster) -> [WhyNot.Step] {
     CandidateSteps(
       cluster: state, receiver: id, direct: Quorum.votes.replies, answered: Quorum.votes.requests,
-      isFollowed: state.running(id)?.role == .preCandidate
+      includesCascade: state.running(id)?.role == .preCandidate
     ).steps { next in
       guard let replica = next.replica(of: id) else { return [] }
       let votes: [UInt64] = replica.tracker.voterNodes.map { voter in replica.campaignVote(of: voter).map { $0 ? 2 : 1 } ?? 0 }

@@ -13,7 +13,7 @@ struct CandidateSteps {
   var answered: [MessageKind] = []
   /// Whether each step also delivers all the messages that it triggers, recursively. A pre-vote needs this, because it only starts an
   /// election.
-  var isFollowed: Bool = false
+  var includesCascade: Bool = false
 
   /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
@@ -72,7 +72,7 @@ struct CandidateSteps {
   private func step(_ item: InFlightMessage) -> WhyNot.Step? {
     let isDirect: Bool = item.message.to == receiver
     guard cluster.network.linkStatus(of: item) == .inFlight, (isDirect ? direct : answered).contains(item.message.kind) else { return nil }
-    if isFollowed || isDirect { return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, isFollowed: isFollowed) }
+    if includesCascade || isDirect { return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, includesCascade: includesCascade) }
     if cluster.network.isCut(Link(from: item.message.to, to: receiver)) { return nil }
     return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
   }
@@ -88,12 +88,12 @@ struct CandidateSteps {
     }
     let writes: [WhyNot.Step] = cluster.nodes.filter { $0.isWriting && sources.contains($0.id) }.map { node in
       WhyNot.Step(
-        link: Link(from: node.id, to: node.id), writeCount: node.waitingWrites.count, isFollowed: true,
+        link: Link(from: node.id, to: node.id), writeCount: node.waitingWrites.count, includesCascade: true,
         write: node.waitingWrites.count == 1 ? node.news(inWrite: 0) : nil)
     }
     return writes
       + cluster.network.messages.filter { cluster.network.linkStatus(of: $0) == .inFlight && sources.contains($0.message.to) }.map {
-        WhyNot.Step(message: $0.number, kind: $0.message.kind, link: $0.link, isFollowed: true)
+        WhyNot.Step(message: $0.number, kind: $0.message.kind, link: $0.link, includesCascade: true)
       }
   }
 }
@@ -123,7 +123,7 @@ extension WhyNot.Step {
   func producesReply(from node: NodeID, to receiver: NodeID) -> Bool {
     if isEverything { return false }
     if message == nil { return link.from == node }
-    if isFollowed { return link.joins(node, receiver) }
+    if includesCascade { return link.joins(node, receiver) }
     return link.to == receiver ? link.from == node : answerTo == receiver && link.to == node
   }
 

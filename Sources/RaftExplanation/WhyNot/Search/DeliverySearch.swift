@@ -28,7 +28,7 @@ struct DeliverySearch {
   mutating func run() -> [[WhyNot.Step]] {
     isComplete = !start.isTooBusyToSearch
     guard isComplete else { return [] }
-    let budget: Int = steps.first?.isFollowed == true ? Self.ballotEventCountMax : Self.deliveryCountMax
+    let budget: Int = steps.first?.includesCascade == true ? Self.ballotEventCountMax : Self.deliveryCountMax
     var plain: MinimalSets = MinimalSets(from: start, steps: steps, costMax: budget, goal: goal.isReached)
     let found: [[WhyNot.Step]] = steps.isEmpty ? [] : plain.find(sizes: 1...steps.count)
     isComplete = !plain.hasGivenUp
@@ -93,7 +93,7 @@ extension StepTarget {
     func triggered(in state: Cluster) -> [InFlightMessage] {
       state.network.messages.filter { $0.sentByEvent >= first && state.network.status(of: $0) == .inFlight }
     }
-    for _ in 0..<(step.isFollowed ? DeliverySearch.cascadeEventCountMax : 0) {
+    for _ in 0..<(step.includesCascade ? DeliverySearch.cascadeEventCountMax : 0) {
       guard let next = triggered(in: state).first else { break }
       deliver(next.number, to: next.message.to)
     }
@@ -136,7 +136,7 @@ extension Cluster: StepTarget {
 }
 
 /// Records the inputs that it applies to a cluster.
-struct Script: StepTarget {
+struct RecordingCluster: StepTarget {
   private(set) var state: Cluster
   private(set) var inputs: [Input] = []
 
@@ -154,11 +154,11 @@ extension Run: StepTarget {
   mutating func take(_ input: Input) { apply(input) }
 
   /// Applies the steps of a "why not" solution. Each delivery and each write becomes an event.
-  public mutating func carryOut(_ way: WhyNot.Way) {
+  public mutating func applySteps(_ way: WhyNot.Solution) {
     for step in way.steps { complete(step) }
   }
 
   /// Applies one step of a "why not" solution. Returns false if the step is not possible.
   @discardableResult
-  public mutating func carryOut(_ step: WhyNot.Step) -> Bool { complete(step) }
+  public mutating func applySteps(_ step: WhyNot.Step) -> Bool { complete(step) }
 }

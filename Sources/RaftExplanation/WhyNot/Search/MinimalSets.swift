@@ -34,7 +34,7 @@ struct MinimalSets {
       if hasGivenUp { return }
       var next = state
       let isPossible = next.complete(steps[position])
-      cost += steps[position].isFollowed ? max(1, next.eventCount - state.eventCount) : 1
+      cost += steps[position].includesCascade ? max(1, next.eventCount - state.eventCount) : 1
       guard isPossible else { continue }
       if set.count < size {
         extend(set, next, size: size)
@@ -47,7 +47,7 @@ struct MinimalSets {
   /// Returns the positions of the steps that may extend the set. Steps are normally tried in delivery order. A pair of steps that also
   /// deliver the messages that they trigger is tried in both orders, because the later message may have to depose a leader first.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
-    if size == 2 && steps[0].isFollowed { return steps.indices.filter { !chosen.contains($0) } }
+    if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))
     return first <= last ? Array(first...last) : []
   }

@@ -4,7 +4,7 @@ import RaftSimulation
 /// The result of searching for ways to reach a goal on copies of the cluster.
 struct SearchResult {
   var opening: [Input] = []
-  var ways: [WhyNot.Way] = []
+  var ways: [WhyNot.Solution] = []
   var wait: WhyNot.Wait?
   var remedy: Remedy?
   var isComplete: Bool = true
@@ -38,14 +38,14 @@ extension Goal {
     let start: Cluster = cluster.applying(opening)
     var search: DeliverySearch = DeliverySearch(start: start, steps: candidates(start), goal: self, isBroad: isBroad)
     let sets: [[WhyNot.Step]] = isReached(in: start) ? [[]] : search.run()
-    let ways: [WhyNot.Way] = sets.compactMap { steps in
+    let ways: [WhyNot.Solution] = sets.compactMap { steps in
       var end: Cluster = start
       var steps: [WhyNot.Step] = steps
       for position in steps.indices {
         end.complete(steps[position])
         steps[position].isSent = steps[position].message ?? 0 <= cluster.network.sentCount
       }
-      return outcome(from: cluster, to: end).map { WhyNot.Way(steps: steps, result: $0) }
+      return outcome(from: cluster, to: end).map { WhyNot.Solution(steps: steps, result: $0) }
     }
     return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryInsufficient: search.isDeliveryInsufficient)
   }

@@ -2,14 +2,14 @@ import Raft
 import RaftSimulation
 
 /// A message in flight, prepared for display.
-public struct FlowItem: Hashable, Sendable {
+public struct MessageDetails: Hashable, Sendable {
   public var item: InFlightMessage
   /// A summary of the message's contents.
   public var text: String
   /// Whether the message can be delivered.
   public var status: MessageStatus
   /// The status that the message would have if the user weren't holding it back.
-  public var passage: MessageStatus
+  public var statusIfReleased: MessageStatus
 
   public var number: MessageNumber { item.number }
   public var from: NodeID { item.sender }
@@ -24,7 +24,7 @@ public struct FlowItem: Hashable, Sendable {
   public var statusText: String? { text(of: status) }
 
   /// Like ``statusText``, but ignoring whether the message is held.
-  public var obstacleText: String? { text(of: passage) }
+  public var obstacleText: String? { text(of: statusIfReleased) }
 
   private func text(of status: MessageStatus) -> String? {
     switch status {

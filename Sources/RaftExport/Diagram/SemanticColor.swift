@@ -1,7 +1,7 @@
 import ClusterView
 
 /// A semantic colour. The raw value is its name in the built-in themes and in the pages' style sheet.
-public enum Ink: String, Hashable, Sendable, CaseIterable {
+public enum SemanticColor: String, Hashable, Sendable, CaseIterable {
   case text, quiet, frame, leader, conflict, election, committed, rival
   case selfApproved = "self"
 
@@ -27,7 +27,7 @@ public enum Ink: String, Hashable, Sendable, CaseIterable {
 }
 
 extension MessageView.Content {
-  var ink: Ink { Ink(purpose, isRival: isRival) }
+  var ink: SemanticColor { SemanticColor(purpose, isRival: isRival) }
 
   /// The message's summary followed by its detail, such as `append x, index 2`.
   var fullText: String { detail.isEmpty ? summary : "\(summary), \(detail)" }
@@ -35,7 +35,7 @@ extension MessageView.Content {
 
 extension SequenceNote.Kind {
   /// The symbol and colour for this kind of note. The symbols match those in the terminal's sequence diagram.
-  var look: (mark: String, ink: Ink) {
+  var look: (mark: String, ink: SemanticColor) {
     switch self {
     case .request: ("+", .text)
     case .timeout: ("!", .election)

@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 
 /// A kind of check that can catch a mutant.
-enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
+enum MutantCheck: String, CaseIterable, ExpressibleByArgument {
   case scenarios, soak, search, tests
 
   /// Runs this check on a mutant. Returns a short description of the failure, or nil if the mutant survives.

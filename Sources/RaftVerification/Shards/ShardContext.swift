@@ -1,5 +1,5 @@
 /// Identifies one shard of a search and the files that it shares with the other shards.
-public struct ShardPlace: Sendable {
+public struct ShardContext: Sendable {
   let shard: Shard
   let files: any SearchFiles
   let title: String
@@ -19,7 +19,7 @@ public struct ShardPlace: Sendable {
 }
 
 /// The names of a shard's files. Each name includes the search depth and the number of the batch of states (`piece`).
-extension ShardPlace {
+extension ShardContext {
   func statesName(_ depth: Int, _ piece: Int) -> String { "states-\(shard.number).\(depth).\(piece)" }
   func hashesName(_ depth: Int, _ piece: Int) -> String { "hashes-\(shard.number).\(depth).\(piece)" }
   static func foundName(by finder: Int, for owner: Int, _ depth: Int, _ piece: Int) -> String {
