@@ -43,7 +43,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: file) }
     let wrong = try fastraft("lesson", "--check", file.path)
     #expect(wrong.status == 1)
-    #expect(wrong.errors == "fastraft: \(file.path):7: the text says \"S2\", but it is \"S1\"\n")
+    #expect(wrong.errors == "fastraft: \(file.path):7: the text says \"S2\", but the run gives \"S1\"\n")
     #expect(try fastraft("lesson", "nowhere").status == 2)
   }
 

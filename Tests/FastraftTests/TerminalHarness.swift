@@ -141,7 +141,9 @@ extension TerminalHarness {
     }
     let flags = ["alternate_on", "cursor_flag", "mouse_any_flag", "keypad_flag", "keypad_cursor_flag"]
     let values = try tmux("display-message", "-p", flags.map { "#{\($0)}" }.joined(separator: " ")).split { $0 == " " || $0 == "\n" }
-    for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") { unrestoredState.append("\(flag) \(value)") }
+    for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") {
+      unrestoredState.append("\(flag) \(value)")
+    }
     let screen = try tmux("capture-pane", "-p", "-e", "-S", "-")
     if !screen.contains("before-the-program") { unrestoredState.append("earlier screen contents") }
     if !screen.split(separator: "\n").contains(mark[...]) { unrestoredState.append("attributes") }

@@ -43,7 +43,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "starts writing ‘a’ at index 2",
-      present: ["crashes before it has written"], absent: ["survive"]),
+      present: ["crashes before the write completes"], absent: ["survive"]),
     // Why a proposal takes the classic track.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "forwards the proposal",
@@ -64,7 +64,7 @@ import Testing
       line: "discards ‘b’ from slot 2", present: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
-      line: "S3's disk had not written", present: ["its fast vote for ‘x’ at 2 is lost"], absent: ["ends at 1 now"]),
+      line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at 2 is lost"], absent: ["ends at 1 now"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",

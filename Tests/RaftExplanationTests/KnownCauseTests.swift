@@ -31,7 +31,9 @@ import Testing
     Case(
       lines: "campaign 1\nsettle\ntransfer 2\nadd 4", line: "now uses a configuration with voters S1, S2 and S3",
       paragraph: "S4 is new, so it starts with the cluster's initial configuration"),
-    Case(lines: "campaign 1\nsettle\nadd 4\nsettle", line: "now uses a configuration with voters S1, S2, S3 and S4", paragraph: "has applied the change"),
+    Case(
+      lines: "campaign 1\nsettle\nadd 4\nsettle", line: "now uses a configuration with voters S1, S2, S3 and S4",
+      paragraph: "has applied the change"),
     Case(
       lines:
         "campaign 1\nsettle\nisolate 3\npropose 1 a\nsettle\ndrop all\ncompact 1\nheal\nplay until messages 1 MsgSnap\ndrop 1>3 MsgSnap",

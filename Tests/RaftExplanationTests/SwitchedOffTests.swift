@@ -25,8 +25,8 @@ import Testing
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: a node grants "
-          + "one vote per term"
+        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: a node votes "
+          + "once per term"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",

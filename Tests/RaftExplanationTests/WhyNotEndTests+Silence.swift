@@ -6,7 +6,9 @@ extension WhyNotEndTests {
   private static let filters = [
     Case(
       lines: "campaign 1; settle; crash 1; cut 3>2 MsgVoteResp; campaign 2; deliver all", subject: .elect(2), isPossible: false,
-      present: ["MsgVoteResp #15 S3>S2 (vote granted) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"],
+      present: [
+        "MsgVoteResp #15 S3>S2 (vote granted) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"
+      ],
       absent: [") is in flight"]),
     Case(
       lines: "campaign 1; settle; crash 1; loss 3>2 100; campaign 2; deliver all", subject: .elect(2), isPossible: false,

@@ -55,7 +55,9 @@ import Testing
       "nodes=3 classic slow-disks",
       "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
       .commit(index: 2, content: nil))
-    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (an acknowledgement of index 2) is in flight") == true, "\(text(commit))")
+    #expect(
+      commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (an acknowledgement of index 2) is in flight") == true,
+      "\(text(commit))")
   }
 
   @Test("A node whose disk lost acknowledged entries is reported as lacking them", arguments: ["wipe", "rollback"])
