@@ -103,6 +103,19 @@ import Testing
     #expect(SoakSeed(seed: seed, eventCount: 300, options: FastTrackOptions(votesByContentID: true)).failure == nil)
   }
 
+  @Test(
+    "A search catches the mutants of rule E3",
+    arguments: [
+      ("rejectionOverstatesCommit", "report a commit, although nothing is committed at index 2"),
+      ("compactedRejectionMovesProposal", "of 2x retry at another index, although 2x is committed at index 2"),
+    ])
+  func rejectionSearch(name: String, explanation: String) throws {
+    var explorer = Explorer(bounds: ExplorationBounds(userIndexMax: 2, indexMax: 4), mutants: [try #require(Mutant.named(name))])
+    explorer.explore(states: 20_000)
+    let violation = try #require(explorer.report.counterexample?.violation)
+    #expect(violation.property == .trueRejection && violation.explanation.hasSuffix(explanation), "\(violation)")
+  }
+
   @Test("Differential trials catch the mutants of rule E3", arguments: ["rejectionOverstatesCommit", "compactedRejectionMovesProposal"])
   func rejectionMutants(name: String) throws {
     let mutant = try #require(Mutant.named(name))

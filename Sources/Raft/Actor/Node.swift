@@ -49,7 +49,9 @@ public actor Node<Store: Storage> {
   private let defaultExecutorActor = DefaultExecutorActor()
 
   /// The executor that the node was started with, or its own default executor.
-  public nonisolated var unownedExecutor: UnownedSerialExecutor { executor?.asUnownedSerialExecutor() ?? defaultExecutorActor.unownedExecutor }
+  public nonisolated var unownedExecutor: UnownedSerialExecutor {
+    executor?.asUnownedSerialExecutor() ?? defaultExecutorActor.unownedExecutor
+  }
 
   private init(raw: RawNode<Store>, config: Config, executor: (any SerialExecutor)?) {
     self.raw = raw

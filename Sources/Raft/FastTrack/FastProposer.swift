@@ -81,7 +81,7 @@ package struct FastProposer: Hashable, Sendable {
 
 extension FastProposer {
   /// Starts tracking a proposal that targets `entry.index`.
-  mutating func add(_ entry: Entry) {
+  package mutating func add(_ entry: Entry) {
     inFlight.append(Pending(entry: entry))
     inFlight[inFlight.count - 1].foreignEntryCountBefore = contention.foreignEntryCount
     firstIndex = min(firstIndex, entry.index)

@@ -21,12 +21,6 @@ package struct ReadOnlyRequests: Hashable, Sendable {
   private var number: UInt64 = 0
   private var acknowledgements: [Acknowledgement] = []
 
-  /// All the state that affects when reads are released, flattened into numbers so that two states can be compared.
-  package var marks: [UInt64] {
-    pending.flatMap { [$0.number, $0.index, $0.request.from.value] } + [.max]
-      + acknowledgements.sorted { $0.node < $1.node }.flatMap { [$0.node.value, $0.number] }
-  }
-
   /// Adds a read request with the given read index.
   mutating func add(_ request: Message, index: LogIndex) {
     number += 1

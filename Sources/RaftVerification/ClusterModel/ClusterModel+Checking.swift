@@ -13,6 +13,21 @@ extension ClusterModel {
     if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
     if new.log != old.log { checkLogMatching(column, state) }
+    checkRejections(column, state)
+  }
+
+  /// Checks what proposers would conclude from this node's rejections against the values that are really committed.
+  private mutating func checkRejections(_ column: Int, _ state: SystemState) {
+    for effect in table.rejectionEffects[Int(state.nodes[column])].effects {
+      let content: ContentID = Content.value(effect.value, index: effect.index, nodeCount: bounds.nodeCount)
+      let (proposed, committed): (UInt32, UInt32) = (Content.code(content, nodeCount: bounds.nodeCount), state.committed[effect.index])
+      if committed != 0 && effect.isCommitted == (proposed == committed) { continue }
+      reportViolation(
+        .trueRejection,
+        "a rejection from \(nodeName(NodeID(column + 1))) makes the proposer of \(Content.name(ofCode: proposed)) "
+          + "\(effect.isCommitted ? "report a commit" : "retry at another index"), although "
+          + "\(committed == 0 ? "nothing" : Content.name(ofCode: committed)) is committed at index \(effect.index)")
+    }
   }
 
   func code(_ entry: Entry) -> UInt32 {

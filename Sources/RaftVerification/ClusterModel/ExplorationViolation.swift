@@ -16,6 +16,8 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
     case linearizable
     /// No node halts.
     case noHalt = "no-halt"
+    /// A rejection makes a proposer report a commit, or retry at another index, only if the committed value justifies it (rule E3).
+    case trueRejection = "true-rejection"
   }
 
   /// The violated property.

@@ -14,7 +14,6 @@ extension Mutant {
     case [.incarnationForgotten]: "restarts that lose what clients have proposed"
     case [.memberWithFastPathOff]: "members with different settings"
     case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
-    case [.rejectionOverstatesCommit], [.compactedRejectionMovesProposal]: "proposers that retry"
     case [.mergesAcrossTerms]: "several messages between two Readys"
     default: nil
     }

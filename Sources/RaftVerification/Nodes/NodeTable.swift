@@ -16,6 +16,7 @@ struct NodeTable: Sendable {
   private(set) var summaries: [NodeSummary] = []
   /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
+  private(set) var rejectionEffects: [RejectionEffects] = []
   /// The node fingerprints including node IDs.
   private(set) var exactFingerprints: [Fingerprint] = []
   /// The node fingerprints without node IDs.
@@ -182,6 +183,7 @@ extension NodeTable {
     if granularity == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
+    rejectionEffects.append(RejectionEffects(of: node, nodeCount: nodeCount, broken: broken))
     exactFingerprints.append(exact)
     stateIDs[exact] = id
     return id

@@ -41,7 +41,9 @@ extension ExplorationReport.Counterexample {
   /// Converts the counterexample to a minimized scenario that violates a safety property in the simulation. Returns nil if the simulation
   /// cannot reproduce the schedule.
   public func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
-    for (stopsAppendsEarly, relabelled) in [false, true].flatMap({ stopsAppendsEarly in relabelledSchedules(bounds).map { (stopsAppendsEarly, $0) } }) {
+    for (stopsAppendsEarly, relabelled) in [false, true].flatMap({ stopsAppendsEarly in
+      relabelledSchedules(bounds).map { (stopsAppendsEarly, $0) }
+    }) {
       guard let replay = ScheduleReplay(relabelled, breaking: violation.property, bounds: bounds, mutants: mutants) else { continue }
       var writer = ScenarioWriter(replay: replay, schedule: relabelled, bounds: bounds, mutants: mutants)
       writer.stopsAppendsEarly = stopsAppendsEarly

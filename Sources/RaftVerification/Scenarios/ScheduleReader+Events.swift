@@ -14,7 +14,8 @@ extension ScheduleReader {
     case .compact(let id, _): if id <= NodeID(bounds.nodeCount) { try take(.compact(id)) }
     case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .mend, .heal, .tick, .campaign, .read: break
     default:
-      throw failure("a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
+      throw failure(
+        "a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
     }
     try readElections(before, after)
     try readDecisions(before, after)

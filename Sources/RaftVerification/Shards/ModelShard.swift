@@ -111,7 +111,9 @@ extension ModelShard {
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, checkpoint.levels[depth].piecesDone)
     var states = FrontierFile(try ShardFile(place.statesName(depth, piece), at: place))
-    var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardContext.foundName(by: place.shard.number, for: $0, depth, piece))) }
+    var found = (1...place.shard.count).map {
+      FrontierFile(ShardFile(ShardContext.foundName(by: place.shard.number, for: $0, depth, piece)))
+    }
     // Most duplicate states are found close together, so a small cache of recent hashes avoids writing them twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while checkpoint.breaking.isEmpty, try states.advance() {

@@ -1,0 +1,61 @@
+import Raft
+
+/// What proposers would conclude if a node rejected their retransmitted proposals now (rule E3).
+///
+/// A search has no proposer nodes. Instead, each node state is probed: a copy of the node rejects a proposal for each value and index, and a
+/// new node that has this proposal in flight receives the rejection. Both run the real core. A true conclusion stays true, because committed
+/// values never change, so checking it when the rejection is sent covers every delay of that message.
+struct RejectionEffects: Sendable {
+  struct Effect: Sendable {
+    let index: Int
+    let value: Int
+    /// True if the proposer reports a commit at the index, and false if it gives up the index in order to retry at another one.
+    let isCommitted: Bool
+  }
+
+  /// The most values that a search proposes at one index.
+  private static let valueCount: Int = 3
+
+  private(set) var effects: [Effect] = []
+
+  init(of node: NodeState, nodeCount: Int, broken: BrokenRules) {
+    let replica: Replica = node.raft.replica
+    guard replica.config.enableFastPath, replica.config.avoidsStalls, replica.haltReason == nil else { return }
+    // Index 1 holds the first leader's no-op, so nothing is proposed there.
+    for index in stride(from: 2, through: min(Int(replica.log.lastIndex), ExplorationBounds.numberMax), by: 1) {
+      for value in 0..<Self.valueCount {
+        let entry: Entry = Entry(
+          index: LogIndex(index), content: Content.value(value, index: index, nodeCount: nodeCount), data: Content.data(value, index))
+        guard let rejection: Message = Self.rejection(of: entry, by: node.raft),
+          let isCommitted: Bool = Self.conclusion(from: rejection, about: entry, config: replica.config, broken: broken)
+        else { continue }
+        effects.append(Effect(index: index, value: value, isCommitted: isCommitted))
+      }
+    }
+  }
+
+  private static func rejection(of entry: Entry, by node: RawNode<MemoryStorage>) -> Message? {
+    var node: RawNode<MemoryStorage> = node
+    var proposal: Message = Message(
+      kind: .fastProposal, to: node.replica.id, from: entry.content.node, index: entry.index, entries: [entry], fastPath: true)
+    proposal.acceptsVotesByID = node.replica.config.votesByContentID
+    try? node.step(proposal)
+    return node.ready().messages.flatMap { [$0] + $0.responses }.first { $0.kind == .fastVote && $0.reject }
+  }
+
+  /// Returns ``Effect/isCommitted``, or nil if the proposer keeps waiting or reports the outcome as unknown.
+  private static func conclusion(from rejection: Message, about entry: Entry, config: Config, broken: BrokenRules) -> Bool? {
+    var config: Config = config
+    (config.id, config.applied) = (rejection.to, 0)
+    let storage: MemoryStorage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [rejection.from])), hardState: HardState())
+    do {
+      var proposer: RawNode<MemoryStorage> = try RawNode(config: config, storage: storage, broken: broken)
+      proposer.replica.proposer.add(entry)
+      try proposer.step(rejection)
+      if let pending: FastProposer.Pending = proposer.replica.proposer.pending.first {
+        return pending.entry.index == entry.index ? nil : false
+      }
+      return proposer.ready().fastOutcomes.contains(.committed(content: entry.content, index: entry.index)) ? true : nil
+    } catch { preconditionFailure("a new proposer cannot handle a rejection: \(error)") }
+  }
+}
