@@ -122,7 +122,7 @@
       }
       storedCommit = try storage.initialState().hardState.commit
       var node: RawNode<MemoryStorage> = try RawNode(
-        config: config.raft, storage: MemoryStorage(mirroring: storage), logger: LogBridge(logger))
+        config: config.raft, storage: MemoryStorage(mirroring: storage), logger: CoreLogger(logger))
       try storage.saveMetadata(identity.encoded, mustSync: true)
       hasIdentity = !storage.metadata.isEmpty
       disk = Disk(storage)
