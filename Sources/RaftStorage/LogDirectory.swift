@@ -54,7 +54,6 @@ final class LogDirectory: @unchecked Sendable {
     if byteCount < file.byteCount { try file.truncate(to: byteCount) }
     try file.sync()
     try Self.sync(directory: path, calls)
-    if previousByteCount == nil { previous.remove() }
   }
 
   /// Raises the format version in the first line, in place.

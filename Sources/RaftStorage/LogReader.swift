@@ -30,6 +30,7 @@ struct LogReader {
   mutating func remainingRecords() throws(LogFileError) -> [LogRecord] {
     var records: [LogRecord] = []
     while let record: LogRecord = try next() { records.append(record) }
+    if isInImage, case .split? = records.first { throw .damaged(file: file, offset: offset, reason: "the file is truncated") }
     return records
   }
 
@@ -44,6 +45,7 @@ struct LogReader {
     }
     offset = found.payload.upperBound
     if found.synced > 0 { isInImage = false }
+    if case .split(let byteCount) = record, byteCount > 0 { isInImage = false }
     return record
   }
 

@@ -8,7 +8,8 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
-  /// Ends the image of a split log. Until a snapshot record follows, the image is incomplete, and ``PreviousLog`` must be read in its place.
+  /// Encloses the image of a split log: the first record has the count 0, and the last has the length of ``PreviousLog``. The image lacks
+  /// its snapshot's data, so the previous file is read in its place until a snapshot record is appended.
   case split(previousByteCount: Int)
 
   /// The first byte of an encoded ``split(previousByteCount:)``.

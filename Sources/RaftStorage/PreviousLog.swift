@@ -18,6 +18,8 @@ struct PreviousLog {
 
   init(directory: String) { path = "\(directory)/log.previous" }
 
+  var exists: Bool { access(path, F_OK) == 0 }
+
   /// Creates the file as a hard link to the current log. Returns false if the file system has no hard links.
   func create(linkingTo logPath: String) -> Bool {
     unlink(path)

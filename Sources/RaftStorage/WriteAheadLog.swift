@@ -22,8 +22,8 @@ public struct WriteAheadLog: DurableStorage {
 
   /// How many bytes of an incomplete last record were removed when the log was opened.
   public let truncatedByteCount: Int
-  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log file, so copying or deleting that file also copies
-  /// or deletes them.
+  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log, so they are copied, rolled back and lost together
+  /// with it.
   public private(set) var metadata: [UInt8] = []
 
   /// Opens a node's log. Creates the directory, its parents and an empty log if they are missing.
@@ -43,19 +43,21 @@ public struct WriteAheadLog: DurableStorage {
     truncatedByteCount = directory.byteCount - reader.offset
     try replay(records)
     try directory.recover(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
+    // After a failed sync, the record that completed the split may exist only in the page cache. Rewriting the log makes it durable.
+    if split == nil && directory.previous.exists { try directory.replace(with: LogRecord.image(of: memory, metadata: metadata)) }
     SnapshotFile.removeAll(except: SnapshotFile(reference: memory.snapshot().data), in: path)
   }
 
   private mutating func replay(_ records: [LogRecord]) throws(StorageError) {
-    var isAfterSplit: Bool = false
+    var isSplit: Bool = false
     for record in records {
       switch record {
       case .write(let write): try memory.write(write)
-      // The image of a split log already has this snapshot, but without its data.
-      case .snapshot(let snapshot) where isAfterSplit: memory.replaceSnapshot(by: snapshot)
+      // A split log has this snapshot twice: without its data in the image, and then with it.
+      case .snapshot(let snapshot) where isSplit: memory.replaceSnapshot(by: snapshot)
       case .snapshot(let snapshot): try memory.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
       case .metadata(let bytes): metadata = bytes
-      case .split: isAfterSplit = true
+      case .split: isSplit = true
       }
     }
   }
@@ -139,7 +141,7 @@ public struct WriteAheadLog: DurableStorage {
     guard let successor: SuccessorLog = directory.beginSplit(for: snapshot.index) else { return {} }
     return { [next, metadata, directory] in
       try directory.syncLink()
-      try successor.write { try LogRecord.image(of: next, metadata: metadata) }
+      try successor.write { try [.split(previousByteCount: 0)] + LogRecord.image(of: next, metadata: metadata) }
     }
   }
 

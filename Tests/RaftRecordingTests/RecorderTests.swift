@@ -48,7 +48,8 @@ import Testing
   }
 
   @Test("Recording pauses while payloads arrive too fast, and resumes when they slow down") func rateLimit() throws {
-    let (directory, microseconds) = (try TemporaryDirectory(), Atomic<UInt64>(1))
+    let directory = try TemporaryDirectory()
+    let microseconds = Atomic<UInt64>(1)
     var options = RecorderOptions()
     options.payloadBytesPerSecondMax = 1000
     options.clock = { microseconds.load(ordering: .relaxed) }

@@ -41,9 +41,10 @@ import Testing
     #expect(log.log.byteCount > before.count)
     try log.log.prepareToKeep(snapshot(18), leadingEntries: 2)()
     try log.log.keep(snapshot(18), leadingEntries: 2)
-    #expect(try files(of: log) == ["lock", "log"] && Data(contentsOf: url).starts(with: before))
+    #expect(try files(of: log) == ["lock", "log"])
+    #expect(try Data(contentsOf: url).starts(with: before))
     let found = try LogUnderTest.reopen(log, crash: .power)
-    #expect(try found.firstIndex() == 17 && found.lastIndex() == 30 && found.snapshot() == snapshot(18))
+    #expect(try found.snapshot() == snapshot(18) && found.firstIndex() == 17 && found.lastIndex() == 30)
   }
 
   @Test("A missing, truncated or damaged first part is refused, and nothing is changed") func damage() throws {
@@ -62,7 +63,38 @@ import Testing
     #expect { try log.reopened() } throws: { "\($0)".contains("the first part of the log is missing") }
     try intact.write(to: url)
     let found = try log.reopened()
-    #expect(try found.firstIndex() == 6 && found.lastIndex() == 30 && found.snapshot() == snapshot(5))
+    #expect(try found.snapshot() == snapshot(5) && found.firstIndex() == 6 && found.lastIndex() == 30)
+  }
+
+  @Test("A truncated second part never opens with a snapshot that has no data") func truncated() throws {
+    let log = try splitLog()
+    let (url, previous) = (URL(filePath: "\(log.directory.path)/log"), URL(filePath: "\(log.directory.path)/log.previous"))
+    let (intact, firstPart) = (try Data(contentsOf: url), try Data(contentsOf: previous))
+    var openedCount = 0
+    // Shorter prefixes end within the first record, and look like a new log whose first write was torn.
+    for count in 60...intact.count {
+      try intact.prefix(count).write(to: url)
+      try firstPart.write(to: previous)
+      guard let found = try? log.reopened() else { continue }
+      #expect(try found.snapshot() == snapshot(5) && found.lastIndex() >= 25, "\(count) bytes")
+      found.log.close()
+      openedCount += 1
+    }
+    #expect((1..<intact.count - 100).contains(openedCount))
+  }
+
+  @Test("After a failed sync of the snapshot record, the log is rewritten before its first part is deleted") func failedSync() throws {
+    var log = try splitLog()
+    let path = "\(log.directory.path)/log"
+    let handle = try FileHandle(forReadingFrom: URL(filePath: path))
+    log.disk.failSyncs(true)
+    #expect(throws: StorageError.self) { try log.log.keep(snapshot(18), leadingEntries: 2) }
+    #expect(try files(of: log).contains("log.previous"))
+    let found = try log.reopened()
+    #expect(try found.snapshot() == snapshot(18) && found.lastIndex() == 30)
+    #expect(try files(of: log) == ["lock", "log"])
+    let (old, new) = (try handle.readToEnd(), try Data(contentsOf: URL(filePath: path)))
+    #expect(old != new)
   }
 
   @Test("A damaged snapshot record is refused once the first part is gone") func damagedSnapshot() throws {
@@ -121,11 +153,13 @@ import Testing
           log = try LogUnderTest.reopen(log, crash: .power)
         }
       } catch { try #require(isFull, "step \(step): \(error)") }
-      try #require(log.snapshot() == expected.snapshot() && log.initialState() == expected.initialState(), "step \(step)")
+      let (saved, initial) = (try log.snapshot(), try log.initialState())
+      try #require(saved == expected.snapshot() && initial == expected.initialState(), "step \(step)")
       let (first, end) = (expected.firstIndex(), expected.lastIndex() + 1)
       try #require(log.firstIndex() == first && log.lastIndex() + 1 == end, "step \(step)")
       if first == end { continue }
-      try #require(log.entries(from: first, to: end, sizeInBytesMax: .max) == expected.entries(from: first, to: end, sizeInBytesMax: .max))
+      let stored = try [log, expected].map { (storage: any Storage) in try storage.entries(from: first, to: end, sizeInBytesMax: .max) }
+      try #require(stored[0] == stored[1], "step \(step)")
     }
     #expect(splitCount > 0)
   }

@@ -17,6 +17,7 @@ struct PortabilityTests {
     "Sources/RaftStorage/DiskCalls.swift": "the C library, and the call that syncs a file",
     "Sources/RaftStorage/LogDirectory.swift": "the C library",
     "Sources/RaftStorage/LogFile.swift": "the C library",
+    "Sources/RaftStorage/PreviousLog.swift": "the C library",
     "Sources/RaftStorage/SystemError.swift": "the C library",
     "Sources/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
     "Sources/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",

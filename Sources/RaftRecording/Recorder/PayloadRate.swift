@@ -11,7 +11,7 @@ struct PayloadRate {
   /// Becomes true when the bucket overflows, and false again when it is empty.
   private(set) var isExceeded: Bool = false
 
-  init(bytesPerSecondMax: Int) { self.bytesPerSecondMax = Double(bytesPerSecondMax) }
+  init(bytesPerSecondMax: Int) { self.bytesPerSecondMax = Double(max(bytesPerSecondMax, 1)) }
 
   /// Counts the payloads in an input. The clock, in microseconds, is read only for inputs with payloads and for ticks.
   mutating func count(_ input: NodeInput, at now: @autoclosure () -> UInt64) {
@@ -19,7 +19,7 @@ struct PayloadRate {
     switch input {
     case .propose(let payloads): byteCount = payloads.reduce(0) { $0 + $1.count }
     case .step(let message) where !message.entries.isEmpty && !message.kind.isLocal: byteCount = Int(message.entries.payloadSizeInBytes)
-    case .tick: byteCount = 0
+    case .tick, .tickQuiesced: byteCount = 0
     default: return
     }
     let time: UInt64 = now()

@@ -46,6 +46,7 @@
 
     private func save(_ draft: Snapshot, from source: ByteSource) async throws {
       if node.storage.snapshot().file != nil { try await splitLog(at: draft) }
+      guard draft.index > node.storage.snapshot().index else { return }
       // An older peer cannot fetch a file, so one is avoided for longer.
       let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
       var snapshot: Snapshot = draft
