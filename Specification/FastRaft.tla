@@ -81,7 +81,7 @@ Follower == [is |-> "follower"]
 Candidate == [is |-> "candidate", grants |-> [n \in Server |-> None]]
 Leader == [is |-> "leader", match |-> [n \in Server |-> 0]]
 Leads(l) == role[l].is = "leader"
-Stands(c) == role[c].is = "candidate"
+IsCandidate(c) == role[c].is = "candidate"
 
 -----------------------------------------------------------------------------
 (* Rules *)
@@ -283,7 +283,7 @@ Campaign(n) ==
 \* R12. It rejects a candidate whose log ends below v's compacted index, because it could not report the compacted entries.
 Answer(v, c) ==
   LET grants == UpToDate(c, v) /\ (Last(c) >= compacted[v] \/ Without("M16")) IN
-  /\ Stands(c) /\ v \in voters[c] \ {c}
+  /\ IsCandidate(c) /\ v \in voters[c] \ {c}
   /\ term[v] < term[c] \/ (term[v] = term[c] /\ vote[v] = None)
   /\ term' = [term EXCEPT ![v] = term[c]]
   /\ vote' = [vote EXCEPT ![v] = IF grants THEN c ELSE None]
@@ -294,7 +294,7 @@ Answer(v, c) ==
 \* R10. A candidate wins with the votes of Q, which includes itself. It appends the recovered values and then its no-op, all in its own
 \* term. Later votes are ignored.
 Win(c, Q) ==
-  /\ Stands(c) /\ c \in Q /\ ClassicQuorum(Q, voters[c])
+  /\ IsCandidate(c) /\ c \in Q /\ ClassicQuorum(Q, voters[c])
   /\ \A v \in Q : role[c].grants[v] # None
   /\ \E values \in IF c \in FastPath THEN Recoveries(c, Q, Last(c) + 1) ELSE {<<>>} :
        LET recovered == [i \in 1..Len(values) |-> [term |-> IF Without("M12") THEN LastTerm(c) ELSE term[c], value |-> values[i]]]
@@ -436,7 +436,7 @@ TrueAcknowledgement ==
 
 \* The key invariant: in any quorum that elects a candidate, a majority reports each committed value that the candidate lacks.
 ReportsBind ==
-  \A c \in Server : Stands(c) =>
+  \A c \in Server : IsCandidate(c) =>
     LET granted == {v \in Server : role[c].grants[v] # None} IN
     \A r \in chosen : r.index > Last(c) /\ r.term < term[c] /\ ClassicQuorum(granted, voters[c]) =>
       2 * Cardinality({v \in granted : role[c].grants[v][r.index] = r.value}) > Cardinality(granted)

@@ -78,12 +78,12 @@ Perform(step) ==
 Move == x2 \in Proposal(3) /\ ~moved /\ (\E n \in Server : HasLost(n, 2, x2)) /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
 
 \* Until then, x2 is not proposed at index 3.
-StaysPut == moved \/ \A n \in Server : slots'[n][3] # x2 /\ (Len(log'[n]) >= 3 => log'[n][3].value # x2)
+NotAtIndex3UntilMoved == moved \/ \A n \in Server : slots'[n][3] # x2 /\ (Len(log'[n]) >= 3 => log'[n][3].value # x2)
 
 ModelInit == Init /\ at = 0 /\ moved = FALSE /\ (Prefix # "none" => Leads(a))
 ModelNext ==
   \/ /\ IF at < Len(Schedule) THEN Perform(Schedule[at + 1]) /\ at' = at + 1 ELSE Next /\ UNCHANGED at
-     /\ (x2 \in Proposal(3) => StaysPut) = TRUE
+     /\ (x2 \in Proposal(3) => NotAtIndex3UntilMoved) = TRUE
      /\ UNCHANGED moved
   \/ Move
 ModelSpec == ModelInit /\ [][ModelNext]_<<vars, at, moved>>

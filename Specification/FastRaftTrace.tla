@@ -314,17 +314,17 @@ FastCommit ==
      /\ Demand(F!FastQuorum(holders, me.conf[1]), "R5: a fast quorum has voted for the value")
      /\ Only([me EXCEPT !.fast = k, !.votes = {v \in @ : v[2] > k}])
 
-AsksNobody == me.conf = <<{n}, {}>> \/ Traces[trace][1].leases
+ReadsNeedNoQuorum == me.conf = <<{n}, {}>> \/ Traces[trace][1].leases
 
 Read ==
   /\ Demand(IsNoopCommitted, "R16: reads wait until the no-op is committed")
   /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
-  /\ Only(IF AsksNobody THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
+  /\ Only(IF ReadsNeedNoQuorum THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
 
 \* Raft thesis, section 6.4. Reads are answered in the order in which they arrived.
 AnswerRead ==
   LET round == me.role.answered + 1 IN
-  IF AsksNobody /\ Traces[trace][at - 1].name = "Read" THEN Demand(e.prop.index = me.fast, "a read keeps its index") /\ Only(me) ELSE
+  IF ReadsNeedNoQuorum /\ Traces[trace][at - 1].name = "Read" THEN Demand(e.prop.index = me.fast, "a read keeps its index") /\ Only(me) ELSE
   /\ Demand(round \in DOMAIN me.role.reads /\ e.prop.index = me.role.reads[round], "a read keeps its index")
   /\ Demand(Quorum({n} \cup {s \in Server : me.role.confirmed[s] >= round}), "a read waits until a classic quorum has confirmed the leader")
   /\ Only([me EXCEPT !.role.answered = round])

@@ -23,7 +23,7 @@ final class LogDirectory: @unchecked Sendable {
   private(set) var previous: PreviousLog
 
   var byteCount: Int { file.byteCount + (previous.byteCount ?? 0) }
-  var isBroken: Bool { file.breakage != nil }
+  var isBroken: Bool { file.permanentError != nil }
   var filePath: String { "\(path)/log" }
 
   init(_ path: String, node: NodeID, calls: DiskCalls) throws {
@@ -137,7 +137,7 @@ final class LogDirectory: @unchecked Sendable {
   }
 
   private func replace(by makeFile: () throws(SystemError) -> LogFile) throws(SystemError) {
-    if let breakage = file.breakage { throw breakage }
+    if let permanentError = file.permanentError { throw permanentError }
     // Open the directory first, so that syncing it after the rename cannot fail for lack of file descriptors.
     let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
@@ -153,7 +153,7 @@ final class LogDirectory: @unchecked Sendable {
       if calls.sync(directory) != 0 { failure = SystemError("sync", path) }
     }
     // On failure, reject further writes, because it is unknown which of the two files would survive a crash.
-    file.breakage = failure
+    file.permanentError = failure
     if let failure { throw failure }
     former.discard()
   }

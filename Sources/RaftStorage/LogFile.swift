@@ -26,7 +26,7 @@ final class LogFile {
   /// The file's length when its pages were last dropped from the cache.
   private var cachedFrom: Int = 0
   /// Set by an error that leaves the contents on disk unknown. The file must then be reopened.
-  var breakage: SystemError?
+  var permanentError: SystemError?
 
   /// Opens a file. With `isNew` it is created, or emptied if it exists.
   init(_ path: String, isNew: Bool, calls: DiskCalls) throws(SystemError) {
@@ -79,7 +79,7 @@ final class LogFile {
   }
 
   func append(_ bytes: [UInt8]) throws(SystemError) {
-    if let breakage { throw breakage }
+    if let permanentError { throw permanentError }
     var written = 0
     while written < bytes.count {
       let step = bytes.withUnsafeBytes { calls.write(descriptor, UnsafeRawBufferPointer(rebasing: $0[written...]), byteCount + written) }
@@ -91,7 +91,7 @@ final class LogFile {
     }
     let failure = SystemError("write", path)
     // Remove the partial record, so that the next record isn't appended after it.
-    if calls.truncate(descriptor, byteCount) != 0 { breakage = failure }
+    if calls.truncate(descriptor, byteCount) != 0 { permanentError = failure }
     throw failure
   }
 
@@ -103,10 +103,10 @@ final class LogFile {
 
   /// Makes the file durable. A failure is permanent: the kernel may have dropped the dirty pages, and a second sync would report success.
   func sync() throws(SystemError) {
-    if let breakage { throw breakage }
+    if let permanentError { throw permanentError }
     if calls.sync(descriptor) != 0 {
       let failure = SystemError("sync", path)
-      breakage = failure
+      permanentError = failure
       throw failure
     }
     syncedByteCount = byteCount
@@ -126,7 +126,7 @@ final class LogFile {
 
   /// Overwrites one byte, which cannot be torn.
   func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
-    if let breakage { throw breakage }
+    if let permanentError { throw permanentError }
     if [byte].withUnsafeBytes({ calls.write(descriptor, $0, offset) }) != 1 { throw SystemError("write", path) }
   }
 

@@ -69,8 +69,14 @@ import Testing
         mutantDisabling(VoteRefusal.votedFor(1)), mutantDisabling(.logNotUpToDate), mutantDisabling(.belowCompacted(1)),
         mutantDisabling(.leaseNotExpired(ticksRemaining: 1)),
       ]
-      + [mutantDisabling(.staleTerm), mutantDisabling(SlotRefusal.covered(1, by: .none)), mutantDisabling(.gateClosed(lastLeaderTerm: 1, term: 2))]
-      + [mutantDisabling(.beyondWindow(last: 1)), mutantDisabling(FastVoteRefusal.notVoter), mutantDisabling(.repeated), mutantDisabling(.outOfRange)]
+      + [
+        mutantDisabling(.staleTerm), mutantDisabling(SlotRefusal.covered(1, by: .none)),
+        mutantDisabling(.gateClosed(lastLeaderTerm: 1, term: 2)),
+      ]
+      + [
+        mutantDisabling(.beyondWindow(last: 1)), mutantDisabling(FastVoteRefusal.notVoter), mutantDisabling(.repeated),
+        mutantDisabling(.outOfRange),
+      ]
       + [mutantDisabling(FastTrackClosedReason.jointConfiguration), mutantDisabling(.confChangePending(1))].compactMap(\.self)
     let known = Set(Mutant.all.flatMap(\.rules))
     #expect(lifted.allSatisfy(known.contains))

@@ -52,23 +52,23 @@ struct AttachTests {
     let servers = try ServerProcesses(.node)
     do {
       for node in 1...3 { try await servers.start(node) }
-      _ = try await servers.insist(1, "keys/first", put: "value")
+      _ = try await servers.retryUntilOK(1, "keys/first", put: "value")
       let observer = try Observer(servers)
       defer { observer.end() }
       try await observer.see("starts its recording")
-      _ = try await servers.insist(2, "keys/second", put: "value")
+      _ = try await servers.retryUntilOK(2, "keys/second", put: "value")
       try await observer.see("second=value")
-      let leader = try JSONDecoder().decode(Status.self, from: Data(try await servers.insist(1, "status").utf8)).leader
+      let leader = try JSONDecoder().decode(Status.self, from: Data(try await servers.retryUntilOK(1, "status").utf8)).leader
       await servers.kill(leader)
       let death = "S\(leader) is in an unknown state from here on: the connection was closed"
       try await observer.see(death)
       let other = leader % 3 + 1
-      _ = try await servers.insist(other, "keys/third", put: "value")
+      _ = try await servers.retryUntilOK(other, "keys/third", put: "value")
       try await observer.see("third=value", behind: death)
       try await servers.start(leader)
       try await observer.see("S\(leader) resumes its recording", behind: death)
       // The node may have caught up before the observer reconnected. Applying a new value proves that it has applied everything it missed.
-      _ = try await servers.insist(leader, "keys/fourth", put: "value")
+      _ = try await servers.retryUntilOK(leader, "keys/fourth", put: "value")
       try await observer.see("S\(leader) applies", behind: "S\(leader) resumes its recording")
       #expect(!observer.text.contains("violated"))
     } catch { Issue.record("\(error)\n\(await servers.logs())") }

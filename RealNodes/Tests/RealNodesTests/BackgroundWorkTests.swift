@@ -141,7 +141,7 @@ import Testing
     try await ServerProcesses.with(founderCount: 1) { servers in
       try await servers.start(1)
       let pairs = Dictionary(uniqueKeysWithValues: (1...3).map { ("k\($0)", String(repeating: "\($0)\"", count: 200_000)) })
-      for (key, value) in pairs { try await servers.insist(1, "keys/\(key)", put: value) }
+      for (key, value) in pairs { try await servers.retryUntilOK(1, "keys/\(key)", put: value) }
       let (listing, backup) = (servers.directory.appending(path: "keys"), servers.directory.appending(path: "backup"))
       let host = servers.address(of: 101)
       // Both requests use the same connection.
@@ -156,7 +156,7 @@ import Testing
       #expect(try await servers.exitStatus(of: 1) == 0)
       await servers.use([])
       try await servers.start(1)
-      #expect(try await servers.insist(1, "keys/k2") == pairs["k2"])
+      #expect(try await servers.retryUntilOK(1, "keys/k2") == pairs["k2"])
     }
   }
 }

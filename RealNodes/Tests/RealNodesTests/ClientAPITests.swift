@@ -6,7 +6,7 @@ import Testing
     try await ServerProcesses.with(founderCount: 1) { servers in
       await servers.use(options)
       try await servers.start(1)
-      try await servers.insist(1, "keys/first", put: "value")
+      try await servers.retryUntilOK(1, "keys/first", put: "value")
       try await body(servers)
     }
   }
@@ -28,15 +28,15 @@ import Testing
       #expect(once.status == 200 && again.status == 200 && once.headers["etag"] == again.headers["etag"])
       #expect(try await put("5", "Idempotency-Key: a").status == 422)
       #expect(try await servers.request("DELETE", 1, "keys/k", headers: ["If-Match: \(etag)"]).status == 412)
-      #expect(try await servers.insist(1, "keys/k") == "4")
+      #expect(try await servers.retryUntilOK(1, "keys/k") == "4")
     }
   }
 
   @Test("Queries, content types, client mistakes and the quota") func requests() async throws {
     try await withNode(["--quota-bytes", "100"]) { servers in
-      try await servers.insist(1, "keys/a?b=1", put: "plain")
-      try await servers.insist(1, "keys/a%3Fb=1", put: "escaped")
-      #expect(try await servers.insist(1, "keys?x") == #"{"a":"plain","a?b=1":"escaped","first":"value"}"#)
+      try await servers.retryUntilOK(1, "keys/a?b=1", put: "plain")
+      try await servers.retryUntilOK(1, "keys/a%3Fb=1", put: "escaped")
+      #expect(try await servers.retryUntilOK(1, "keys?x") == #"{"a":"plain","a?b=1":"escaped","first":"value"}"#)
       #expect(try await servers.request("GET", 1, "keys").headers["content-type"] == "application/json")
       #expect(try await servers.request("GET", 1, "keys/a").headers["content-type"] == "text/plain; charset=utf-8")
       let large = String(repeating: "v", count: 100)
@@ -55,9 +55,9 @@ import Testing
     try await ServerProcesses.with(founderCount: 2) { servers in
       try await servers.start(1...2)
       let leader = try await servers.leader(of: 1...2)
-      try await servers.insist(leader, "keys/key", put: "value")
+      try await servers.retryUntilOK(leader, "keys/key", put: "value")
       try #require(try await servers.request("GET", leader, "health").status == 200)
-      let metrics = try await servers.insist(leader, "metrics")
+      let metrics = try await servers.retryUntilOK(leader, "metrics")
       #expect(metrics.contains("# TYPE raft_commits_total counter") && metrics.contains("raft_leaderships_total{node=\"\(leader)\"} 1"))
       await servers.kill(3 - leader)
       let caught = try await servers.request("PUT", leader, "keys/key", "other")
@@ -73,8 +73,8 @@ import Testing
     try await ServerProcesses.with(founderCount: 2) { servers in
       let (file, program) = (servers.directory.appending(path: "backup"), ServerProcesses.Program.node.path)
       try await servers.start(1...2)
-      for (key, value) in [("caf%C3%A9", "1"), ("cafe%CC%81", "\u{301}")] { try await servers.insist(1, "keys/\(key)", put: value) }
-      let state = try await servers.insist(1, "keys")
+      for (key, value) in [("caf%C3%A9", "1"), ("cafe%CC%81", "\u{301}")] { try await servers.retryUntilOK(1, "keys/\(key)", put: value) }
+      let state = try await servers.retryUntilOK(1, "keys")
       if !isOffline { try Data(try await servers.request("GET", 1, "backup").body).write(to: file) }
       for node in 1...2 { await servers.kill(node) }
       if isOffline {
@@ -95,8 +95,8 @@ import Testing
       try FileManager.default.removeItem(at: servers.data(of: 2))
       try #require(try await restore(2).status == 0)
       try await servers.start(2)
-      #expect(Array(try await servers.insist(2, "keys").utf8) == Array(state.utf8))
-      try await servers.insist(1, "keys/new", put: "value")
+      #expect(Array(try await servers.retryUntilOK(2, "keys").utf8) == Array(state.utf8))
+      try await servers.retryUntilOK(1, "keys/new", put: "value")
       try Data(try Data(contentsOf: file).dropLast()).write(to: file)
       #expect(try await restore(1).output.contains("checksum is wrong"))
     }

@@ -17,9 +17,9 @@ import Testing
         ("g", "\u{301}x=y"), ("s", "\u{1F3FD}"), ("t", "\u{E33}"), ("caf%C3%A9", "1"), ("cafe%CC%81", "2"), ("%D8%80", "3"),
         ("%CC%81", "4"),
       ]
-      for (key, value) in pairs { try await servers.insist(1, "keys/\(key)", put: value) }
+      for (key, value) in pairs { try await servers.retryUntilOK(1, "keys/\(key)", put: value) }
       try await eventually("a snapshot") {
-        try await servers.insist(1, "keys/filler", put: "x")
+        try await servers.retryUntilOK(1, "keys/filler", put: "x")
         return servers.log(of: 1).contains("saved a snapshot")
       }
       await servers.kill(1)
@@ -33,7 +33,7 @@ import Testing
     try await ServerProcesses.with(founderCount: 1) { servers in
       await servers.use(["--log-bytes", "1024"])
       try await servers.start(1)
-      try await servers.insist(1, "keys/big", put: String(repeating: "v", count: 5000))
+      try await servers.retryUntilOK(1, "keys/big", put: String(repeating: "v", count: 5000))
       try await eventually("a snapshot") { servers.log(of: 1).contains("saved a snapshot") }
       await servers.kill(1)
       let url = servers.data(of: 1).appending(path: "log")
@@ -46,7 +46,7 @@ import Testing
       #expect(try Data(contentsOf: url) == damaged)
       try (intact + [9, 0, 0, 0, 0, 0, 0]).write(to: url)
       try await servers.start(1)
-      #expect(try await servers.insist(1, "keys/big").count == 5000)
+      #expect(try await servers.retryUntilOK(1, "keys/big").count == 5000)
       #expect(servers.log(of: 1).contains("truncated 7 bytes"))
     }
   }
@@ -55,7 +55,7 @@ import Testing
     try await ServerProcesses.with(founderCount: 1) { servers in
       await servers.use(["--log-bytes", "1024"])
       try await servers.start(1)
-      try await servers.insist(1, "keys/big", put: String(repeating: "v", count: 5000))
+      try await servers.retryUntilOK(1, "keys/big", put: String(repeating: "v", count: 5000))
       try await eventually("a snapshot") { servers.log(of: 1).contains("saved a snapshot") }
       try await servers.stop(1)
       let saved = try files.contentsOfDirectory(at: servers.data(of: 1), includingPropertiesForKeys: nil).filter {
@@ -70,7 +70,7 @@ import Testing
       #expect(try await servers.exitStatus(of: 1) == 65 && servers.log(of: 1).contains("the snapshot is missing"))
       for (url, data) in zip(saved, intact) { try data.write(to: url) }
       try await servers.start(1)
-      #expect(try await servers.insist(1, "keys/big").count == 5000)
+      #expect(try await servers.retryUntilOK(1, "keys/big").count == 5000)
     }
   }
 
@@ -81,15 +81,15 @@ import Testing
       let (emptied, lagging) = (leader % 3 + 1, (leader + 1) % 3 + 1)
       try await eventually("the followers meet") { servers.log(of: lagging).contains("raft.peer=\(emptied)") }
       try await servers.stop(lagging)
-      for number in 1...20 { try await servers.insist(leader, "keys/\(number)", put: "value") }
-      let state = try await servers.insist(leader, "keys")
+      for number in 1...20 { try await servers.retryUntilOK(leader, "keys/\(number)", put: "value") }
+      let state = try await servers.retryUntilOK(leader, "keys")
       await servers.kill(emptied)
       await servers.kill(leader)
       try files.removeItem(at: servers.data(of: emptied))
       for node in [emptied, lagging] { try await servers.start(node) }
       try await expectDataLossExit(of: emptied, servers)
       try await servers.start(leader)
-      for node in [leader, lagging] { #expect(try await servers.insist(node, "keys") == state) }
+      for node in [leader, lagging] { #expect(try await servers.retryUntilOK(node, "keys") == state) }
     }
   }
 
@@ -108,7 +108,7 @@ import Testing
       }
       // Without the other follower, the write needs this node's acknowledgement.
       await servers.kill(other)
-      try await servers.insist(leader, "keys/key", put: "value")
+      try await servers.retryUntilOK(leader, "keys/key", put: "value")
       try await servers.stop(leader)
       await servers.kill(node)
       try copy.write(to: url)
@@ -137,20 +137,20 @@ import Testing
       try stale.write(to: servers.data(of: 3).appending(path: "log"))
       try await servers.start(3)
       try await eventually("refusal") { [1, 2].allSatisfy { servers.log(of: $0).contains("node 3 has a different data directory") } }
-      for node in 1...2 { try await servers.insist(node, "keys/key", put: "value") }
+      for node in 1...2 { try await servers.retryUntilOK(node, "keys/key", put: "value") }
     }
   }
 
   @Test("The last holder of writes that the others lost stops instead of serving a different history") func divergence() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...2)
-      for number in 1...20 { try await servers.insist(1, "keys/\(number)", put: "value") }
+      for number in 1...20 { try await servers.retryUntilOK(1, "keys/\(number)", put: "value") }
       for node in 1...2 { await servers.kill(node) }
       try files.removeItem(at: servers.data(of: 2))
       // Node 3 has never met node 2, so this loss cannot be detected until node 1 returns.
       try await servers.start(2...3)
-      try await servers.insist(3, "keys/other", put: "value")
-      try await servers.insist(3, "leader/3", put: "")
+      try await servers.retryUntilOK(3, "keys/other", put: "value")
+      try await servers.retryUntilOK(3, "leader/3", put: "")
       try await servers.start(1)
       #expect(try await servers.exitStatus(of: 1) == 65)
       #expect(servers.log(of: 1).contains("Keep this data directory"))

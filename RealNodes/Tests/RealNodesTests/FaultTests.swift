@@ -24,7 +24,7 @@ import Testing
       try await servers.start(2)
       await servers.use(["--allow-faults"])
       try await servers.start(1)
-      _ = try await servers.insist(1, "keys/first", put: "value")
+      _ = try await servers.retryUntilOK(1, "keys/first", put: "value")
       let file = servers.directory.appending(path: "1/token")
       let token = try String(contentsOf: file, encoding: .utf8).trimmingCharacters(in: .newlines)
       #expect(try FileManager.default.attributesOfItem(atPath: file.path)[.posixPermissions] as? Int == 0o600)
@@ -36,7 +36,7 @@ import Testing
       ] { #expect(try await order(line, port: servers.port + distance, token: token) == answer) }
       #expect(await servers.ask(1, "keys/second", put: "value") == nil)
       _ = try await order("heal", port: servers.port + 301, token: token)
-      _ = try await servers.insist(1, "keys/third", put: "value")
+      _ = try await servers.retryUntilOK(1, "keys/third", put: "value")
       #expect(await !servers.logs().contains(token))
     } catch { Issue.record("\(error)\n\(await servers.logs())") }
     await servers.end()

@@ -32,12 +32,12 @@ import Testing
   @Test("loses no acknowledged write when the leader is killed, and all nodes converge", .timeLimit(.minutes(2)))
   func killedLeader() async throws {
     try await withServers { servers in
-      _ = try await servers.insist(1, "first", put: "write")
+      _ = try await servers.retryUntilOK(1, "first", put: "write")
       let acknowledged = try await withThrowingTaskGroup(of: [String: String].self) { group in
         let count = Counter()
         for client in 1...3 { group.addTask { await write(client, to: servers, count) } }
         try await count.wait(for: 20)
-        let leader = try #require(Int(try await servers.insist(1, "?leader")))
+        let leader = try #require(Int(try await servers.retryUntilOK(1, "?leader")))
         await servers.kill(leader)
         try await count.wait(for: 20)
         try await servers.start(leader)
@@ -48,7 +48,7 @@ import Testing
       #expect(acknowledged.count > 60)
       var states: [[String: String]] = []
       for node in 1...3 {
-        states.append(try JSONDecoder().decode([String: String].self, from: Data(try await servers.insist(node, "").utf8)))
+        states.append(try JSONDecoder().decode([String: String].self, from: Data(try await servers.retryUntilOK(node, "").utf8)))
       }
       #expect(states[0] == states[1] && states[1] == states[2])
       #expect(acknowledged.filter { states[0][$0.key] != $0.value }.isEmpty)
@@ -57,14 +57,14 @@ import Testing
 
   @Test("transfers leadership on shutdown", .timeLimit(.minutes(1))) func handOver() async throws {
     try await withServers { servers in
-      _ = try await servers.insist(1, "key", put: "value")
-      let leader = try #require(Int(try await servers.insist(1, "?leader")))
+      _ = try await servers.retryUntilOK(1, "key", put: "value")
+      let leader = try #require(Int(try await servers.retryUntilOK(1, "?leader")))
       #expect(try await servers.stop(leader) == 0)
       let others = (1...3).filter { $0 != leader }
       // A follower already knows the new leader, without waiting for an election timeout.
-      let successor = try await servers.insist(others[0], "?leader")
+      let successor = try await servers.retryUntilOK(others[0], "?leader")
       #expect(others.contains { "\($0)" == successor })
-      #expect(try await servers.insist(others[1], "key") == "value")
+      #expect(try await servers.retryUntilOK(others[1], "key") == "value")
     }
   }
 }

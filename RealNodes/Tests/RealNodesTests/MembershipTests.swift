@@ -4,14 +4,14 @@ import Testing
   @Test("An unreachable node stays a learner, and is promoted when it appears") func unreachable() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       try await servers.start(1)
-      try await servers.insist(1, "keys/before", put: "value")
+      try await servers.retryUntilOK(1, "keys/before", put: "value")
       let reply = try await servers.request("PUT", 1, "members/2", servers.address(of: 2))
       try #require(reply.status == 409 && reply.text.contains("node 2 does not respond") && reply.headers["raft-outcome"] == "learner")
-      try await servers.insist(1, "keys/after", put: "value")
+      try await servers.retryUntilOK(1, "keys/after", put: "value")
       #expect(try await servers.status(of: 1).learners == [2])
       try await servers.start(2)
       try await eventually("promotion") { try await servers.status(of: 2).voters == [1, 2] }
-      #expect(try await servers.insist(2, "keys/after") == "value")
+      #expect(try await servers.retryUntilOK(2, "keys/after") == "value")
     }
   }
 
@@ -26,11 +26,11 @@ import Testing
         try #require(reply.status == 409 && reply.text.contains("no reachable majority"), "\(reply.text)")
       }
       #expect(try await servers.request("PUT", alive, "members/4", servers.address(of: 4)).status == 409)
-      try await servers.insist(alive, "keys/key", put: "value")
+      try await servers.retryUntilOK(alive, "keys/key", put: "value")
       for member in [dead, 4] { #expect(try await servers.request("DELETE", alive, "members/\(member)").status == 200) }
       // A removed leader steps down, so that the remaining voter can lead.
       _ = try await servers.request("DELETE", alive, "members/\(leader)")
-      try await servers.insist(alive, "keys/key", put: "other")
+      try await servers.retryUntilOK(alive, "keys/key", put: "other")
       #expect(try await servers.status(of: alive).voters == [alive])
       #expect(try await servers.request("DELETE", alive, "members/\(alive)").text.contains("no voter"))
     }
@@ -39,13 +39,13 @@ import Testing
   @Test("A cluster that restarts at new addresses elects a leader") func moved() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
-      try await servers.insist(1, "keys/key", put: "value")
+      try await servers.retryUntilOK(1, "keys/key", put: "value")
       try await servers.leader()
       for node in 1...3 { await servers.kill(node) }
       for node in 1...3 { try await servers.start(node, offset: 10) }
-      for node in 1...3 { #expect(try await servers.insist(node, "keys/key") == "value") }
-      try await servers.insist(1, "members/2", put: servers.address(of: 12))
-      #expect(try await servers.insist(1, "status").contains(servers.address(of: 12)))
+      for node in 1...3 { #expect(try await servers.retryUntilOK(node, "keys/key") == "value") }
+      try await servers.retryUntilOK(1, "members/2", put: servers.address(of: 12))
+      #expect(try await servers.retryUntilOK(1, "status").contains(servers.address(of: 12)))
     }
   }
 }

@@ -10,7 +10,7 @@ import Testing
     let servers = try ServerProcesses(.node)
     do {
       for node in 1...3 { try await servers.start(node) }
-      _ = try await servers.insist(1, "keys/first", put: "value")
+      _ = try await servers.retryUntilOK(1, "keys/first", put: "value")
       let port = port(of: servers.observersAddress(of: 1))
       let flood = String(repeating: "x", count: 100_000)
       for words in ["GET / HTTP/1.1\r\n\r\n", "fastraft observe 2\n", "\u{0}\u{0}\u{0}\u{13}fastraft 1", flood] {
@@ -28,7 +28,7 @@ import Testing
       late.send(greeting)
       #expect(late.closingReason()?.contains("8 observers are already connected") == true)
       let value = String(repeating: "v", count: 100_000)
-      for number in 1...20 { _ = try await servers.insist(1, "keys/\(number)", put: value) }
+      for number in 1...20 { _ = try await servers.retryUntilOK(1, "keys/\(number)", put: value) }
       for idler in idlers { idler.hangUp() }
       late.hangUp()
     } catch { Issue.record("\(error)\n\(await servers.logs())") }

@@ -49,7 +49,7 @@ import Testing
       let busy = starts.filter { $0.value + 30 > tick }.keys
       for rank in 0..<3 where starts[rank] == nil {
         if !busy.isEmpty { schedules[rank].peerIsBusy(at: tick) }
-        if schedules[rank].isTurn(logByteCount: 1001, at: tick, rank: rank, hasLaggard: false) { starts[rank] = tick }
+        if schedules[rank].shouldStartNow(logByteCount: 1001, at: tick, rank: rank, hasLaggingFollower: false) { starts[rank] = tick }
       }
     }
     let order = starts.values.sorted()
@@ -60,7 +60,7 @@ import Testing
     var schedule = SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot())
     schedule.peerIsBusy(at: 0)
     let turns = [(1400, false), (1600, false), (2900, true), (3100, true)].map {
-      schedule.isTurn(logByteCount: $0, at: 0, rank: 0, hasLaggard: $1)
+      schedule.shouldStartNow(logByteCount: $0, at: 0, rank: 0, hasLaggingFollower: $1)
     }
     #expect(turns == [false, true, false, true])
   }

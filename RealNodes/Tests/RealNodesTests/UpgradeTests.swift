@@ -7,7 +7,7 @@ import Testing
   private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]
 
   @Test("Its data directories open and serve every key") func storedCluster() async throws {
-    try await ServerProcesses.with(port: PortBlock.ofReleasedCluster) { servers in
+    try await ServerProcesses.with(port: PortBlock.compatibilityClusterPort) { servers in
       let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(
         path: "../../../Tests/Compatibility/f82a46a/cluster.tar.gz")
       try await Shell.run(["tar", "xzf", archive.standardized.path, "-C", servers.directory.path])
@@ -20,7 +20,8 @@ import Testing
       for _ in 1...2 {
         try await servers.start(1...4)
         for node in 1...4 {
-          #expect(try JSONDecoder().decode([String: String].self, from: Data(try await servers.insist(node, "keys").utf8)) == expected)
+          #expect(
+            try JSONDecoder().decode([String: String].self, from: Data(try await servers.retryUntilOK(node, "keys").utf8)) == expected)
           try await eventually("the upgrade") { try await servers.status(of: node).storeVersion == 1 }
         }
         for node in 1...4 { await servers.kill(node) }
@@ -35,38 +36,38 @@ import Testing
     try await ServerProcesses.with { servers in
       func expectEqualStates() async throws {
         var states: Set<[UInt8]> = []
-        for node in 1...3 { states.insert(Array(try await servers.insist(node, "keys").utf8)) }
+        for node in 1...3 { states.insert(Array(try await servers.retryUntilOK(node, "keys").utf8)) }
         #expect(states.count == 1)
       }
       await servers.use(["--log-bytes", "1024"])
       for node in 1...3 { try await servers.start(node, executable: Self.released) }
       for (key, value) in [("g", "\u{301}x=y"), ("caf%C3%A9", "1"), ("cafe%CC%81", "2")] {
-        try await servers.insist(1, "keys/\(key)", put: value)
+        try await servers.retryUntilOK(1, "keys/\(key)", put: value)
       }
       let oldLog = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
       for node in 1...2 {
         try await servers.stop(node)
         // Write enough that the node needs a snapshot when it restarts. This covers both directions: an old leader sends one to an upgraded
         // node, and later an upgraded leader sends one to the old node.
-        for number in 1...30 { try await servers.insist(3, "keys/\(node)-\(number)", put: "value") }
+        for number in 1...30 { try await servers.retryUntilOK(3, "keys/\(node)-\(number)", put: "value") }
         try await servers.start(node)
         try await expectEqualStates()
         for (key, value) in [("h", "\u{301}x=y"), ("cafe%CC%81", "3")] {
           let reply = try await servers.request("PUT", node, "keys/\(key)", value)
           #expect(reply.status == 409 && reply.text.contains("node 3"))
         }
-        try await servers.insist(node, "keys/gr%C3%B6%C3%9Fe", put: "na\u{EF}ve \(node)")
+        try await servers.retryUntilOK(node, "keys/gr%C3%B6%C3%9Fe", put: "na\u{EF}ve \(node)")
       }
-      try await servers.insist(1, "leader/3", put: "")
+      try await servers.retryUntilOK(1, "leader/3", put: "")
       #expect(try await servers.request("DELETE", 1, "members/2").text.contains("leader 3 runs an older release"))
       try await servers.stop(3)
-      for number in 1...30 { try await servers.insist(1, "keys/3-\(number)", put: "value") }
+      for number in 1...30 { try await servers.retryUntilOK(1, "keys/3-\(number)", put: "value") }
       try await servers.start(3, executable: Self.released)
       try await expectEqualStates()
 
       try await servers.stop(3)
       try await servers.start(3)
-      try await servers.insist(1, "keys/h", put: "\u{301}x=y")
+      try await servers.retryUntilOK(1, "keys/h", put: "\u{301}x=y")
       try await expectEqualStates()
 
       try await servers.stop(3)

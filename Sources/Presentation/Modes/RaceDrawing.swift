@@ -172,7 +172,9 @@ struct RaceDrawing {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
       lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.")]
     } else {
-      if !overallResultFitsInStatus && rows.count > 1 { lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width) }
+      if !overallResultFitsInStatus && rows.count > 1 {
+        lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width)
+      }
       let bars: RaceBars = RaceBars(
         rows: rows, unit: mode.unit, hasEqualDelays: mode.race.fast.settings.latencyMatrix.isEmpty, glyphs: glyphs)
       let pairs: [[StyledText]] = bars.pairs(width: width, height: heightLimit - 2 - lines.count)

@@ -77,7 +77,8 @@ struct LessonPane: Component, Hashable {
       keyHints[rows].help = "select a node"
     }
     if let question = stop?.question {
-      let way = question.isAnsweredByNode ? KeyHintSpec.rows("select a node") : KeyHintSpec(fixed: Self.letters(of: question), label: "answer")
+      let way =
+        question.isAnsweredByNode ? KeyHintSpec.rows("select a node") : KeyHintSpec(fixed: Self.letters(of: question), label: "answer")
       if question.isAnsweredByNode {
         keyHints.removeAll { $0.actions.contains(.rowDown) }
         keyHints[0].label = "answer"
@@ -140,7 +141,9 @@ struct LessonPane: Component, Hashable {
   /// Returns the answer that a key selects. Options are chosen by letter or number. If the answer is a node, Enter chooses the selected
   /// node.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
-    if question.isAnsweredByNode, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
+    if question.isAnsweredByNode, press.action == .choose {
+      return question.options.firstIndex { $0.text == nodeName(context.selectedNode) }
+    }
     var option = press.digit.map { $0 - 1 }
     if !question.isAnsweredByNode, case .character(let key) = press.key {
       option = question.options.indices.first { letter(of: $0) == key } ?? option

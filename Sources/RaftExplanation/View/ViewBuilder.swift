@@ -54,7 +54,8 @@ struct ViewBuilder {
   var flow: [MessageDetails] {
     cluster.network.messages.map {
       MessageDetails(
-        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), statusIfReleased: cluster.network.linkStatus(of: $0))
+        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0),
+        statusIfReleased: cluster.network.linkStatus(of: $0))
     }
   }
 

@@ -26,7 +26,7 @@
     var hasFailed: Bool { failed.load(ordering: .relaxed) }
 
     func requireWorking() throws(StorageError) {
-      if hasFailed || isStalled { throw .failed(Fault(description: "the disk was told to \(hasFailed ? "fail" : "stall")")) }
+      if hasFailed || isStalled { throw .failed(Fault(description: "injected disk \(hasFailed ? "failure" : "stall")")) }
     }
   }
 #endif

@@ -63,7 +63,7 @@
       let credentials: Credentials = try check(text, of: peer)
       if identity.peers[peer]?.identity != credentials.sender {
         guard identity.remember(credentials.sender, of: peer, members: state.members) else {
-          throw PeerRejection("node \(peer) has restarted since")
+          throw PeerRejection("node \(peer) has restarted since this handshake")
         }
         legacyPeers.remove(peer)
         unsavedPeers.insert(peer)

@@ -38,7 +38,7 @@
     /// The incoming connections that have completed the handshake.
     private var incomingByPeer: [NodeID: any Channel] = [:]
     /// Peers whose address is known only from their handshake.
-    private var guests: Set<NodeID> = []
+    private var handshakeOnlyPeers: Set<NodeID> = []
 
     /// The event loop of the connections.
     public var executor: any SerialExecutor { eventLoop.executor }
@@ -87,7 +87,7 @@
       let peer: NodeID = handshake.from
       incomingByPeer.updateValue(channel, forKey: peer)?.close(promise: nil)
       if addresses[peer] == nil {
-        guests.insert(peer)
+        handshakeOnlyPeers.insert(peer)
         addresses[peer] = handshake.address
         open(peer, handshake.address)
       }
@@ -96,7 +96,7 @@
       channel.closeFuture.whenComplete { _ in
         guard self.incomingByPeer[peer] === channel else { return }
         self.incomingByPeer[peer] = nil
-        if self.guests.contains(peer) { self.forget(peer) }
+        if self.handshakeOnlyPeers.contains(peer) { self.forget(peer) }
       }
     }
 
@@ -107,7 +107,7 @@
     public func setVerifier(_ verifier: any PeerVerifier) { onEventLoop { self.shared.verifier = verifier } }
 
     private func forget(_ peer: NodeID) {
-      guests.remove(peer)
+      handshakeOnlyPeers.remove(peer)
       addresses[peer] = nil
       links.removeValue(forKey: peer)?.close()
     }
@@ -145,7 +145,7 @@
     public func setAddress(_ address: String?, of node: NodeID) {
       onEventLoop { [self] in
         guard let address else { return forget(node) }
-        guests.remove(node)
+        handshakeOnlyPeers.remove(node)
         addresses[node] = address
         open(node, address)
       }

@@ -10,7 +10,7 @@
         return
       }
       let rank: Int = state.members.all.count { $0 < config.raft.id }
-      guard schedule.isTurn(logByteCount: size, at: now, rank: rank, hasLaggard: hasLaggard) else { return }
+      guard schedule.shouldStartNow(logByteCount: size, at: now, rank: rank, hasLaggingFollower: hasLaggingFollower) else { return }
       (schedule.isRequested, schedule.runningMembers) = (false, state.members)
       announceSnapshot()
       let source: ByteSource = state.captureSnapshot()
@@ -32,12 +32,14 @@
       send(peers.map { SnapshotSignal.busy.message(from: config.raft.id, to: $0) })
     }
 
-    func tickThrottle() { throttle.tick(bytesPerTick: hasLaggard ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil) }
+    func tickThrottle() {
+      throttle.tick(bytesPerTick: hasLaggingFollower ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil)
+    }
 
     /// Whether proposals must wait. Forwarded ones are admitted before they would be dropped.
     var isThrottled: Bool { throttle.isExhausted && !heldProposals.isHalfFull }
 
-    private var hasLaggard: Bool {
+    private var hasLaggingFollower: Bool {
       guard node.basicStatus.softState.role == .leader else { return false }
       var isFound: Bool = false
       node.withProgress { peer, progress in if gate.isCatchingUp(peer, match: progress.match, at: now) { isFound = true } }

@@ -44,7 +44,7 @@
 
     mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }
 
-    /// Whether a snapshot is wanted. Only then is ``isTurn(logByteCount:at:rank:hasLaggard:)`` worth asking.
+    /// Whether a snapshot is wanted. Only then is ``shouldStartNow(logByteCount:at:rank:hasLaggingFollower:)`` worth asking.
     func isDue(logByteCount: Int, at tick: Int) -> Bool {
       !isRunning && backoff.allowsAttempt(at: tick) && (isRequested || logByteCount > dueByteCount)
     }
@@ -55,10 +55,10 @@
     ///   - logByteCount: the size of the log.
     ///   - tick: the current time.
     ///   - rank: this node's position among the members.
-    ///   - hasLaggard: whether this node leads, and a follower is catching up.
-    mutating func isTurn(logByteCount: Int, at tick: Int, rank: Int, hasLaggard: Bool) -> Bool {
+    ///   - hasLaggingFollower: whether this node leads, and a follower is catching up.
+    mutating func shouldStartNow(logByteCount: Int, at tick: Int, rank: Int, hasLaggingFollower: Bool) -> Bool {
       if isRequested { return true }
-      if hasLaggard && logByteCount / 3 < dueByteCount { return false }
+      if hasLaggingFollower && logByteCount / 3 < dueByteCount { return false }
       if logByteCount - dueByteCount > dueByteCount / 2 { return true }
       let start: Int = max(waitingSince ?? tick, peerBusyUntil)
       waitingSince = start

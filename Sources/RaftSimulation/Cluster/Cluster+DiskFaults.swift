@@ -29,7 +29,9 @@ extension Cluster {
   /// Replaces the disk of a crashed node with the saved copy or with an empty disk.
   mutating func replaceDisk(_ id: NodeID, byCopy: Bool) {
     guard let position = position(of: id), !nodes[position].isAlive, !byCopy || nodes[position].savedDisk != nil else {
-      let reason = node(id).map { $0.isAlive ? "\(nodeName(id)) is up; crash it first" : "no copy of the disk of \(nodeName(id)) was saved" }
+      let reason = node(id).map {
+        $0.isAlive ? "\(nodeName(id)) is up; crash it first" : "no copy of the disk of \(nodeName(id)) was saved"
+      }
       noteImpossible(reason ?? "there is no \(nodeName(id))")
       return
     }

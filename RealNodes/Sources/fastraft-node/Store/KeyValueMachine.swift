@@ -59,7 +59,7 @@ struct KeyValueMachine: StateMachine {
   }
 
   /// Whether the current version would apply `command` exactly.
-  func supports(_ command: KeyValueCommand) -> Bool { store != nil || legacy.isFaithful(to: command) }
+  func supports(_ command: KeyValueCommand) -> Bool { store != nil || legacy.appliesExactly(to: command) }
 
   /// Whether `command` would grow the keys and values beyond `quota`. Version 0 does not track its size.
   func exceeds(_ quota: Int, with command: KeyValueCommand) -> Bool {

@@ -46,7 +46,7 @@ struct LegacyStore {
   }
 
   /// Whether this version would do exactly what `command` says, byte for byte.
-  func isFaithful(to command: KeyValueCommand) -> Bool {
+  func appliesExactly(to command: KeyValueCommand) -> Bool {
     let key: String
     switch Command(command.bytes) {
     case .put(let found, let value) where command.value?.elementsEqual(value.utf8) == true: key = found

@@ -4,10 +4,10 @@ import Synchronization
 /// Ranges of free loopback ports. They are below the ephemeral range, so an outgoing connection cannot take the port of a node.
 enum PortBlock {
   /// The first port of the cluster stored in `Tests/Compatibility`. It is fixed because that cluster's logs contain its addresses.
-  static let ofReleasedCluster = 23_000
+  static let compatibilityClusterPort = 23_000
 
   private static let size = 320
-  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { abs($0 - ofReleasedCluster) >= size }
+  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { abs($0 - compatibilityClusterPort) >= size }
   private static let tried = Atomic(0)
   private static let claims = Mutex<[Int: LoopbackSocket]>([:])
 

@@ -129,7 +129,7 @@ actor ServerProcesses {
 
   /// Retries until the status is 200.
   @discardableResult
-  nonisolated func insist(_ node: Int, _ path: String, put value: String? = nil) async throws -> String {
+  nonisolated func retryUntilOK(_ node: Int, _ path: String, put value: String? = nil) async throws -> String {
     let deadline = ContinuousClock.now + .seconds(30)
     while .now < deadline {
       if let answer = await ask(node, path, put: value) { return answer }
@@ -139,14 +139,14 @@ actor ServerProcesses {
   }
 
   nonisolated func status(of node: Int) async throws -> Status {
-    try JSONDecoder().decode(Status.self, from: Data(try await insist(node, "status").utf8))
+    try JSONDecoder().decode(Status.self, from: Data(try await retryUntilOK(node, "status").utf8))
   }
 
   /// Waits until the nodes serve reads, and returns the leader.
   @discardableResult
   nonisolated func leader(of nodes: ClosedRange<Int> = 1...3) async throws -> Int {
     while true {
-      for node in nodes { try await insist(node, "keys") }
+      for node in nodes { try await retryUntilOK(node, "keys") }
       let leader = try await status(of: nodes.lowerBound).leader
       if leader > 0 { return leader }
     }

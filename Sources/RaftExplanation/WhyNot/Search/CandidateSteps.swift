@@ -72,7 +72,9 @@ struct CandidateSteps {
   private func step(_ item: InFlightMessage) -> WhyNot.Step? {
     let isDirect: Bool = item.message.to == receiver
     guard cluster.network.linkStatus(of: item) == .inFlight, (isDirect ? direct : answered).contains(item.message.kind) else { return nil }
-    if includesCascade || isDirect { return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, includesCascade: includesCascade) }
+    if includesCascade || isDirect {
+      return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, includesCascade: includesCascade)
+    }
     if cluster.network.isCut(Link(from: item.message.to, to: receiver)) { return nil }
     return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
   }
