@@ -11,6 +11,10 @@ enum NodeExecutable {
     throw Failure.unusable("\(purpose) needs fastraft-node, which was not found; run Packaging/install in the source directory")
   }
 
+  private static func buildDate(in directory: String) -> Date {
+    (try? FileManager.default.attributesOfItem(atPath: "\(directory)/fastraft-node"))?[.modificationDate] as? Date ?? .distantPast
+  }
+
   private static var candidates: [String] {
     var directories: [String] = []
     // If `argv[0]` has no slash, this executable was found through PATH, which is searched below anyway.
@@ -19,7 +23,9 @@ enum NodeExecutable {
       let own: URL = URL(filePath: String(cString: path)).deletingLastPathComponent()
       // SwiftPM puts executables in .build/SYSTEM/CONFIGURATION, so the package root is three levels up.
       let package: URL = own.deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-      directories = [own.path] + ["release", "debug"].map { package.appending(path: "RealNodes/.build/\($0)").path }
+      // Prefer the newer build, because the other one may be outdated or lack TLS.
+      let builds: [String] = ["release", "debug"].map { package.appending(path: "RealNodes/.build/\($0)").path }
+      directories = [own.path] + builds.sorted { buildDate(in: $0) > buildDate(in: $1) }
     }
     directories += (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)
     return directories.map { "\($0)/fastraft-node" }
