@@ -45,7 +45,7 @@ node_manual() {
 
 # copy_files FASTRAFT FASTRAFT_NODE PREFIX ZSH_DIRECTORY: installs both programs and their supporting files under PREFIX.
 copy_files() {
-  local share=$3/share name theme
+  local share=$3/share name theme notices
   umask 022
   mkdir -p "$3/bin" "$share/doc/fastraft/examples"
   install -m 755 "$1" "$3/bin/fastraft"
@@ -61,4 +61,6 @@ copy_files() {
   install -m 644 Packaging/examples/fastraft-node.service Packaging/examples/node.env "$share/doc/fastraft/examples"
   install -m 755 Packaging/examples/make-certificates "$share/doc/fastraft/examples"
   put "$share/doc/fastraft/copyright" <Packaging/copyright
+  notices=$(dirname "$1")/third-party-notices
+  [ ! -s "$notices" ] || put "$share/doc/fastraft/third-party-notices" <"$notices"
 }
