@@ -26,7 +26,7 @@ let scenarios: [Resource] = [
   "split-vote",
 ].map { .embedInCode("Scenarios/BuiltIn/\($0).fastraft") }
 
-/// The built-in scenarios that switch a safety rule off, embedded likewise; named after the mutant.
+/// The built-in scenarios that disable a safety rule, embedded in the code. Each is named after its mutant.
 let brokenRules: [Resource] = [
   "m1", "m2", "m3", "m4", "m5", "m6", "m7", "m8", "m8b", "m9", "m10", "m11", "m12", "m14", "m15", "m16", "m17", "m18", "m19", "m20", "m21",
   "m22", "m22b-append", "m22b-snapshot", "m22b-stored", "m22c", "m22d-drop", "m22d-wipe", "m23", "m24", "m25", "m26",
@@ -36,7 +36,7 @@ let brokenRules: [Resource] = [
   "commit-by-union", "inherited-conf-changes-forgotten",
 ].map { .embedInCode("Scenarios/BuiltIn/break-\($0).fastraft") }
 
-/// The built-in lessons, embedded likewise.
+/// The built-in lessons, embedded in the code.
 let lessons: [Resource] = [
   "a-lost-disk",
   "a-rule-switched-off",
@@ -72,7 +72,7 @@ let argumentParser: Target.Dependency = product("ArgumentParser", of: "swift-arg
 let logging: Target.Dependency = product("Logging", of: "swift-log", traits: ["Program", "Observation", "RealNodes"])
 let metrics: Target.Dependency = product("Metrics", of: "swift-metrics", traits: ["Program", "Observation", "RealNodes"])
 
-/// Without the trait `RealNodes`, `RaftServer` is empty and none of these is fetched.
+/// Without the trait `RealNodes`, `RaftServer` is empty and none of these dependencies is fetched.
 let networking: [Target.Dependency] =
   ["NIOCore", "NIOHTTP1", "NIOPosix"].map { product($0, of: "swift-nio", traits: ["RealNodes"]) } + [
     product("ServiceLifecycle", of: "swift-service-lifecycle", traits: ["RealNodes"])
@@ -83,7 +83,7 @@ let ncurses: [LinkerSetting] = [
   .linkedLibrary("ncurses", .when(platforms: [.macOS])), .linkedLibrary("ncursesw", .when(platforms: [.linux])),
 ]
 
-/// Only release scripts set the commit, so an ordinary build is not invalidated by every new commit.
+/// The Git commit to embed in the program. Only release scripts set it, so an ordinary build is not invalidated by every new commit.
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
 func module(

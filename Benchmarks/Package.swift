@@ -14,7 +14,7 @@ let package = Package(
     // Shares its sources with `fastraft-bench core`, so that both run the same benchmark.
     .executableTarget(
       name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
-    // Forwards to `servers/compare`.
+    // A wrapper that runs the script `servers/compare`.
     .executableTarget(name: "real-nodes", swiftSettings: strict),
   ],
   swiftLanguageModes: [.v6]

@@ -128,7 +128,8 @@ SlotsAbove(n, last) ==
 \* E3. A server that rejects a proposal reports its log as committed up to this index.
 KnownCommitted(n) == IF Without("rejectionOverstatesCommit") THEN Last(n) ELSE Min(fast[n], Last(n))
 
-\* L1, E3. Server n can show that `value` has lost index k, so its proposer may try another index. A compacted entry shows nothing.
+\* L1, E3. Server n can prove that another value is committed at index k, so the proposer of `value` may try another index. A compacted
+\* entry proves nothing.
 HasLost(n, k, value) ==
   k <= KnownCommitted(n) /\ IF k <= compacted[n] THEN Without("compactedRejectionMovesProposal") ELSE log[n][k].value # value
 
@@ -178,7 +179,7 @@ LeaderGate(l, committed) ==
   /\ committed >= barrier[l] \/ Without("M18")
   /\ \A k \in applied[l] + 1..Len(log'[l]) : ~IsChange(log'[l][k].value)
 
-\* R5. A vote counts only for the value that it names. An eager leader (E1) often holds another value than the voters do.
+\* R5. A vote counts only for the value that it names. An eager leader (E1) often holds a different value from the one that the voters hold.
 Supports(k, x, value) == Same(k, x, value) \/ (Without("eagerLeaderCountsAnyVote") /\ x # None)
 
 \* R5. The leader's entry at k is from its own term, and a fast quorum voted for its value. The leader's log counts as its vote.

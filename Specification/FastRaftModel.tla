@@ -74,10 +74,11 @@ Perform(step) ==
     [] step[1] = "win" -> Win(step[2], step[3])
     [] step[1] = "accept" -> Accept(step[2], step[3], commit[step[2]], step[4])
 
-\* L1, E3. The proposer of x2 learns from any server that it has lost index 2. Its messages for that index may still arrive afterwards.
+\* L1, E3. The proposer of x2 learns from any server that another value won index 2. Its messages for that index may still arrive
+\* afterwards.
 Move == x2 \in Proposal(3) /\ ~moved /\ (\E n \in Server : HasLost(n, 2, x2)) /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
 
-\* Until then, x2 is not proposed at index 3.
+\* x2 is not proposed at index 3 until its proposer has given up index 2.
 NotAtIndex3UntilMoved == moved \/ \A n \in Server : slots'[n][3] # x2 /\ (Len(log'[n]) >= 3 => log'[n][3].value # x2)
 
 ModelInit == Init /\ at = 0 /\ moved = FALSE /\ (Prefix # "none" => Leads(a))

@@ -65,7 +65,7 @@ Blank(disk) == disk @@ [
   conf |-> <<{}, {}>>,             \* The voters, and the outgoing voters if the configuration is joint.
   configured |-> 0,                \* The index up to which membership changes have taken effect.
   got |-> NoMessage,               \* The last message received.
-  announced |-> {},                \* <<server, term>> for each message received that accepted votes by content ID (E2).
+  announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
@@ -86,7 +86,7 @@ Names(voted, value) == value # None /\ IF IsByID(voted) THEN ID(voted) = ID(valu
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
-\* Checks a line's persistent state against s. As in etcd/raft, a vote response is traced before the vote is recorded.
+\* Checks a trace line's persistent state against s. As in etcd/raft, a vote response is traced before the vote is recorded.
 Shows(state, s, whose) ==
   /\ Demand(state.term = s.term, whose \o " has another term")
   /\ Demand(state.vote = s.vote \/ (e.name = "SendRequestVoteResponse" /\ state.vote = Nobody), whose \o " has another vote")
@@ -95,7 +95,7 @@ Shows(state, s, whose) ==
   /\ Demand(state.last = Len(s.log) /\ state.lastTerm = TermAt(s.log, Len(s.log)), whose \o " has another log")
   /\ Demand(AsSlots(Pairs(state.slots)) = s.slots, whose \o " has other slots")
 
-\* Moves this line's server to the given state, and checks that the line matches it.
+\* Moves the server of the current trace line to the given state, and checks that the line matches it.
 Becomes(state) == \E s \in {state} :
   /\ Shows(e.state, s, "by the rules the server")
   /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast frontier")
@@ -180,8 +180,8 @@ Persist ==
   /\ network' = network \cup Head(me.writes).messages
   /\ UNCHANGED <<led, chosen>>
 
-\* A merged message claims nothing that its parts did not. An append starts where one part starts, and ends where another one ends, with
-\* that part's frontiers. Of several acknowledgements only the highest is kept, so those need no rule.
+\* A merged message may contain only information from the messages that it combines. A merged append starts where one of them starts. It
+\* ends where one of them ends, and has that message's commit indexes. Merging acknowledgements keeps only the highest, so it needs no rule.
 IsMerged ==
   LET parts == {p \in network : p.type = m.type /\ p.from = m.from /\ p.to = m.to /\ p.term = m.term /\ ~p.reject} IN
   /\ MergesMessages /\ ~m.reject /\ m.type \in {"MsgApp", "MsgFastProp", "MsgFastVote"}
@@ -278,7 +278,8 @@ Replicate ==
      /\ Demand(F!LeaderCompleteness, "LeaderCompleteness is violated")
      /\ Appends([me EXCEPT !.role.noop = Last + 1])
 
-\* E2. The leader has the payload of what it decides from its own slot or from a whole vote. Otherwise it appends a new empty entry.
+\* E2. The leader takes a decided value's payload from its own slot or from a vote that carries the payload. Otherwise it appends a new
+\* empty entry.
 Decide ==
   LET value == e.prop.entries[1].value IN
   /\ Demand(\/ me.slots[Last + 1] = value

@@ -1,4 +1,4 @@
-"""What the server benchmarks share: local clusters, an HTTP load generator, and Markdown tables."""
+"""Code shared by the server benchmarks: local clusters, an HTTP load generator, and Markdown tables."""
 import contextlib
 import json
 import pathlib
@@ -16,7 +16,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 NODE = HERE / "../../RealNodes/.build/release/fastraft-node"
 PORT = 8000
 
-# Exit through the `with` blocks, which end the nodes.
+# Turn SIGTERM into an exception, so that the `with` blocks stop the node processes.
 signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
 
 
@@ -92,7 +92,7 @@ class Cluster:
         sys.exit(f"no leader was elected:\n{self.log(1)[-2000:]}")
 
     def inject(self, line):
-        """Sends the fault command `line(node)` to each node. They need --allow-faults."""
+        """Sends the fault command `line(node)` to each node. The nodes must run with --allow-faults."""
         for node in self.nodes:
             token = (self.directory / str(node) / "token").read_text().strip()
             call(self.port + 300 + node, "/orders", line(node), {"Authorization": f"Bearer {token}"})
@@ -128,7 +128,7 @@ class Connections:
             connection.close()
 
     def send(self, number, method, path, body, since=None):
-        """The latency counts from `since`, if the request was due earlier."""
+        """Sends a request on connection `number`. Its latency is measured from `since`, if given, and otherwise from now."""
         self.idle.remove(number)
         self.pending[number] = (since or time.monotonic(), bytearray())
         self.sockets[number].sendall(f"{method} {path} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: {len(body)}\r\n\r\n".encode() + body)

@@ -10,7 +10,7 @@ end
 
 local size = tonumber(os.getenv("SIZE"))
 if os.getenv("SYSTEM") == "etcd" then
-  -- The same key and value, in Base64.
+  -- etcd's JSON API takes the key and the value in Base64. They are the same bytes that fastraft-node gets.
   local value = string.rep("dnZ2", math.floor(size / 3)) .. ({"", "dg==", "dnY="})[size % 3 + 1]
   wrk.method, wrk.path, wrk.body = "POST", "/v3/kv/put", '{"key":"a2V5","value":"' .. value .. '"}'
 else

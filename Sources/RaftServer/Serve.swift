@@ -9,7 +9,7 @@
     try await serve(services, logger: logger)
   }
 
-  /// Runs a list of services in the same way.
+  /// Runs an array of services until the process receives SIGTERM or SIGINT.
   public func serve(_ services: [any Service], logger: Logger = Logger(label: "raft.server")) async throws {
     try await ServiceGroup(
       configuration: ServiceGroupConfiguration(services: services, gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)

@@ -9,7 +9,7 @@ import Raft
 #endif
 
 /// The directory that holds a log. It contains the files `log` and `lock`. A replacement log is written as `log.new`, or as `log.next` if
-/// it is written in the background. While the log is split, its first part is `log.previous`.
+/// it is written in the background. While the log is split into two files for a large snapshot, the older file is `log.previous`.
 ///
 /// All copies of a ``WriteAheadLog`` share one instance, and they never write concurrently.
 final class LogDirectory: @unchecked Sendable {
@@ -106,7 +106,7 @@ final class LogDirectory: @unchecked Sendable {
     return makeSuccessor(for: index, isSplit: true)
   }
 
-  /// Makes the link to the previous file durable, which must happen before the split. Runs on the copying thread.
+  /// Makes the hard link `log.previous` durable, which must happen before the log is split. Runs on the background thread.
   func syncLink() throws(SystemError) { try Self.sync(directory: path, calls) }
 
   /// Continues the log in the file that ``beginSplit(for:)`` started. Does nothing if that file is not ready.

@@ -124,7 +124,7 @@ final class LogFile {
     cachedFrom = byteCount
   }
 
-  /// Overwrites one byte, which cannot be torn.
+  /// Overwrites one byte in place. A single-byte write cannot be torn by a crash.
   func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
     if let permanentError { throw permanentError }
     if [byte].withUnsafeBytes({ calls.write(descriptor, $0, offset) }) != 1 { throw SystemError("write", path) }

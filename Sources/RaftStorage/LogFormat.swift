@@ -52,7 +52,8 @@ enum LogFormat {
     return (payload, Int(synced))
   }
 
-  /// Whether the broken record at `offset` was part of an image: its `synced` field is 0, or its checksum shows that it was 0.
+  /// Whether the broken record at `offset` was one of the file's initial records (its image): its `synced` field is 0, or its checksum
+  /// shows that it was 0.
   static func isDamagedImageRecord(_ file: UnsafeRawBufferPointer, at offset: Int) -> Bool {
     let start: Int = offset + headerByteCount
     guard start <= file.count else { return false }

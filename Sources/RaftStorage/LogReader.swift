@@ -6,7 +6,7 @@ struct LogReader {
   private let bytes: [UInt8]
   private let file: String
   private let firstRecordOffset: Int
-  /// Whether all records so far belong to the file's image. See ``LogFormat``.
+  /// Whether all records so far are among the file's initial records, its image. See ``LogFormat``.
   private var isInImage: Bool = true
   let version: Int
   /// The end of the last record that was read.

@@ -8,8 +8,9 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
-  /// Encloses the image of a split log: the first record has the count 0, and the last has the length of ``PreviousLog``. The image lacks
-  /// its snapshot's data, so the previous file is read in its place until a snapshot record is appended.
+  /// Marks the start and the end of the initial records in the second file of a split log. The start marker has a byte count of 0, and the
+  /// end marker has the length of ``PreviousLog``. The records between them lack the snapshot's data, so the previous file is read instead
+  /// of them until a snapshot record is appended.
   case split(previousByteCount: Int)
 
   /// The first byte of an encoded ``split(previousByteCount:)``.
@@ -50,7 +51,7 @@ enum LogRecord {
     }
   }
 
-  /// Finds a split that no snapshot record follows, which means that the log still depends on its previous file.
+  /// Finds a split record with no snapshot record after it, which means that the log still depends on its previous file.
   static func pendingSplit(in records: [LogRecord]) -> (position: Int, previousByteCount: Int)? {
     for (position, record) in records.enumerated().reversed() {
       if case .snapshot = record { return nil }

@@ -11,7 +11,7 @@ package struct SnapshotFile: Hashable, Sendable {
 
   package let index: LogIndex
   package let byteCount: Int
-  /// CRC-32C.
+  /// The CRC-32C checksum of the file.
   package let checksum: UInt32
 
   package var reference: [UInt8] { Self.referencePrefix + "\(index) \(byteCount) \(checksum)".utf8 }

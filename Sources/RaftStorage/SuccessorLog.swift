@@ -16,13 +16,13 @@ final class SuccessorLog: @unchecked Sendable {
 
   /// The index of the snapshot that triggered the compaction.
   let index: LogIndex
-  /// Whether the file will split the log. Its snapshot then has no data yet.
+  /// Whether the file will become the second part of a split log. In that case its snapshot has no data yet.
   let isSplit: Bool
   private let path: String
   private let firstLine: [UInt8]
   private let calls: DiskCalls
   private let state: Mutex<State> = Mutex(State())
-  /// Belongs to the copying thread until `isReady` is set.
+  /// Only the background thread may access this file until `isReady` is set.
   private var file: LogFile?
 
   init(index: LogIndex, isSplit: Bool, path: String, firstLine: [UInt8], calls: DiskCalls) {
@@ -36,7 +36,7 @@ final class SuccessorLog: @unchecked Sendable {
     LogFile.remove(path)
   }
 
-  /// Writes `image`, and then most of what has been appended since. Runs on the copying thread.
+  /// Writes the initial records from `image`, and then most of the records appended to the log since. Runs on the background thread.
   func write(image: () throws -> [LogRecord]) throws {
     defer { if !state.withLock({ $0.isReady }) { abandon() } }
     let file: LogFile = try LogFile(path, isNew: true, calls: calls)

@@ -11,8 +11,8 @@
   /// options.security = try TLSFiles(certificate: "node.pem", key: "node.key", authority: "cluster.pem")
   /// ```
   ///
-  /// Use an authority that signs only for this cluster. Host names are not verified, since nodes move. URIs among a certificate's subject
-  /// alternative names restrict what its holder may do:
+  /// Use a certificate authority that signs only for this cluster. Host names are not verified, since a node's address may change. URIs
+  /// among a certificate's subject alternative names restrict what its holder may do:
   ///
   /// | URI | roles |
   /// | --- | --- |

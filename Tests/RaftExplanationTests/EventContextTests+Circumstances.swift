@@ -102,7 +102,7 @@ extension EventContextTests {
       absent: ["S2 has written", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      present: ["This would be guaranteed if disks never lost", "S2's disk had not written"]),
+      present: ["This would be guaranteed if disks never lost", "S2's disk lost writes"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",

@@ -81,7 +81,7 @@ import Testing
         var damaged = bytes
         damaged[position] ^= mask
         guard let log = try open(damaged, node: node, in: directory), try Contents(log) != whole else { continue }
-        // Only an appended last record may be truncated.
+        // Only the last record may be truncated, and only if it is not one of the file's initial records.
         try #require(position >= last.offset && last.synced > 0, "byte \(position) ^ \(mask)")
         try #require(log.truncatedByteCount == bytes.count - last.offset)
       }

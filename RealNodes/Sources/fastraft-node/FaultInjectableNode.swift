@@ -12,7 +12,8 @@ struct FaultInjectableNode {
   let links: FaultyTransport
   let disk: DiskFaults
 
-  /// Executes this node's part of a command. It does not wait for requests, whose results appear in the recording.
+  /// Executes the part of a fault command that concerns this node. Proposals, elections and leadership transfers are started but not
+  /// awaited. Their results appear in the recording.
   func execute(_ command: FaultCommand) throws {
     switch command {
     case .links(let directions, let change): for link in directions where link.from == id { links.change(linkTo: link.to, change) }

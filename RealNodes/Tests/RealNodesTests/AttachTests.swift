@@ -23,7 +23,7 @@ struct AttachTests {
       try process.run()
     }
 
-    /// Uses SIGKILL, because the child may have inherited this process's mask, which blocks the other signals.
+    /// Stops the process with SIGKILL, because it may have inherited a signal mask that blocks the other signals.
     func end() {
       kill(process.processIdentifier, SIGKILL)
       process.waitUntilExit()
@@ -31,7 +31,7 @@ struct AttachTests {
 
     var text: String { (try? String(contentsOf: output, encoding: .utf8)) ?? "" }
 
-    /// Waits until the output contains one text after another.
+    /// Waits until the output contains `words` somewhere after `earlier`.
     func see(_ words: String, behind earlier: String = "") async throws {
       for _ in 0..<600 {
         let text = text

@@ -86,16 +86,15 @@ import Testing
     let (leader, follower) = try await servers.startCluster()
     let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
     let other = try #require(await servers.nodes[follower])
-    @Sendable func lastIndex(_ node: isolated ServerNodes.Node) -> LogIndex { node.node.storage.lastIndex() }
-    let start = await lastIndex(node)
+    let start = await node.node.storage.lastIndex()
     gate.close()
     var writes = [Task { try await node.propose([1]) }]
     try await eventually("the first sync") { gate.blocked.value == 1 }
     writes += [Task { try await node.propose([2]) }, Task { try await other.propose([3]) }]
-    try await eventually("both proposals") { await lastIndex(node) == start + 2 ? await node.proposals.hasQueued : false }
+    try await eventually("both proposals") { await node.node.storage.lastIndex() == start + 2 ? await node.proposals.hasQueued : false }
     gate.admitOne()
     try await eventually("the second sync") { gate.blocked.value == 2 }
-    #expect(await lastIndex(node) == start + 3)
+    #expect(await node.node.storage.lastIndex() == start + 3)
     gate.open()
     for write in writes { _ = try await write.value }
     try await servers.end()

@@ -19,7 +19,7 @@ import Testing
         #expect(peer.closingReason()?.contains("expected an observer") == true, "\(words.prefix(20))")
         peer.hangUp()
       }
-      // Eight observers that never read, and then a ninth.
+      // Reach the limit of eight observers with connections that never read, and then connect a ninth.
       let greeting = Array("fastraft observe 1\n".utf8)
       let idlers = try (1...8).map { _ in try #require(HostilePeer(port: port)) }
       for idler in idlers { idler.send(greeting) }

@@ -13,7 +13,7 @@ import Testing
       for number in 0..<300 { group.addTask { try await nodes[number % 3].propose(command(number)) } }
       return try await group.reduce(into: []) { $0.append($1) }
     }
-    // Each answer is the command's position in that order.
+    // Each proposal returns its command's position in the order in which the commands were applied.
     #expect(answers.sorted() == Array(1...300))
     let states = try await servers.states(count: 300)
     #expect(states[0] == states[1] && states[1] == states[2] && Set(states[0]).count == 300)

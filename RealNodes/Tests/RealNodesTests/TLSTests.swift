@@ -55,7 +55,7 @@ import Testing
         await servers.kill(2)
       }
       #expect(!servers.log(of: 1).contains("connected"))
-      // A certificate without a role keeps all rights.
+      // A certificate without a role is permitted to act in every role.
       let unrestricted = try options(2, nil)
       await servers.use(unrestricted)
       try await servers.start(2)

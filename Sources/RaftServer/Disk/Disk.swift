@@ -4,7 +4,7 @@
 
   /// A node's storage, with the thread that performs its writes. The node itself reads from a copy in memory.
   final class Disk<Store: ServerStorage>: Sendable {
-    /// The storage as of the last operation.
+    /// The state of the storage after its last operation.
     struct Summary {
       var lastIndex: LogIndex
       var byteCount: Int
@@ -30,7 +30,7 @@
       try await worker.run { try self.access(body) }
     }
 
-    /// Blocks the caller, so it is only for a node that is about to stop.
+    /// Runs `body` on the disk thread and blocks the caller. Use it only on a node that is about to stop.
     func runAndWait(_ body: @Sendable (inout Store) throws -> Void) { worker.wait { try? access(body) } }
 
     private func access<Value: Sendable>(_ body: @Sendable (inout Store) throws -> Value) throws -> Value {
@@ -45,7 +45,7 @@
   }
 
   extension MemoryStorage {
-    /// A copy of `storage`. If that keeps its entries in memory, the two share their payloads.
+    /// Copies `storage`. If `storage` keeps its entries in memory, the copy shares their payloads.
     init(mirroring storage: some Storage) throws(StorageError) {
       let initial: InitialState = try storage.initialState()
       let (base, last): (LogIndex, LogIndex) = (storage.firstIndex() - 1, storage.lastIndex())

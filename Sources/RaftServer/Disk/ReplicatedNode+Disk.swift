@@ -29,7 +29,7 @@
       releaseDelayedMessages()
     }
 
-    /// Hands out the messages that were waiting for the disk or the state machine.
+    /// Delivers the messages that were waiting for the disk or the state machine.
     func deliver(_ responses: [Message]) {
       if responses.isEmpty || phase == .ended || failure != nil { return }
       send(responses.filter { $0.to != config.raft.id })
@@ -38,8 +38,8 @@
 
     /// Delays a message that this node must not act on before one of its writes is durable. Returns false for any other message.
     ///
-    /// A leader could commit with its followers' acknowledgements alone. But they take its commit index as proof of what is on its disk (see
-    /// ``Watermark``), so after a crash they would conclude that it has lost data.
+    /// A leader could commit with its followers' acknowledgements alone. But the followers treat the leader's commit index as proof of what
+    /// is on its disk (see ``Watermark``), so after a crash they would conclude that it has lost data.
     func delayUntilWritten(_ message: Message) -> Bool {
       let isEarly: Bool = message.kind == .appendResponse && !message.reject && writes.isBusy && message.index > disk.summary.lastIndex
       guard isEarly || unsavedPeers.contains(message.from) else { return false }

@@ -43,25 +43,26 @@
   }
 
   extension ServerStorage {
-    /// Prepares nothing, so writes wait while ``keep(_:leadingEntries:)`` runs.
+    /// By default, prepares nothing, so writes wait while ``keep(_:leadingEntries:)`` runs.
     public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
 
-    /// Does nothing.
+    /// The default implementation does nothing.
     public func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
 
-    /// Does nothing.
+    /// The default implementation does nothing.
     public mutating func split(at index: LogIndex) throws(StorageError) {}
 
-    /// No directory. Snapshots are then held in memory, and each must fit in one message.
+    /// By default, there is no directory. Snapshots are then held in memory, and each must fit in one message.
     public var snapshotDirectory: String? { nil }
 
-    /// Nothing was truncated.
+    /// By default, reports that nothing was truncated.
     public var truncatedByteCount: Int { 0 }
 
-    /// No metadata. Only a leader's heartbeat then reveals a lost directory, and the state machine is never upgraded.
+    /// By default, no metadata is stored. A lost data directory is then detected only from a leader's heartbeat, and the state machine is
+    /// never upgraded.
     public var metadata: [UInt8] { [] }
 
-    /// Does nothing.
+    /// The default implementation does nothing.
     public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {}
   }
 

@@ -10,11 +10,11 @@
       let queuedAt: Int
     }
 
-    /// Oldest first.
+    /// The queued batches, oldest first.
     private(set) var batches: [Batch] = []
     /// Why the disk has rejected the first batch, until a retry succeeds.
     private(set) var rejection: StorageError?
-    /// When the first batch was handed to the disk, or nil if it is not being written.
+    /// The tick at which the first batch was handed to the disk, or nil if it is not being written.
     private var startedAt: Int?
     private var backoff: Backoff = Backoff(1...4)
 
@@ -23,7 +23,7 @@
     /// Whether a write that must be synced is in progress.
     var isSyncing: Bool { startedAt != nil && batches[0].mustSync }
 
-    /// Returns `responses` if everything that they depend on is durable already.
+    /// Queues a write. Returns `responses` if they can be sent now, and otherwise holds them until the writes they depend on are durable.
     mutating func add(_ write: StorageWrite, mustSync: Bool, responses: [Message], at tick: Int) -> [Message] {
       let last: Int = batches.count - 1
       if last >= (startedAt == nil ? 0 : 1) && write.snapshot == nil && batches[last].write.snapshot == nil {
@@ -37,7 +37,8 @@
       return []
     }
 
-    /// The batch to write now. A commit index alone waits for the next write or tick, which saves waking the disk's thread.
+    /// Returns the batch to write now, if any. A batch that only updates the commit index waits for the next write or tick, to avoid waking
+    /// the disk thread.
     mutating func start(at tick: Int) -> (write: StorageWrite, mustSync: Bool)? {
       guard startedAt == nil, let first: Batch = batches.first, isBusy || first.queuedAt < tick, backoff.allowsAttempt(at: tick) else {
         return nil
@@ -46,7 +47,7 @@
       return (first.write, first.mustSync)
     }
 
-    /// Returns the messages that were waiting for the batch.
+    /// Removes the batch that has been written, and returns the messages that were waiting for it.
     mutating func succeeded() -> [Message] {
       (startedAt, rejection) = (nil, nil)
       backoff = Backoff(1...4)
@@ -54,18 +55,18 @@
     }
 
     mutating func failed(with error: StorageError, at tick: Int) {
-      // Retrying a snapshot may rewrite the whole state.
+      // Back off for longer after a failed snapshot, because each retry may rewrite the whole state.
       if rejection == nil && batches[0].write.snapshot != nil { backoff = Backoff(1...200) }
       (startedAt, rejection) = (nil, error)
       backoff.failed(at: tick)
     }
 
-    /// Whether a write has been running since before `tick`. Restoring a snapshot may take any time.
+    /// Whether a write has been running since before `tick`. Snapshot writes are exempt, because restoring one can take arbitrarily long.
     func isHanging(since tick: Int) -> Bool { startedAt.map { $0 < tick } == true && batches[0].write.snapshot == nil }
   }
 
   extension StorageWrite {
-    /// Adds the effect of a later write. Neither may have a snapshot.
+    /// Merges a later write into this one. Neither may contain a snapshot.
     fileprivate mutating func merge(_ later: StorageWrite) {
       hardState = later.hardState ?? hardState
       if let first: LogIndex = later.entries.first?.index {

@@ -50,7 +50,7 @@
 
     /// The metadata of the wrapped storage.
     public var metadata: [UInt8] { base.metadata }
-    /// What the wrapped storage truncated when it was opened.
+    /// How many bytes the wrapped storage truncated when it was opened.
     public var truncatedByteCount: Int { base.truncatedByteCount }
 
     /// Whether the disk has failed, on purpose or not.
@@ -60,7 +60,7 @@
     public var byteCount: Int { base.byteCount }
     /// Closes the wrapped storage.
     public func close() { base.close() }
-    /// The state to start from.
+    /// The initial state of the wrapped storage.
     public func initialState() throws(StorageError) -> InitialState { try base.initialState() }
     /// The entries from `first` up to, not including, `end`.
     public func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

@@ -28,7 +28,7 @@
       func run(_ body: @Sendable () -> Void) { body() }
     }
 
-    /// A link drops messages once this much is queued.
+    /// A link drops messages once this many bytes are queued.
     private static let waitingByteCountMax = 16 << 20
 
     private let base: any Transport
@@ -100,7 +100,7 @@
       if !passing.isEmpty { base.send(passing) }
     }
 
-    /// Drops are silent, except for snapshots: a leader pauses replication until it learns the outcome of one.
+    /// Drops a message. Only a dropped snapshot is reported, because the leader pauses replication until it learns the snapshot's outcome.
     private func lose(_ message: Message, _ state: State) {
       guard message.kind == .snapshot, let deliver = state.deliver else { return }
       Task { await dispatcher.run { deliver(.snapshotSent(message.to, succeeded: false)) } }

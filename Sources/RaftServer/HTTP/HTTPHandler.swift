@@ -96,7 +96,7 @@
       }
       if let length: UInt64 = head.headers.first(name: "content-length").flatMap({ UInt64($0) }) {
         if length > options.bodyByteCountMax { return reject(head, with: tooLarge) }
-        // Bounded, because a client may announce a body that it never sends.
+        // Limit the reserved capacity, because a client may announce a body that it never sends.
         body.reserveCapacity(Int(min(length, 128 << 10)))
       }
       if let expectation: String = head.headers.first(name: "expect"), head.version == .http1_1 {
@@ -130,7 +130,7 @@
         })
     }
 
-    /// Reduces an absolute target, as sent to proxies, to its path.
+    /// Extracts the path if the request target is an absolute URL, as in requests to a proxy.
     private static func path(in target: String) -> String {
       guard target.utf8.starts(with: "http://".utf8) || target.utf8.starts(with: "https://".utf8) else { return target }
       let parts: [String.UTF8View.SubSequence] = target.utf8.split(
@@ -164,7 +164,7 @@
 
     private func endResponse(keepsAlive: Bool) {
       guard let context else { return }
-      // Set first: writing the response may deliver the next pipelined request.
+      // Update the state first, because writing the response may deliver the next pipelined request.
       state = keepsAlive ? .idle : .closing
       connections.mark(context.channel, isBusy: false)
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
@@ -183,7 +183,7 @@
       _ = sendEnd()
     }
 
-    /// Writes the head, and the body unless it is streamed. Returns whether the response has a body.
+    /// Writes the status line and headers, and the body unless it is streamed. Returns whether the response has a body.
     private func sendHead(of response: HTTPListener.Response, isHead: Bool, connection: String?) -> Bool {
       guard let context else { return false }
       let status: HTTPResponseStatus = HTTPResponseStatus(statusCode: response.status)

@@ -11,7 +11,8 @@
   /// try await listener.run()
   /// ```
   ///
-  /// Without TLS, it answers 403 unless `Host` names this machine and `Origin` is absent or the same. This keeps web pages from reaching it.
+  /// Without TLS, it answers 403 unless `Host` names this machine and `Origin` is absent or matches `Host`. This keeps web pages in a
+  /// browser from sending requests to it.
   public struct HTTPListener: Service {
     /// A request with its whole body.
     public struct Request: Sendable {
@@ -35,7 +36,7 @@
       public var body: [UInt8]
       /// The headers by lowercase name. The listener sets `content-length`, `connection` and `x-content-type-options`.
       public var headers: [String: String] = ["content-type": "application/octet-stream"]
-      /// Replaces `body`.
+      /// If set, this stream is sent instead of `body`.
       var stream: (byteCount: Int, source: ByteSource)?
 
       /// A binary response.
@@ -49,7 +50,7 @@
 
       /// A binary response of any size. A background thread reads the source once for its length, and again as the client receives it.
       ///
-      /// - Throws: what the source throws the first time. A later error closes the connection.
+      /// - Throws: any error from the first pass over the source. A later error closes the connection.
       public init(status: Int, streaming source: ByteSource) async throws {
         let (byteCount, body): (Int, [UInt8]) = try await Worker("http").run {
           var (byteCount, body): (Int, [UInt8]) = (0, [])
@@ -75,14 +76,14 @@
     public struct Options: Sendable {
       /// Encrypts and authenticates connections. Without it, the address must be a loopback address.
       public var security: (any ConnectionSecurity)?
-      /// Further names that `Host` may have without TLS, such as that of a reverse proxy.
+      /// Additional names that are accepted in the `Host` header without TLS, such as the name of a reverse proxy.
       public var allowedHosts: [String] = []
       /// A larger request body is answered with 413.
       public var bodyByteCountMax: Int = 16 << 20
       /// Beyond this many connections, the one that has been idle longest is closed. The default is half of the file descriptor limit, which
       /// leaves the rest to peers and snapshots.
       public var connectionsMax: Int = min(SocketLimits.descriptorCountMax / 2, 16_384)
-      /// How long a new connection may take for the TLS handshake and the head of its first request.
+      /// How long a new connection may take for the TLS handshake and the headers of its first request.
       public var handshakeTimeout: Duration = .seconds(10)
       /// How long a connection may be silent, between requests or within a body.
       public var idleTimeout: Duration = .seconds(60)

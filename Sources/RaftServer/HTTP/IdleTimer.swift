@@ -1,7 +1,7 @@
 #if RealNodes
   import NIOCore
 
-  /// Closes a channel at a deadline. Postponing the deadline schedules nothing, since every request does that several times.
+  /// Closes a channel at a deadline. Every request postpones the deadline several times, so postponing does not schedule a new task.
   ///
   /// Confined to the channel's event loop.
   final class IdleTimer {
@@ -20,7 +20,7 @@
     /// Removes the deadline until the next ``close(after:)``.
     func pause() { deadline = nil }
 
-    /// Releases the channel. Call this when it has closed.
+    /// Releases the channel. Call this after the channel has closed.
     func cancel() {
       check?.task.cancel()
       (deadline, check) = (nil, nil)

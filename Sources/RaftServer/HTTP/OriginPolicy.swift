@@ -2,10 +2,10 @@
   import NIOCore
   import NIOHTTP1
 
-  /// Keeps web pages away from a loopback port. `Host` reveals DNS rebinding, and `Origin` reveals a cross-site request.
+  /// Rejects requests that web pages send to a loopback port. It detects DNS rebinding from `Host`, and cross-site requests from `Origin`.
   struct OriginPolicy: Sendable {
     private let allowedHosts: Set<String>
-    /// A connection repeats its `Host` in every request, and parsing it is slow.
+    /// Caches the last accepted `Host` header, because a client repeats it in every request and parsing it is slow.
     private var lastAllowedHosts: [String] = []
 
     init(allowedHosts: [String]) { self.allowedHosts = Set((allowedHosts + ["localhost"]).map { $0.lowercased() }) }
@@ -24,7 +24,7 @@
       return nil
     }
 
-    /// Any port is allowed, since a tunnel changes it.
+    /// Checks only the host name. The port is ignored, because it differs when the client connects through a tunnel.
     private func isAllowed(_ authority: String) -> Bool {
       guard let host: String = ((try? NetworkAddress(authority)) ?? (try? NetworkAddress("\(authority):80")))?.host else { return false }
       return allowedHosts.contains(host) || (try? SocketAddress(ipAddress: host, port: 0))?.isLoopback == true

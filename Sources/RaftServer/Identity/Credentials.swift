@@ -3,13 +3,13 @@
   ///
   /// The text form is hexadecimal numbers separated by colons. Later releases may append more.
   struct Credentials: Hashable {
-    /// One start of a node on one storage.
+    /// Identifies one run of a node, from its start until it stops, and the storage that it runs on.
     struct Identity: Hashable {
-      /// Random, drawn when the storage is first used.
+      /// A random number, chosen when the storage is first used.
       var storageID: UInt64
-      /// Counts the starts on that storage.
+      /// How many times the node has been started on this storage.
       var runNumber: UInt64
-      /// Random, so that a restored copy that reaches the same number is still told apart.
+      /// A random number for this run. It distinguishes a restored copy of the storage that has reached the same `runNumber`.
       var runID: UInt64
       var stateMachineVersion: UInt16
     }
@@ -22,7 +22,8 @@
       var watermark: Watermark = Watermark()
     }
 
-    /// What this release understands besides Raft's messages. Level 1 adds snapshot files and ``SnapshotSignal``.
+    /// The level of protocol extensions that this release supports beyond Raft's messages. Level 1 adds snapshot files and
+    /// ``SnapshotSignal``.
     static let currentLevel: UInt64 = 1
 
     var sender: Identity

@@ -19,7 +19,7 @@
       }
     }
 
-    /// Reads the identity from storage, or creates one, and adds this run to it.
+    /// Reads the identity from storage, or creates one, and records this start of the node in it.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
@@ -45,7 +45,7 @@
     private func check(_ text: String, of peer: NodeID) throws -> Credentials {
       if phase == .ended || failure != nil { throw ServerError.notRunning }
       guard let credentials: Credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
-      // Checked first: a peer with the wrong directory must not be able to stop this node with what it remembers.
+      // Check the peer's identity first, so that a peer with the wrong data directory cannot stop this node by reporting a false data loss.
       if let objection: String = identity.objection(to: credentials.sender, of: peer) { throw PeerRejection(objection) }
       if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.loss(accordingTo: memory, of: peer) {
         throw stop(havingLostState: evidence)
@@ -58,7 +58,7 @@
       return credentials
     }
 
-    /// Remembers a peer's run. Its messages are delayed until that is durable.
+    /// Records the identity of a peer's current run. The peer's messages are delayed until that record is durable.
     private func accept(_ text: String, of peer: NodeID) throws {
       let credentials: Credentials = try check(text, of: peer)
       if identity.peers[peer]?.identity != credentials.sender {
@@ -74,7 +74,7 @@
       peerLevels[peer] = credentials.level
     }
 
-    /// Saves the identity in the background. Losing watermarks only weakens the detection, so they are not synced.
+    /// Saves the identity in the background. Watermark updates are not synced, because losing them only weakens the detection of data loss.
     func saveIdentity() {
       guard hasUnsavedIdentity, !isSavingIdentity else { return }
       isSavingIdentity = true
@@ -84,7 +84,7 @@
       }
     }
 
-    /// Returns false if the disk rejects it. A later tick tries again.
+    /// Writes the identity, and returns false if the disk rejects the write. A later tick tries again.
     private func writeIdentity() async -> Bool {
       let (saved, mustSync): (StorageIdentity, Bool) = (identity, !unsavedPeers.isEmpty)
       hasUnsavedIdentity = false
@@ -129,7 +129,7 @@
     @discardableResult
     private func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
-      // If this fails, the peers still refuse the node after a restart.
+      // If this write fails, the peers still refuse the node after a restart.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
       let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
       fail(error)

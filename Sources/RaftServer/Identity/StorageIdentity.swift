@@ -4,8 +4,9 @@
 
   /// Lets nodes detect that one of them has started from empty or outdated storage. Saved as the storage's metadata.
   ///
-  /// Each node remembers each peer's latest run and highest ``Watermark``, and presents both in the handshake. The peer checks that its own
-  /// history contains that run, and that the run ended at or above the watermark.
+  /// A *run* lasts from one start of a node until it stops. Each node remembers each peer's latest run and highest ``Watermark``, and
+  /// presents both in the handshake. The peer checks that its own history contains that run, and that the run ended at or above the
+  /// watermark.
   struct StorageIdentity {
     private struct Run {
       var id: UInt64
@@ -19,11 +20,11 @@
 
     private var storageID: UInt64 = .random(in: 1 ... .max)
     private var runNumber: UInt64 = 0
-    /// The latest runs, ending with this one.
+    /// The node's most recent runs, ending with the current one.
     private var runs: [Run] = []
     private(set) var stateMachineVersion: UInt16 = 0
     private(set) var peers: [NodeID: Credentials.Memory] = [:]
-    /// Set once the storage is known to be outdated, so that a restart cannot get past the peer that knew.
+    /// Set once the storage is known to be outdated, so that the node refuses to restart even if the peer that reported the loss is down.
     var evidenceOfLoss: String?
 
     init() {}
@@ -60,7 +61,7 @@
         "node \(peer) saw it reach index \(seen.index) in term \(seen.term), but its log ended at index \(found.index) in term \(found.term)"
     }
 
-    /// Remembers a peer's run. Returns false for a handshake that a later run has overtaken.
+    /// Records a peer's current run. Returns false if the handshake is stale, because a later run of the peer is already known.
     mutating func remember(_ identity: Credentials.Identity, of peer: NodeID, members: ConfState) -> Bool {
       if identity.runNumber < peers[peer]?.identity.runNumber ?? 0 { return false }
       peers[peer, default: Credentials.Memory(identity: identity)].identity = identity
@@ -82,7 +83,7 @@
   }
 
   extension StorageIdentity {
-    /// A version byte, big-endian 64-bit words, and the evidence of loss as UTF-8.
+    /// The stored form: a version byte, big-endian 64-bit words, and the evidence of loss as UTF-8.
     var encoded: [UInt8] {
       var words: [UInt64] = [storageID, runNumber, UInt64(stateMachineVersion), UInt64(runs.count), UInt64(peers.count)]
       for run in runs { words += [run.id, run.start.term, run.start.index] }

@@ -3,12 +3,12 @@
 
   /// The log entry that raises the cluster's state machine version, such as `v1 3f0a9c1b`.
   ///
-  /// It is shorter than a ``RequestID``, so no command looks like it and releases that do not know it skip it. It includes a hash of the
-  /// members whose versions the leader checked, and has no effect if the membership has changed since.
+  /// The entry is shorter than a ``RequestID``, so it cannot be mistaken for a command, and older releases skip it. It includes a hash of
+  /// the members whose versions the leader checked, and has no effect if the membership has changed since.
   enum UpgradeEntry {
     static func data(version: UInt16, members: ConfState) -> [UInt8] {
       let ids: [UInt8] = Array(members.all.map(\.description).joined(separator: ",").utf8)
-      // FNV-1a.
+      // Hash the member IDs with FNV-1a.
       let hash: UInt32 = ids.reduce(2_166_136_261) { ($0 ^ UInt32($1)) &* 16_777_619 }
       return Array("v\(version) \(String(hash, radix: 16))".utf8)
     }

@@ -10,7 +10,7 @@
   }
 
   extension Watermark {
-    /// What the sender of `message` must have had on disk, or nil if the message proves nothing.
+    /// The term and index that the sender of `message` must have had on disk, or nil if the message proves nothing.
     init?(provenBy message: Message) {
       switch message.kind {
       case .appendResponse: self.init(term: message.term.value, index: message.reject ? 0 : message.index)

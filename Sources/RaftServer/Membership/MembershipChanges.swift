@@ -36,7 +36,8 @@
       return due
     }
 
-    /// Fails an unsafe change now. A learner may still catch up, so other refusals are thrown only at the deadline.
+    /// Records the leader's refusal. An unsafe change fails immediately. Other refusals are thrown only at the deadline, because the
+    /// learner may still catch up.
     mutating func refuse(_ number: UInt64, _ refusal: MembershipRefusal) {
       guard changes[number]?.isApplied == false else { return }
       changes[number]?.refusal = refusal

@@ -6,7 +6,7 @@
   /// A new voter is first added as a learner. The requested change is proposed once all new voters have caught up, and a majority of the
   /// resulting voters has responded since the request arrived.
   struct MembershipGate {
-    /// What the leader knows when it decides.
+    /// The leader's view of the cluster, on which decisions are based.
     struct View {
       var leader: NodeID
       var members: ConfState
@@ -35,16 +35,17 @@
     }
 
     private static let requestCountMax: Int = 64
-    /// How long a proposed change gets to be applied before the next is tried.
+    /// How many ticks to wait for a proposed change to be applied before proposing another.
     private static let proposalTicks: Int = 4
 
     private let electionTicks: Int
     private var requests: [Request] = []
-    /// A retry may be sent while the answer is in flight. It must not apply a change that was refused, or one that the caller has since
-    /// reverted.
+    /// Used to ignore retries that were sent while the response was in flight. Such a retry must not apply a change that was refused, or
+    /// one that the caller has since reverted.
     private var recentlyDecided: [RequestID] = []
     private var lastHeard: [NodeID: Int] = [:]
-    /// The commit index at each tick of the last election timeout. A learner has caught up when it has the oldest.
+    /// The commit index at each tick of the last election timeout. A learner has caught up when its log reaches the oldest of these
+    /// indexes.
     private var recentCommits: [LogIndex] = []
     private var nextProposalAt: Int = 0
 
@@ -104,7 +105,7 @@
         if !isExpired { remaining.append(request) }
       }
       requests = remaining
-      // One more reachable voter never costs a reachable majority, so a promotion needs no count.
+      // Adding a reachable voter cannot break a reachable majority, so a promotion needs no quorum check.
       if requests.isEmpty, tick >= nextProposalAt, view.members.votersOutgoing.isEmpty,
         let learner: NodeID = view.cluster.awaitingPromotion.sorted().first(where: {
           lastHeard[$0, default: .min] >= tick - 1 && hasCaughtUp($0, view)
@@ -145,7 +146,7 @@
             reason: responds(node) ? .catchingUp : .unreachable,
             description: "node \(node) \(problem), so it is a learner without a vote; \(next) once it has caught up"))
       }
-      // A new address is untested, so a voter that moves does not count.
+      // A voter whose address changes does not count as reachable, because its new address is untested.
       let doubtful: [NodeID] = voters.filter { !responds($0) || (moves($0) && voters != [view.leader]) }.sorted()
       if voters.count - doubtful.count > voters.count / 2 { return .admit }
       let list: ([NodeID]) -> String = { $0.map(\.description).joined(separator: ", ") }
@@ -158,7 +159,7 @@
 
     private static func addingLearners(_ nodes: [NodeID], for request: Request) -> ConfChangeV2 {
       var cluster: ClusterInfo = ClusterInfo(request.note.cluster.addresses.filter { nodes.contains($0.key) })
-      // Promoting part of a larger change by itself would break its atomicity.
+      // Promote automatically only if the change has a single step. Otherwise the change would no longer be atomic.
       if request.change.changes.count == 1 { cluster.awaitingPromotion = Set(nodes) }
       return ConfChangeV2(
         changes: nodes.map { ConfChangeSingle(kind: .addLearnerNode, node: $0) }, context: MembershipNote(cluster: cluster).encoded)

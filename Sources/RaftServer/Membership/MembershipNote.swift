@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// The context of a configuration change: the request that it answers, and the addresses of the new members.
+  /// The context of a configuration change: the ID of the request that caused it, and the addresses of the new members.
   struct MembershipNote {
     var request: RequestID
     var cluster: ClusterInfo

@@ -22,7 +22,7 @@
   }
 
   extension MembershipRefusal {
-    /// Wraps the refusal in a read response, which every transport can carry. The receiving server takes it out before Raft sees it.
+    /// Wraps the refusal in a read response, which every transport can carry. The receiving server intercepts it before it reaches Raft.
     func message(answering request: RequestID, to origin: NodeID, from leader: NodeID) -> Message {
       Message(kind: .readIndexResponse, to: origin, from: leader, entries: [Entry(data: request.bytes + [reason.code] + description.utf8)])
     }

@@ -5,7 +5,7 @@
     /// Changes the membership. Several steps are applied atomically, through a joint configuration.
     ///
     /// Start a new node first, with an empty directory and no list of members. The leader adds it as a learner and makes it a voter once it
-    /// has caught up. If that is the only step, this also happens after the call has timed out.
+    /// has caught up. If adding the node is the only step, it is promoted even after this call has timed out.
     ///
     /// - Throws: ``MembershipRefusal`` if the change would leave no reachable majority, or a new voter has not caught up in time;
     ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``.
@@ -24,7 +24,7 @@
       }
     }
 
-    /// Sends local requests to the leader's gate, and acts on what the gate has decided.
+    /// Sends local requests to the leader's ``MembershipGate``. On the leader, it also executes the gate's decisions.
     func submitMembershipChanges(leader: NodeID) {
       for change in changes.takeDue(at: now, interval: config.raft.electionTicks) {
         if leader == config.raft.id {
@@ -63,7 +63,7 @@
         return true
       }
       guard message.kind == .propose, message.entries.contains(where: { $0.kind != .normal }) else { return false }
-      // The origin resubmits what is dropped here.
+      // Any other node drops the change, and the requesting node resubmits it.
       if node.basicStatus.softState.role == .leader, let change: AnyConfChange = try? message.entries[0].confChange() {
         gate.submit(change.asV2, from: message.from, at: now)
       }

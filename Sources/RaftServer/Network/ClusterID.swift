@@ -2,7 +2,7 @@
   /// Identifies a cluster in a handshake: its name and a hash of its founding members, as in `fastraft#3f0a9c1b52d7e684`.
   struct ClusterID: Hashable, Sendable {
     var name: String
-    /// Empty at a joining node until it has received the first entry or a snapshot.
+    /// The hash of the founding members. It is empty on a joining node until the node has received the first entry or a snapshot.
     var founders: String
 
     init(name: String, founders: String) { (self.name, self.founders) = (name, founders) }

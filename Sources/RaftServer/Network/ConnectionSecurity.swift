@@ -18,7 +18,7 @@
     public func permits(_ role: ConnectionRole, on channel: any Channel) -> Bool { true }
   }
 
-  /// What the other side of a connection acts as.
+  /// The role of the remote side of a connection.
   public enum ConnectionRole: Hashable, Sendable {
     /// A member of the cluster.
     case node(NodeID)

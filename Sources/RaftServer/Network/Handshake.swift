@@ -20,7 +20,7 @@
     var from: NodeID
     var to: NodeID
     var address: String
-    /// From ``PeerVerifier/credentials(for:)``. Nil in version 1.
+    /// The sender's credentials, from ``PeerVerifier/credentials(for:)``. Nil in version 1 of the handshake.
     var credentials: String?
 
     var encoded: [UInt8] {

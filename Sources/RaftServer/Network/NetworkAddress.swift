@@ -24,7 +24,7 @@
 
     var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 
-    /// Resolves the host name, which may block.
+    /// Whether the host is a loopback address. This resolves the host name, so it may block.
     var isLoopback: Bool { (try? SocketAddress.makeAddressResolvingHost(host, port: port))?.isLoopback ?? false }
   }
 

@@ -3,14 +3,14 @@
   import NIOCore
   import Raft
 
-  /// What the connections of a ``TCPTransport`` share. Confined to its event loop.
+  /// The state shared by the connections of a ``TCPTransport``. Confined to its event loop.
   final class PeerContext {
     let node: NodeID
     let address: NetworkAddress
     let options: TCPTransport.Options
     let logger: Logger
     var founders: String = ""
-    /// Without one, the transport speaks only version 1 of the handshake.
+    /// Without a verifier, the transport uses only version 1 of the handshake.
     var verifier: (any PeerVerifier)?
 
     init(node: NodeID, address: NetworkAddress, options: TCPTransport.Options, logger: Logger) {

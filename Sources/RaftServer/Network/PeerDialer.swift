@@ -8,7 +8,7 @@
     typealias InboundIn = ByteBuffer
 
     enum Reply {
-      /// Both sides have passed the other's check.
+      /// Each side has accepted the other's handshake.
       case accepted
       /// The peer knows only version 1 of the handshake.
       case legacy
@@ -16,7 +16,7 @@
 
     private let peer: NodeID
     private let shared: PeerContext
-    /// Nil once called, and on a connection that expects no handshake.
+    /// The callback for the peer's reply. It is nil after it has been called, and on a connection that expects no handshake.
     private var onReply: ((Reply) -> Void)?
 
     init(peer: NodeID, shared: PeerContext, onReply: ((Reply) -> Void)?) {

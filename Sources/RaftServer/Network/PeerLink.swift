@@ -26,7 +26,8 @@
     private var state: State = .waiting
     private var retry: Scheduled<Void>?
     private var delay: TimeAmount = PeerLink.firstDelay
-    /// Set for one attempt only, since the peer may be upgraded at any time.
+    /// Whether the next attempt uses version 1 of the handshake. It applies to one attempt only, since the peer may be upgraded at any
+    /// time.
     private var isNextAttemptLegacy: Bool = false
     private var queuedByteCount: Int = 0
 
@@ -44,7 +45,7 @@
       deliver: @escaping @Sendable (TransportEvent) -> Void
     ) {
       (self.peer, self.address, self.shared, self.eventLoop) = (peer, address, shared, eventLoop)
-      // Always deferred, so that a send that fails immediately does not re-enter the node.
+      // Always deliver events asynchronously, so that a send that fails immediately does not re-enter the node.
       self.deliver = { event in eventLoop.execute { deliver(event) } }
       connect()
     }

@@ -2,7 +2,7 @@
   import NIOCore
   import Synchronization
 
-  /// Closes a connection that is never taken. NIO traps if an `NIOAsyncChannel` is dropped while open.
+  /// Holds a new connection, and closes it if `take()` is never called. NIO traps if an `NIOAsyncChannel` is dropped while open.
   final class PendingConnection<Inbound: Sendable, Outbound: Sendable>: Sendable {
     private let connection: NIOAsyncChannel<Inbound, Outbound>
     private let isTaken = Atomic(false)

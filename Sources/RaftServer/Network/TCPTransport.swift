@@ -28,7 +28,7 @@
 
     private let group: MultiThreadedEventLoopGroup
     private let eventLoop: any EventLoop
-    // The rest is confined to the event loop.
+    // The remaining properties are confined to the event loop.
     private let shared: PeerContext
     private var links: [NodeID: PeerLink] = [:]
     private var addresses: [NodeID: String] = [:]
@@ -82,7 +82,8 @@
 
     /// Registers a peer's connection and closes its previous one, which may be left over from before a power failure.
     ///
-    /// A joining node learns its peers' addresses from their handshakes. Guests are forgotten when they disconnect, which bounds their number.
+    /// A joining node learns its peers' addresses from their handshakes. Peers that are known only in this way are forgotten when they
+    /// disconnect, which bounds their number.
     private func register(_ handshake: Handshake, on channel: any Channel) {
       let peer: NodeID = handshake.from
       incomingByPeer.updateValue(channel, forKey: peer)?.close(promise: nil)
@@ -125,7 +126,7 @@
     /// Sends each message to its receiver.
     public func send(_ messages: [Message]) {
       onEventLoop { [self] in
-        // One write for each run of messages to the same peer.
+        // Send consecutive messages to the same peer in one write.
         var start: Int = 0
         while start < messages.count {
           let peer: NodeID = messages[start].to

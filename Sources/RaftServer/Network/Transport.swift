@@ -26,10 +26,11 @@
   }
 
   extension Transport {
-    /// Does nothing: not every transport can reach a foreign cluster.
+    /// Does nothing by default, which suits a transport that cannot reach another cluster.
     public func setFounders(_ founders: String) {}
 
-    /// Does nothing. Only a leader's heartbeat then reveals a lost directory, and the state machine is never upgraded.
+    /// Does nothing by default. A lost data directory is then detected only from a leader's heartbeat, and the state machine is never
+    /// upgraded.
     public func setVerifier(_ verifier: any PeerVerifier) {}
   }
 

@@ -2,7 +2,7 @@
   import Raft
   import RaftCoding
 
-  /// A copy of the state machine, from which a new cluster can be founded.
+  /// A copy of the state machine, from which a new cluster can be bootstrapped.
   ///
   /// The encoding is the line `fastraft backup 1, version V, crc32c SUM`, followed by the state machine's snapshot.
   public struct Backup: Sendable {
@@ -17,7 +17,7 @@
 
     fileprivate init(version: UInt16, snapshot: [UInt8]) { (self.version, self.snapshot) = (version, snapshot) }
 
-    /// Reads ``encoded``.
+    /// Decodes the bytes that ``encoded`` produces.
     ///
     /// - Throws: ``Unusable``.
     public init(decoding bytes: [UInt8]) throws {
@@ -37,7 +37,7 @@
     /// - Parameters:
     ///   - storage: the node's log.
     ///   - stateMachine: the initial state. A snapshot in storage replaces it.
-    /// - Throws: ``Unusable`` if the storage is empty; what the storage and the state machine throw.
+    /// - Throws: ``Unusable`` if the storage is empty; any error from the storage or the state machine.
     public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine) throws {
       if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
       let latest: Snapshot = try storage.snapshot()
@@ -49,7 +49,7 @@
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
       for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
-      // Upgrade entries depend on the membership, which a scratch node tracks.
+      // Upgrade entries depend on the membership, so a temporary Raft node is used to apply the membership changes.
       let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
       var scratch: RawNode<MemoryStorage> = try RawNode(
         config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))
@@ -77,11 +77,12 @@
       Array("fastraft backup 1, version \(version), crc32c \(String(checksum, radix: 16))\n".utf8)
     }
 
-    /// Makes empty storage that of a founding member of a new cluster. Restore the same backup with the same members on each of them.
+    /// Initializes empty storage from this backup, for a founding member of a new cluster. Restore the same backup, with the same
+    /// `members`, on every founding member.
     ///
     /// The cluster gets a new ID, so nodes of the old one are refused. No entry is carried over, so no content ID can be reused.
     ///
-    /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; what the storage throws.
+    /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; any error from the storage.
     public func restore(into storage: inout some ServerStorage, members: [NodeID: String]) throws {
       if storage.lastIndex() > 0 || !storage.metadata.isEmpty {
         throw Unusable(description: "a backup can only be restored into an empty directory")
@@ -94,7 +95,7 @@
         ByteSource(snapshot).prefixed(with: cluster.snapshotHeader), at: 1, inlineByteCountMax: SnapshotStore.inlineByteCountMax)
       let first: Snapshot = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
       try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
-      // This also marks the log as one that older releases must not open.
+      // Saving metadata also raises the log's format version, so that older releases refuse to open it.
       try storage.saveMetadata(StorageIdentity().encoded, mustSync: true)
     }
   }
@@ -102,7 +103,7 @@
   extension ReplicatedNode {
     /// A backup that includes every write that completed before the call.
     ///
-    /// - Throws: as ``read(_:)``.
+    /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backup() async throws -> Backup {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
       return Backup(version: version, snapshot: try await Worker("backup").run { try source.collect() })
@@ -110,7 +111,7 @@
 
     /// The ``Backup/encoded`` bytes of ``backup()``, without holding them in memory.
     ///
-    /// - Throws: as ``read(_:)``.
+    /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backupSource() async throws -> ByteSource {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
       return try await Worker("backup").run {

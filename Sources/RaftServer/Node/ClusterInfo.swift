@@ -1,16 +1,17 @@
 #if RealNodes
   import Raft
 
-  /// What the servers replicate besides the state machine. Membership changes carry updates, and snapshots carry all of it.
+  /// The cluster metadata that the servers replicate besides the state machine. Membership changes carry updates, and snapshots carry all
+  /// of it.
   struct ClusterInfo: Hashable {
     private(set) var addresses: [NodeID: String] = [:]
     /// A hash of the founding members. Empty until it is known.
     private(set) var founders: String = ""
-    /// Learners that were added as voters, and are promoted when they have caught up.
+    /// Nodes that were requested as voters, but remain learners until they have caught up.
     var awaitingPromotion: Set<NodeID> = []
     var stateMachineVersion: UInt16 = 0
 
-    /// `0=FOUNDERS,1=host:port,promote=4,version=1`. Every release skips the keys that it does not know.
+    /// The text form, such as `0=FOUNDERS,1=host:port,promote=4,version=1`. Every release skips the keys that it does not know.
     var encoded: [UInt8] {
       var parts: [String] = founders.isEmpty ? [] : ["0=\(founders)"]
       parts += addresses.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
@@ -19,12 +20,12 @@
       return Array(parts.joined(separator: ",").utf8)
     }
 
-    /// What precedes the state machine's bytes in a snapshot.
+    /// The header that precedes the state machine's bytes in a snapshot.
     var snapshotHeader: [UInt8] { withUnsafeBytes(of: UInt32(encoded.count).littleEndian) { Array($0) } + encoded }
 
     init(_ addresses: [NodeID: String] = [:], founders: String = "") { (self.addresses, self.founders) = (addresses, founders) }
 
-    /// Skips malformed parts: a node whose address is unknown announces it when it connects.
+    /// Skips malformed fields. That is safe, because a node whose address is unknown announces it when it connects.
     init(decoding bytes: some Collection<UInt8>) {
       for part in bytes.split(separator: UInt8(ascii: ",")) {
         let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
@@ -46,7 +47,7 @@
       return String(repeating: "0", count: 16 - digits.count) + digits
     }
 
-    /// Applies the `update` that came with a change, which has resulted in `members`.
+    /// Applies the `update` that was attached to a membership change. `members` is the configuration after that change.
     mutating func apply(_ update: ClusterInfo, of change: ConfChangeV2, members: ConfState) {
       if founders.isEmpty { founders = update.founders }
       let all: [NodeID] = members.all

@@ -9,14 +9,14 @@
       let payload: [UInt8]
       let waiter: Waiter
       var isInFlight: Bool = false
-      /// The term in which it was handed to a leader. Nil on the fast track, where Raft follows it across leader changes.
+      /// The term in which the proposal was sent to a leader. Nil on the fast track, where Raft tracks the proposal across leader changes.
       var term: Term?
     }
 
     private var proposals: [UInt64: Proposal] = [:]
     /// The proposals to submit, for the first time or again.
     private var queue: [UInt64] = []
-    /// In ascending order.
+    /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
     private var tracker: ProposalTracker = ProposalTracker()
     /// Maps the tracker's numbers to request numbers.
@@ -89,7 +89,8 @@
 
     mutating func cancel(_ number: UInt64) { remove(number)?.resume(throwing: CancellationError()) }
 
-    /// An entry of `term` has been applied. Proposals that earlier leaders still have are very likely lost, and fail at `tick`.
+    /// Called when an entry of `term` has been applied. Proposals that were sent to earlier leaders are then very likely lost, so they fail
+    /// at `tick` if they are still pending.
     mutating func abandon(before term: Term, at tick: Int) { abandonment = (term, tick) }
 
     mutating func expire(at tick: Int) {

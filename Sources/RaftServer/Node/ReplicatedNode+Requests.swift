@@ -4,9 +4,9 @@
   extension ReplicatedNode {
     /// Proposes a command and waits until it is applied on this node. The proposal is queued while there is no leader.
     ///
-    /// - Returns: the answer of this node's state machine.
+    /// - Returns: the command's result, from this node's state machine.
     /// - Throws: ``ServerError/notProposed(_:)`` or ``ServerError/notRunning`` if the command will never be applied;
-    ///   ``ServerError/outcomeUnknown`` or `CancellationError` if it may be. In that case, retry only idempotent commands.
+    ///   ``ServerError/outcomeUnknown`` or `CancellationError` if it may still be applied. In that case, retry only idempotent commands.
     public func propose(_ command: [UInt8]) async throws -> Machine.Answer {
       try requireRunning()
       let request: RequestID = nextRequestID()
@@ -25,8 +25,8 @@
 
     /// A linearizable read: it sees every write that completed before the call, on any node.
     ///
-    /// - Parameter body: runs on the node's thread. For slow work, return the machine and continue outside.
-    /// - Throws: ``ServerError/readUnconfirmed`` on a timeout; ``ServerError/notRunning``; what `body` throws.
+    /// - Parameter body: runs on the node's thread. For slow work, return a copy of the state machine and do the work in the caller.
+    /// - Throws: ``ServerError/readUnconfirmed`` on a timeout; ``ServerError/notRunning``; any error from `body`.
     public func read<Value: Sendable>(_ body: @Sendable (Machine) throws -> Value) async throws -> Value {
       try requireRunning()
       try await withCheckedThrowingContinuation { waiter in

@@ -66,7 +66,7 @@
 
     private func process(_ ready: Ready) throws {
       send(ready.messages.filter { !$0.to.isLocalThread })
-      // Raft reads an entry from this copy only after the disk has acknowledged it.
+      // Update the in-memory copy of the log now. Raft reads an entry from it only after the disk has acknowledged the write.
       try node.storage.write(ready.storageWrite)
       throttle.spend(ready.entries.reduce(0) { $0 + $1.data.count })
       proposals.update(from: ready)
@@ -95,7 +95,7 @@
     private func apply(_ entry: Entry) throws {
       if entry.term > appliedTerm {
         appliedTerm = entry.term
-        // The delay lets proposals that the old leader has forwarded to the new one commit.
+        // Wait one election timeout, so that proposals that the old leader forwarded to the new one can still commit.
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
       if entry.kind != .normal { return applyConfChange(entry) }

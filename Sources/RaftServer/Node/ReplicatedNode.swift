@@ -34,14 +34,14 @@
     let snapshotWorker: Worker = Worker("snapshot")
     let transferWorker: Worker = Worker("transfer")
 
-    /// Its storage is a copy of the log, which includes the writes that the disk has not finished.
+    /// The Raft node. Its storage is an in-memory copy of the log, which includes writes that are not yet on disk.
     var node: RawNode<MemoryStorage>
     var writes: WriteQueue = WriteQueue()
     var state: ReplicatedState<Machine>
     var proposals: Proposals<Machine.Answer> = Proposals()
-    /// Forwarded proposals that are throttled, or arrived during a leader change, when Raft would drop them without telling the proposer.
+    /// Forwarded proposals that wait for throttling or a leader change to end. During a leader change, Raft would drop them silently.
     var heldProposals: HeldMessages = HeldMessages()
-    /// See ``delayUntilWritten(_:)``.
+    /// Incoming messages that wait for a disk write. See ``delayUntilWritten(_:)``.
     var delayedMessages: HeldMessages = HeldMessages()
     var reads: Reads = Reads()
     var changes: MembershipChanges = MembershipChanges()
@@ -53,10 +53,11 @@
     var latencySamples: [LatencySample] = []
     var metrics: NodeMetrics
     var identity: StorageIdentity
-    /// True at first, so that the record of this run is soon no longer the last in the log, where damage would truncate it.
+    /// Initially true, so that the identity is soon written a second time. The record of this start is then no longer the last in the log,
+    /// where corruption would look like a torn write and be truncated.
     var hasUnsavedIdentity: Bool = true
     var isSavingIdentity: Bool = false
-    /// The peers whose current run is not durably remembered yet.
+    /// The peers whose identity has changed since the last synced write, for example because they have restarted.
     var unsavedPeers: Set<NodeID> = []
     /// The ``Credentials/level`` of each peer that has connected with version 2 of the handshake.
     var peerLevels: [NodeID: UInt64] = [:]
@@ -87,7 +88,7 @@
     ///   - logger: the logger.
     ///   - recorder: records every input of the node, for `fastraft open`.
     /// - Throws: `ConfigError`; `RaftError` or `StorageError` if the storage is unusable; ``DataLossError`` if an earlier run found it
-    ///   outdated; what the state machine throws when it is restored.
+    ///   outdated; any error from restoring the state machine.
     public init(
       config: ServerConfig, transport: any Transport, storage: Store, stateMachine: Machine, logger: Logger = Logger(label: "raft"),
       recorder: FlightRecorder? = nil
@@ -95,7 +96,8 @@
       var config: ServerConfig = config
       if config.raft.seed == 0 { config.raft.seed = .random(in: 1 ... .max) }
       config.raft.asyncStorageWrites = true
-      // Heartbeats share a connection with the entries, and a follower buffers what its disk has not written yet.
+      // Limit the bytes in flight, because heartbeats queue behind entries on the same connection, and a follower buffers unwritten entries
+      // in memory.
       if config.raft.inflightBytesMax == 0 { config.raft.inflightBytesMax = max(32 << 20, config.raft.sizePerMessageMax) }
       (self.transport, self.recorder) = (transport, recorder)
       var storage: Store = storage
@@ -156,7 +158,7 @@
         try await transport.start { [weak self] event in self?.assumeIsolated { $0.handle(event) } }
         while !Task.isCancelled && !Task.isShuttingDownGracefully { try await awaitTick() }
       } catch is CancellationError {} catch { failure = error }
-      // In a new task, since this one may be cancelled.
+      // Shut down in a new task, since this one may be cancelled.
       await Task { await self.leave() }.value
       if let failure { throw failure }
     }
@@ -233,7 +235,7 @@
         node.reportUnreachable(peer)
         tryOtherAddress(of: peer)
       case .snapshotSent(let peer, let succeeded):
-        // For a file, only the offer has been sent.
+        // For a snapshot file, only the reference has been sent so far, so don't report success yet.
         if !succeeded || transfers.outgoing[peer] == nil { node.reportSnapshot(peer, succeeded: succeeded) }
       }
       scheduleWork()
@@ -296,7 +298,7 @@
       return status
     }
 
-    /// Why the node cannot serve requests now, or nil if it knows no reason.
+    /// Why the node cannot serve requests now, or nil if there is no known problem.
     public var problem: String? {
       if let failure { return "\(failure)" }
       if phase != .running { return ServerError.notRunning.description }
@@ -310,7 +312,7 @@
     /// The members' addresses.
     public var addresses: [NodeID: String] { state.cluster.addresses }
 
-    /// The highest state machine version that each member is known to support. It is 0 for one that this node has not met.
+    /// The highest state machine version that each member is known to support. It is 0 for a member that has never connected to this node.
     public var memberVersions: [NodeID: UInt16] {
       var versions: [NodeID: UInt16] = [:]
       for member in state.members.all {

@@ -13,7 +13,8 @@
 
     init(_ machine: Machine) { self.machine = machine }
 
-    /// The serialized state is the length of the ``ClusterInfo`` in four bytes, the info, and the state machine's snapshot.
+    /// The serialized state is the length of the ``ClusterInfo`` in four bytes, the encoded ``ClusterInfo``, and the state machine's
+    /// snapshot.
     init(restoring snapshot: Snapshot, from store: SnapshotStore) throws {
       let reader: ByteReader = try store.reader(of: snapshot)
       guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }

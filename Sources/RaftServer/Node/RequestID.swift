@@ -1,5 +1,5 @@
 #if RealNodes
-  /// Identifies a request, as a prefix of its payload: a random number for each start of a server, and a counter.
+  /// Identifies a request, and is prefixed to its payload. It consists of a random number chosen at each server start, and a counter.
   struct RequestID: Hashable {
     static let byteCount: Int = 16
     static let unset: RequestID = RequestID(session: 0, number: 0)

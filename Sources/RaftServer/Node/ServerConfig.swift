@@ -3,18 +3,20 @@
 
   /// The settings of a ``ReplicatedNode``.
   public struct ServerConfig: Sendable {
-    /// The settings of the Raft node. If its seed is 0, the server draws one. Storage writes are always asynchronous.
+    /// The settings of the Raft node. If its seed is 0, the server picks a random one. Storage writes are always asynchronous.
     public var raft: Config
     /// The founding members and their addresses, identical on all of them. Empty for a node that joins later.
     ///
-    /// It bootstraps empty storage. After that, the membership comes from the log, and an address here is only tried when the log's fails.
+    /// This list is used to bootstrap empty storage. After that, the membership comes from the log, and an address listed here is tried
+    /// only when the address in the log is unreachable.
     public var members: [NodeID: String]
-    /// The length of a tick. The election timeout is 10 to 20 ticks. A node pauses while a disk write takes longer than 100.
+    /// The length of a tick. The election timeout is 10 to 20 ticks. A node pauses while a disk write takes longer than 100 ticks.
     public var tick: Duration = .milliseconds(50)
-    /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not rewritten
-    /// constantly. While another node takes one, the log may grow by half, and while a follower catches up, to three times that size.
+    /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not
+    /// rewritten constantly. The snapshot is postponed while another node takes one, up to 1.5 times the triggering size, and while a
+    /// follower catches up, up to three times that size.
     public var snapshotThresholdBytes: Int = 64 << 20
-    /// How many entries are retained before a snapshot, for followers that lag slightly. They are also limited to a quarter of
+    /// How many entries are retained before a snapshot, for followers that lag slightly. Their total size is also limited to a quarter of
     /// ``snapshotThresholdBytes``.
     public var trailingEntries: Int = 10_000
     /// How many proposals may be in flight. Further ones wait.
@@ -28,12 +30,12 @@
     /// ``ReplicatedNode/track``.
     public var forcesFastTrack: Bool = false
 
-    /// The default settings: the fast track with its extensions, pre-vote, a leader that steps down when it loses its quorum or is removed, and decision records
-    /// for the metrics.
+    /// Creates the default settings: the fast track with its extensions, pre-vote, a leader that steps down when it loses its quorum or is
+    /// removed, and decision records for the metrics.
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
-      // The extensions of the fast track. One belongs here only if members of every release can work with a node that uses it.
+      // Enable an extension of the fast track by default only if nodes of every release can interoperate with a node that uses it.
       raft.appendsEagerly = true
       raft.avoidsStalls = true
       raft.votesByContentID = true

@@ -38,22 +38,22 @@
     /// Restores the state from a ``snapshot`` that is read piece by piece. The default reads all of it and calls ``init(restoring:)``.
     init(readingSnapshot reader: ByteReader) throws
 
-    /// Like ``apply(_:)``, which the default calls, but without copying the command out of its log entry. A machine that stores slices of
-    /// `command` shares their memory with the log.
+    /// Applies a command without copying it out of its log entry. The default copies it and calls ``apply(_:)``. A machine that stores
+    /// slices of `command` shares their memory with the log.
     mutating func apply(sharing command: ArraySlice<UInt8>) -> Answer
   }
 
   extension StateMachine {
-    /// Does nothing.
+    /// The default implementation does nothing.
     public mutating func upgrade(to version: UInt16) {}
 
-    /// Serializes the state at once.
+    /// By default, serializes the whole state immediately.
     public func captureSnapshot() -> ByteSource { ByteSource(snapshot) }
 
-    /// Reads the whole snapshot into memory.
+    /// By default, reads the whole snapshot into memory.
     public init(readingSnapshot reader: ByteReader) throws { try self.init(restoring: reader.read(reader.remainingCount)) }
 
-    /// Copies the command.
+    /// By default, copies the command and calls ``apply(_:)``.
     public mutating func apply(sharing command: ArraySlice<UInt8>) -> Answer { apply(Array(command)) }
   }
 #endif

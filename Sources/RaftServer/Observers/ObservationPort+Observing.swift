@@ -11,8 +11,8 @@
     /// - Parameters:
     ///   - address: the node's observation port.
     ///   - security: encrypts the connection. The port must trust the same authority.
-    ///   - take: receives the next bytes. The port buffers a limited amount while it runs.
-    /// - Throws: ``ServerError`` for an invalid address, the system's error if the connection fails, and what `take` throws.
+    ///   - take: receives the next bytes. The node buffers only a limited amount of data while this closure runs.
+    /// - Throws: ``ServerError`` for an invalid address, the system's error if the connection fails, and any error from `take`.
     public static func observe(
       _ address: String, security: (any ConnectionSecurity)? = nil, _ take: ([UInt8]) async throws -> Void
     ) async throws {

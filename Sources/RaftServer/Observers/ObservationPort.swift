@@ -52,7 +52,7 @@
     ///
     /// - Throws: the system's error if the address cannot be bound.
     public func run() async throws {
-      // A separate thread, since serializing a large state is slow.
+      // Use a dedicated thread, since serializing a large state is slow.
       let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
       let queue = ObserverQueue(eventLoop: group.next(), recorder: recorder, options: options, logger: logger)
       do {

@@ -5,7 +5,7 @@
 
   /// Sends the node's state to one observer at a time, so that at most one serialized state is in memory.
   final class ObserverQueue: @unchecked Sendable {
-    /// The pause between two states.
+    /// The pause after sending the node's state to one observer, before serving the next.
     private static let pause = TimeAmount.milliseconds(100)
 
     let recorder: FlightRecorder
@@ -23,7 +23,7 @@
     }
 
     func receive(on channel: any Channel) throws {
-      // Leave room for connections that are told why they are refused, but do not run out of file descriptors.
+      // Accept a few connections beyond the limit, so that they can be sent the reason for the refusal. Cap them to save file descriptors.
       if connectionCount >= options.observersMax + 32 { throw ServerError.tooManyConnections(connectionCount) }
       connectionCount += 1
       channel.closeFuture.whenComplete { _ in self.connectionCount -= 1 }

@@ -36,7 +36,7 @@
       throttle.tick(bytesPerTick: hasLaggingFollower ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil)
     }
 
-    /// Whether proposals must wait. Forwarded ones are admitted before they would be dropped.
+    /// Whether proposals must wait. Throttling is lifted when the queue of forwarded proposals is half full, so that they are not dropped.
     var isThrottled: Bool { throttle.isExhausted && !heldProposals.isHalfFull }
 
     private var hasLaggingFollower: Bool {
@@ -49,7 +49,7 @@
     private func save(_ draft: Snapshot, from source: ByteSource) async throws {
       if node.storage.snapshot().file != nil { try await splitLog(at: draft) }
       guard draft.index > node.storage.snapshot().index else { return }
-      // An older peer cannot fetch a file, so one is avoided for longer.
+      // Peers on an older release cannot fetch snapshot files, so keep larger snapshots inline while there are such peers.
       let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
       var snapshot: Snapshot = draft
       snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
@@ -67,7 +67,7 @@
 
     /// Starts a new log file, so that compaction does not have to copy the entries that arrive while a large snapshot is written.
     private func splitLog(at draft: Snapshot) async throws {
-      // Rule R12. The split is only an optimization, so it does not wait long for the classic commit.
+      // Rule R12: the index must be committed on the classic track. The split is only an optimization, so give up after a short wait.
       let deadline: Int = now + config.raft.electionTicks
       while storedCommit < draft.index && now < deadline && phase == .running && failure == nil {
         try await Task.sleep(for: config.tick / 4)
@@ -89,7 +89,7 @@
       Worker.release(node.storage)
       try node.storage.keep(snapshot, trailingEntries: count)
       didStore(snapshot)
-      // Their file is gone, so the followers need a new offer.
+      // The previous snapshot file is being deleted, so followers that were downloading it must be offered the new snapshot.
       abortUploads { _ in true }
       let byteCount: Int = snapshot.file?.byteCount ?? snapshot.data.count
       logger.info("saved a snapshot", metadata: ["raft.index": "\(snapshot.index)", "raft.bytes": "\(byteCount)"])

@@ -22,7 +22,7 @@
     var downloadCount: Int = 0
   }
 
-  /// The leader's side.
+  /// Sending snapshots, on the leader.
   extension ReplicatedNode {
     func sendSnapshot(_ message: Message) {
       let peer: NodeID = message.to
@@ -68,7 +68,8 @@
       }
     }
 
-    /// Gives up on followers by the tick of their last request. Raft offers them a snapshot again if they still need one.
+    /// Aborts the upload to each follower for which `isOver`, given the tick of its last request, returns true. Raft offers them a snapshot
+    /// again if they still need one.
     func abortUploads(where isOver: (Int) -> Bool) {
       for peer in transfers.outgoing.filter({ isOver($0.value) }).keys.sorted() {
         transfers.outgoing[peer] = nil
@@ -82,9 +83,9 @@
     }
   }
 
-  /// The follower's side.
+  /// Receiving snapshots, on a follower.
   extension ReplicatedNode {
-    /// Handles a signal, or a snapshot whose file must be fetched first. Returns false for any other message.
+    /// Handles a ``SnapshotSignal``, or a snapshot whose file must be fetched first. Returns false for any other message.
     func interceptSnapshotMessage(_ message: Message) -> Bool {
       switch SnapshotSignal(message) {
       case .busy?: schedule.peerIsBusy(at: now)
@@ -128,7 +129,8 @@
       }
     }
 
-    /// Returns the snapshot's data, which is the whole state if the storage has no place for files, or nil if the download was cancelled.
+    /// Downloads a snapshot file. Returns a reference to it, or its contents if the storage has no snapshot directory. Returns nil if the
+    /// download was cancelled.
     private func download(_ file: SnapshotFile, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
       var download: SnapshotDownload = SnapshotDownload(byteCount: file.byteCount, retryTicks: config.raft.electionTicks)
       let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in

@@ -6,7 +6,7 @@
       case chunk(offset: Int, bytes: [UInt8])
     }
 
-    /// Heartbeats share the connection, so this bounds how many bytes can be queued ahead of one.
+    /// The most bytes that may be requested at once. Heartbeats use the same connection, so this bounds how long they are delayed.
     private static let windowByteCount: Int = 16 * SnapshotSignal.chunkByteCount
 
     private let byteCount: Int

@@ -3,12 +3,13 @@
 
   /// Decides when a node takes a snapshot.
   ///
-  /// The log since the last snapshot is in memory, so its size relative to the state bounds the node's memory. Within that bound, nodes take
-  /// turns, and a leader keeps the entries that a follower is catching up on.
+  /// The log since the last snapshot is in memory, so its size relative to the state bounds the node's memory. Within that bound, nodes
+  /// take their snapshots one after another, and a leader postpones compaction while a follower is catching up.
   struct SnapshotSchedule {
-    /// Nodes that are due at the same time start this many ticks apart, which is long enough to learn of each other's snapshots.
+    /// Nodes whose snapshots are due at the same time start them this many ticks apart, which is long enough to learn of each other's
+    /// snapshots.
     private static let ticksPerRank: Int = 3
-    /// How long a peer counts as busy after it has said so. It repeats that on every tick.
+    /// How many ticks a peer counts as busy after it announces that it is taking a snapshot. The peer repeats the announcement every tick.
     private static let busyTicks: Int = 4
 
     /// Set when a new member needs a snapshot, which Raft requests only once, and after a failure.
@@ -18,7 +19,7 @@
     var backoff: Backoff = Backoff(20...600)
     private let thresholdBytes: Int
     private var dueByteCount: Int = 0
-    /// The tick from which this node counts towards its turn, or nil if no snapshot is due.
+    /// The tick at which this node began to wait for its turn to take a snapshot, or nil if no snapshot is due.
     private var waitingSince: Int?
     private var peerBusyUntil: Int = 0
 
@@ -28,7 +29,8 @@
     }
 
     mutating func stored(_ snapshot: Snapshot) {
-      // The log must grow in proportion to the state, so that a large state is not rewritten constantly. A small one is part of the log.
+      // The log must grow in proportion to the state, so that a large state is not rewritten constantly. A small snapshot is stored inline,
+      // so it counts toward the size of the log.
       let proportional: Int = snapshot.file.map { $0.byteCount / 3 * 2 } ?? 2 * snapshot.data.count + thresholdBytes / 2
       dueByteCount = max(thresholdBytes, proportional)
       waitingSince = nil
@@ -36,15 +38,16 @@
 
     var isRunning: Bool { runningMembers != nil }
 
-    /// A new member needs a snapshot that includes it. Taking a second one would restart its download.
+    /// Requests a snapshot that includes a new member, unless one is already being taken. A second one would restart the member's download.
     mutating func request(for member: NodeID) { if runningMembers?.names(member) != true { isRequested = true } }
 
-    /// How fast the log may grow while a follower catches up, or nil if it has room. The follower gets 800 ticks until the log is at its limit.
+    /// How fast the log may grow while a follower catches up, or nil if the log is still small. At this rate, the follower has up to 800
+    /// ticks before the log reaches its size limit.
     func bytesPerTick(logByteCount: Int) -> Int? { logByteCount > dueByteCount ? max(dueByteCount / 400, 1 << 20) : nil }
 
     mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }
 
-    /// Whether a snapshot is wanted. Only then is ``shouldStartNow(logByteCount:at:rank:hasLaggingFollower:)`` worth asking.
+    /// Whether a snapshot is due. If so, ``shouldStartNow(logByteCount:at:rank:hasLaggingFollower:)`` decides when to start it.
     func isDue(logByteCount: Int, at tick: Int) -> Bool {
       !isRunning && backoff.allowsAttempt(at: tick) && (isRequested || logByteCount > dueByteCount)
     }
@@ -55,7 +58,7 @@
     ///   - logByteCount: the size of the log.
     ///   - tick: the current time.
     ///   - rank: this node's position among the members.
-    ///   - hasLaggingFollower: whether this node leads, and a follower is catching up.
+    ///   - hasLaggingFollower: whether this node is the leader and a follower is catching up.
     mutating func shouldStartNow(logByteCount: Int, at tick: Int, rank: Int, hasLaggingFollower: Bool) -> Bool {
       if isRequested { return true }
       if hasLaggingFollower && logByteCount / 3 < dueByteCount { return false }

@@ -2,10 +2,11 @@
   import Raft
   import RaftStorage
 
-  /// What servers tell each other about snapshots. Only peers whose ``Credentials/level`` is 1 or higher understand it.
+  /// A message between servers that coordinates snapshots and their transfer. Only peers whose ``Credentials/level`` is 1 or higher
+  /// understand it.
   ///
   /// A signal travels in the context of a read response, which every transport can carry and which otherwise has no context. The receiving
-  /// server takes it out before Raft sees it.
+  /// server intercepts it before it reaches Raft.
   enum SnapshotSignal {
     /// The sender is taking a snapshot.
     case busy

@@ -10,7 +10,7 @@
     /// Larger states are stored in files.
     static let inlineByteCountMax: Int = 1 << 20
 
-    /// Nil if the storage has no place for files.
+    /// The directory for snapshot files, or nil if the storage has none.
     let directory: String?
     private let isCancelled: Atomic<Bool> = Atomic(false)
 
@@ -19,7 +19,7 @@
     /// Makes all saving and loading throw, now and later.
     func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
-    /// Returns the data for the snapshot at `index`. A file that it refers to is durable.
+    /// Returns the data for the snapshot at `index`: either the state itself, or a reference to a file that is already durable.
     func save(_ source: ByteSource, at index: LogIndex, inlineByteCountMax: Int) throws -> [UInt8] {
       var inline: [UInt8] = []
       var writer: SnapshotFileWriter?

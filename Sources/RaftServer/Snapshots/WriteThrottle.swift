@@ -1,11 +1,11 @@
 #if RealNodes
-  /// Limits how fast a leader's log grows while a follower catches up. At full speed, the leader could have to compact the entries that
-  /// follow its snapshot before the follower has loaded it, again and again.
+  /// Limits how fast a leader's log grows while a follower catches up. Without a limit, the leader might compact its log again before the
+  /// follower has loaded the snapshot, so the follower would need one snapshot after another.
   struct WriteThrottle {
     /// A large batch delays the next one by at most this many ticks.
     private static let debtTicksMax: Int = 5
 
-    /// Nil while writes are not limited.
+    /// How many more bytes may be written in this tick, or nil while writes are not limited.
     private var budget: Int?
 
     var isExhausted: Bool { budget.map { $0 <= 0 } ?? false }

@@ -17,7 +17,7 @@
       return config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
     }
 
-    /// Sends ``track`` to the observers.
+    /// Reports the current ``track`` to the node's observers, such as `fastraft attach`.
     func reportTrack() {
       if config.raft.enableFastPath { recorder?.report(TrackReport(isFast: track.isFast, reason: track.reason)) }
     }
@@ -32,7 +32,7 @@
       let receipts: [ProposalReceipt] = try node.propose(batch: payloads)
       if chooser.wantsSample, let request: RequestID = RequestID(prefixOf: payloads[0]) {
         let wentFast: Bool = if case .fast = receipts[0] { true } else { false }
-        // Old ones are dropped, since their proposals may have been lost.
+        // Drop old samples, since their proposals may have been lost.
         latencySamples = latencySamples.suffix(15) + [LatencySample(request: request.number, isFast: wentFast, start: .now)]
       }
       return receipts

@@ -8,11 +8,12 @@
     private static let sampleCountMin: Int = 3
     /// One in this many samples is taken on the slower track.
     private static let probeInterval: Int = 32
-    /// With more proposals than this, throughput matters, and the classic track needs fewer messages and syncs.
+    /// With more pending proposals than this, use the classic track. Throughput then matters most, and that track needs fewer messages and
+    /// syncs.
     private static let waitingCountMax: Int = 8
-    /// How long the classic track is kept after proposals have queued.
+    /// How many ticks to stay on the classic track after too many proposals were pending.
     private static let queueTicks: Int = 20
-    /// The fast track sends a value several times.
+    /// Larger batches use the classic track, because the fast track sends each value several times.
     private static let valueByteCountMax: Int = 64 << 10
 
     private var fast: [Duration] = []
@@ -28,7 +29,7 @@
     /// Returns whether the next batch should use the fast track.
     ///
     /// - Parameters:
-    ///   - waitingCount: the number of local proposals without an answer, including the batch.
+    ///   - waitingCount: the number of pending local proposals, including the batch.
     ///   - byteCount: the size of the batch.
     ///   - tick: the current time.
     mutating func choose(waitingCount: Int, byteCount: Int, at tick: Int) -> Bool {
@@ -50,7 +51,7 @@
       if isFast { fast = samples } else { classic = samples }
       samplesSinceProbe += 1
       guard let fastLatency: Duration = Self.median(fast), let classicLatency: Duration = Self.median(classic) else { return }
-      // The fast track costs more, so it must be a tenth faster to be chosen. It is then kept until it is slower.
+      // The fast track costs more, so it must be 10% faster to be chosen. It is then kept until it is slower.
       prefersFast = prefersFast ? fastLatency <= classicLatency : fastLatency * 10 < classicLatency * 9
     }
 

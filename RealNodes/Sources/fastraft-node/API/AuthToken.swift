@@ -25,7 +25,7 @@ struct AuthToken {
     header = Array("Bearer \(text)".utf8)
   }
 
-  /// Compares in constant time.
+  /// Checks an `Authorization` header against the token, in constant time.
   func matches(_ authorization: String?) -> Bool {
     let shown = Array((authorization ?? "").utf8)
     return shown.count == header.count && zip(shown, header).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0

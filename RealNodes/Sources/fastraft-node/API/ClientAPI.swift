@@ -56,12 +56,12 @@ struct ClientAPI {
     }
   }
 
-  /// The first segment of a path and the rest, percent-decoded and without the query string.
+  /// Splits a path into its first segment and the remainder. Both are percent-decoded, and the query string is dropped.
   static func segments(of path: String) throws -> [[UInt8]] {
     // The HTTP parser has replaced bytes that are not UTF-8, so different paths would name the same key.
     if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
     return try Array(path.utf8).prefix { $0 != UInt8(ascii: "?") }.split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
-      // A stray percent sign, as in `50%`, has always been taken literally.
+      // A stray percent sign, as in `50%`, is taken literally, for compatibility with earlier releases.
       let bytes: [UInt8] = PercentEncoding.decode(segment) ?? Array(segment)
       if String(validating: bytes, as: UTF8.self) == nil { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
       return bytes

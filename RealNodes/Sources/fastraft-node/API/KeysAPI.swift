@@ -44,7 +44,7 @@ struct KeysAPI {
     guard let (value, revision) = try await node.read({ $0.lookUp(query.key) }) else {
       return Response(status: 404, text: "there is no value under \"\(String(decoding: query.key, as: UTF8.self))\"")
     }
-    // Version 0 has no revisions, and 0 is never an ETag.
+    // State machine version 0 has no revisions. Use 0 in that case, which matches no specific ETag.
     if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the ETag does not match") }
     var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
     response.body = Array(value) + [UInt8(ascii: "\n")]
@@ -60,7 +60,7 @@ struct KeysAPI {
     }
   }
 
-  /// Runs on the node's thread, so that the checks and the proposal need only one switch to it.
+  /// Checks and proposes a command. It is isolated to the node, so that both steps need only one thread switch.
   private func submit(_ command: KeyValueCommand, encoded: [UInt8], to node: isolated StoreNode) async throws -> WriteResult {
     if node.readLocally({ $0.version == 0 }) { try await requireSupport(for: command) }
     if node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
@@ -72,7 +72,7 @@ struct KeysAPI {
   /// Rejects a command that state machine version 0 would misinterpret. Waits up to one second for a new cluster to upgrade.
   private func requireSupport(for command: KeyValueCommand) async throws {
     let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
-    // Whether a non-ASCII key collides with another spelling depends on the latest state.
+    // Only an ASCII key can be checked locally. Any other may collide with an equivalent Unicode spelling in the latest state.
     if await node.readLocally({ $0.version > 0 || (isPlainKey && $0.supports(command)) }) { return }
     for _ in 0..<20 {
       if try await node.read({ $0.supports(command) }) { return }

@@ -3,7 +3,7 @@ import RaftServer
 /// Version 1 of the state machine: keys and values are bytes, each value has a revision, and retries are deduplicated.
 struct ByteStore {
   struct Item: Hashable {
-    /// A slice of its log entry, so that the two share their memory.
+    /// A slice of the log entry that wrote the value, which avoids a copy.
     var value: ArraySlice<UInt8>
     var revision: UInt64
   }
@@ -11,11 +11,11 @@ struct ByteStore {
   /// The result of a command with an idempotency key.
   private struct Receipt {
     var commandHash: UInt64
-    /// The revision that it created, or 0 if its condition failed.
+    /// The revision that the command created, or 0 if its condition failed.
     var revision: UInt64
   }
 
-  /// How many idempotency keys are remembered. Changing this needs a new version.
+  /// How many idempotency keys are remembered. Changing this needs a new state machine version.
   static let receiptCountMax: Int = 100_000
   static let magic: [UInt8] = Array("fastraft store 1\n".utf8)
 
@@ -38,7 +38,7 @@ struct ByteStore {
   mutating func apply(_ bytes: ArraySlice<UInt8>) -> WriteResult {
     guard let command: KeyValueCommand = KeyValueCommand(decoding: bytes) else { return .undecodable }
     guard let id: [UInt8] = command.idempotencyKey else { return execute(command).map { .applied(revision: $0) } ?? .conditionFailed }
-    // FNV-1a.
+    // Hash the command with FNV-1a.
     let hash: UInt64 = bytes.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
     let receipt: Receipt = receipts[id] ?? remember(Receipt(commandHash: hash, revision: execute(command) ?? 0), as: id)
     if receipt.commandHash != hash { return .idempotencyKeyReused }
@@ -70,8 +70,8 @@ struct ByteStore {
 }
 
 extension ByteStore {
-  /// ``magic``, the revision, the items in key order, and the receipts from oldest to newest. Numbers are 64 bits, little-endian, and each
-  /// list and byte string is prefixed with its length.
+  /// Writes ``magic``, the revision, the items in key order, and the receipts from oldest to newest. Numbers are 64 bits, little-endian,
+  /// and each list and byte string is prefixed with its length.
   func writeSnapshot(to sink: ByteSource.Sink) throws {
     func write(_ number: UInt64) throws { try sink(withUnsafeBytes(of: number.littleEndian) { ArraySlice($0) }) }
     func write(bytes: ArraySlice<UInt8>) throws {

@@ -2,7 +2,7 @@ import Foundation
 import RaftServer
 
 enum JSON {
-  /// Equal values give equal bytes.
+  /// Encodes with sorted keys, so that the output is deterministic.
   static func encode(_ value: some Encodable) -> [UInt8] {
     let encoder: JSONEncoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -10,7 +10,7 @@ enum JSON {
     return (try? encoder.encode(value)).map(Array.init) ?? []
   }
 
-  /// An object of UTF-8 strings. `JSONEncoder` would merge keys that are canonically equivalent.
+  /// Writes a JSON object of UTF-8 strings. `JSONEncoder` is not used, because it would merge keys that Unicode treats as equivalent.
   static func writeObject(_ pairs: [(key: [UInt8], value: ArraySlice<UInt8>)], to sink: ByteSource.Sink) throws {
     try sink([UInt8(ascii: "{")])
     for (position, pair) in pairs.enumerated() {

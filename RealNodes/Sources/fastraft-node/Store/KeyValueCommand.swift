@@ -1,4 +1,5 @@
-/// A write, as it is stored in the log from state machine version 1 on. It is parsed by bytes, and is readable in a recording.
+/// A write, as it is stored in the log from state machine version 1 on. The format is text, so that it is readable in a recording, but it
+/// is parsed as bytes.
 ///
 /// ```
 /// greeting=hello                           put
@@ -32,7 +33,7 @@ struct KeyValueCommand: Hashable {
     if let idempotencyKey { options.append(Array("id=".utf8) + PercentEncoding.encode(idempotencyKey, escaping: ";)")) }
     var bytes: [UInt8] = options.isEmpty ? [] : Array("%(".utf8) + options.joined(separator: ";".utf8) + ")".utf8
     if value == nil { bytes.append(UInt8(ascii: "-")) }
-    // Version 0 takes a leading brace for JSON.
+    // Escape a leading brace, which state machine version 0 would treat as the start of a JSON command.
     bytes += PercentEncoding.encode(key, escaping: key.first == UInt8(ascii: "{") ? "={" : "=")
     guard let value else { return bytes }
     bytes.append(UInt8(ascii: "="))

@@ -1,7 +1,7 @@
 import RaftServer
 
 enum WriteResult: Hashable {
-  /// The revision is nil in version 0.
+  /// The command was applied. The revision is nil in state machine version 0.
   case applied(revision: UInt64?)
   case conditionFailed
   /// The idempotency key was used for a different command.
@@ -29,7 +29,7 @@ struct KeyValueMachine: StateMachine {
   }
 
   var version: UInt16 { store == nil ? 0 : 1 }
-  /// The source throws only if its sink does.
+  /// The serialized state. `collect()` cannot fail here, because the source throws only if its sink does.
   var snapshot: [UInt8] { (try? captureSnapshot().collect()) ?? [] }
 
   func captureSnapshot() -> ByteSource {
@@ -58,7 +58,7 @@ struct KeyValueMachine: StateMachine {
     return legacy.values[String(decoding: key, as: UTF8.self)].map { (ArraySlice($0.utf8), nil) }
   }
 
-  /// Whether the current version would apply `command` exactly.
+  /// Whether the current state machine version would apply `command` without misinterpreting it.
   func supports(_ command: KeyValueCommand) -> Bool { store != nil || legacy.appliesExactly(to: command) }
 
   /// Whether `command` would grow the keys and values beyond `quota`. Version 0 does not track its size.

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Version 0 of the state machine, as f82a46a released it.
+/// Version 0 of the state machine, as released in commit f82a46a.
 ///
 /// It splits commands by `Character` and compares keys by canonical equivalence. Both are bugs, but they must not be fixed here: stored logs
 /// and older members of a cluster rely on the same result.
@@ -10,7 +10,7 @@ struct LegacyStore {
     case delete(key: String)
 
     init?(_ bytes: [UInt8]) {
-      // Version 0.1 wrote JSON.
+      // fastraft 0.1 encoded commands as JSON.
       if bytes.first == UInt8(ascii: "{"), let command: Command = try? JSONDecoder().decode(Command.self, from: Data(bytes)) {
         self = command
         return
@@ -57,7 +57,7 @@ struct LegacyStore {
       return false
     }
     if let stored: Dictionary<String, String>.Index = values.index(forKey: key) { return values[stored].key.utf8.elementsEqual(key.utf8) }
-    // Allowing only one spelling of a new key keeps two concurrent writes from colliding.
+    // A new key must be in Unicode normalization form C, so that concurrent writes of two equivalent spellings cannot collide.
     return key.utf8.allSatisfy { $0 < 0x80 } || key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8)
   }
 

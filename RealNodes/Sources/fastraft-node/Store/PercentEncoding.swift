@@ -1,4 +1,4 @@
-/// Percent-encoding of bytes. Foundation's works on `Character`s, which merge a delimiter with a combining mark next to it.
+/// Percent-encoding of bytes. Foundation's implementation works on `Character`s, which merge a delimiter with a combining mark next to it.
 enum PercentEncoding {
   static func encode(_ bytes: [UInt8], escaping special: String) -> [UInt8] {
     bytes.flatMap { byte in

@@ -1,8 +1,8 @@
-/// A dictionary in many parts. Changing a copy, as happens during a snapshot, duplicates only one of them, and so does growing.
+/// A dictionary that is split into shards. Copy-on-write during a snapshot then copies only one shard at a time, and so does rehashing.
 struct ShardedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   private var shards: [[Key: Value]] = Array(repeating: [:], count: 1024)
 
-  /// In no particular order.
+  /// All keys and values, in no particular order.
   var elements: [(key: Key, value: Value)] { shards.flatMap { $0 } }
 
   subscript(key: Key) -> Value? {

@@ -15,7 +15,7 @@ final class ChildProcess {
   ///
   /// - Parameters:
   ///   - command: the program's path, and its arguments.
-  ///   - files: its standard input, output and error. It gets no others.
+  ///   - files: its standard input, output and error. It inherits no other file descriptors.
   ///   - ended: called with the process id when it exits.
   /// - Throws: ``NodeError`` if it cannot be started.
   init(_ command: [String], files: [Int32], ended: @escaping @Sendable (pid_t) -> Void) throws {
@@ -27,7 +27,7 @@ final class ChildProcess {
     }
   }
 
-  /// Nil while it runs. The process id cannot be reused until this has returned a value.
+  /// How the process exited, or nil while it runs. This reaps the process, so its ID cannot be reused before the first non-nil result.
   var ending: Ending? {
     var status: Int32 = 0
     if collected == nil && waitpid(number, &status, WNOHANG) != 0 {

@@ -3,7 +3,7 @@ import RaftRecording
 
 /// A node's process, as seen by the supervisor.
 final class NodeProcess {
-  /// Whether a fault command has stopped it or is about to. It then stays down until `restart`.
+  /// Whether a fault command has stopped the node or is about to. The node then stays down until a `restart` command.
   var isStoppedOnPurpose = false
   private(set) var isPaused = false
   private let process: ChildProcess
@@ -46,7 +46,7 @@ final class NodeProcess {
 
   var hasLostData: Bool { if case .status(NodeError.dataLossStatus) = process.ending { true } else { false } }
 
-  /// Whether it exited so soon that a restart would fail too.
+  /// Whether the process exited so soon after its launch that a restart would fail too.
   var hasFailedAtStartup: Bool {
     guard case .status = process.ending else { return false }
     return ContinuousClock.now - start < .seconds(2)
@@ -57,7 +57,7 @@ final class NodeProcess {
       ?? "it printed nothing"
   }
 
-  /// Writes a line to its input. Writes this short are atomic on a pipe.
+  /// Writes a line to the process's standard input. Writes this short are atomic on a pipe.
   func send(line: String) throws {
     let bytes = Array("\(line)\n".utf8)
     if write(input.fileHandleForWriting.fileDescriptor, bytes, bytes.count) < 0 && errno == EAGAIN {
@@ -70,7 +70,7 @@ final class NodeProcess {
     send(isPaused ? SIGSTOP : SIGCONT)
   }
 
-  /// Signals it, unless it has exited and its process id may have been reused.
+  /// Sends a signal to the process, unless it has exited, in which case its ID may have been reused.
   func send(_ signal: Int32) { if isRunning { kill(number, signal) } }
 
   func waitForEnd() { while isRunning { usleep(2000) } }

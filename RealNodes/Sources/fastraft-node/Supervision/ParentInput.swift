@@ -5,7 +5,8 @@ import RaftRecording
 enum ParentInput {
   /// Executes the fault commands that arrive. At the end of the input, the process shuts down, so nodes do not outlive their supervisor.
   ///
-  /// - Parameter awaitingInitialFaults: whether to block until an empty line, so that existing faults apply before the node sends.
+  /// - Parameter awaitingInitialFaults: whether to block until an empty line arrives, so that the faults that are already active apply
+  ///   before the node sends its first message.
   static func follow(awaitingInitialFaults: Bool = false, _ execute: @escaping @Sendable (FaultCommand) -> Void = { _ in }) {
     while awaitingInitialFaults, let order = nextLine().flatMap(FaultCommand.init) { execute(order) }
     Thread.detachNewThread {
@@ -14,7 +15,7 @@ enum ParentInput {
     }
   }
 
-  /// Not `readLine`, which holds a lock that `fflush(nil)` would wait for.
+  /// Reads a line. This avoids `readLine`, which holds a lock on standard input that would block `fflush(nil)`.
   private static func nextLine() -> String? {
     var line: [UInt8] = []
     while let byte = try? FileHandle.standardInput.read(upToCount: 1)?.first {

@@ -18,7 +18,7 @@ actor Supervisor {
   private let faults: FaultAPI?
   private var processes: [NodeID: NodeProcess] = [:]
   private var restarted: Set<NodeID> = []
-  /// The network faults, which survive a restart.
+  /// The active network faults. They are sent to a node again when it restarts.
   private var links: [FaultCommand.Direction: LinkFaults] = [:]
   private let events = AsyncStream.makeStream(of: Event.self)
 
@@ -72,7 +72,7 @@ actor Supervisor {
     if process.hasFailedAtStartup {
       let ports = [0, 100, 200].map { "\(port + $0 + Int(node))" }.joined(separator: ", ")
       let words = "node \(node) (ports \(ports)) ended \(process.ending): \(process.lastLine)"
-      // A running cluster continues without it.
+      // If this was a restart, the cluster is already running and can continue without the node.
       if restarted.contains(node) { return report("\(words). It stays down") }
       throw NodeError(words)
     }

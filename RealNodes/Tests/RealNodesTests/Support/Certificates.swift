@@ -24,7 +24,7 @@ enum Certificates {
     return try TLSFiles(certificate: paths[1], key: paths[3], authority: paths[5])
   }
 
-  /// The same files as command-line options.
+  /// Returns the command-line options that pass a node its TLS files.
   static func options(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> [String] {
     let curve = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes"
     let (root, own) = ("\(authority).pem", "\(authority)-\(node)")

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A shared counter that lets a test wait for progress instead of time.
+/// A shared counter that lets a test wait for progress instead of sleeping for a fixed time.
 final class Counter: Sendable {
   private let count = Atomic(0)
 

@@ -4,7 +4,7 @@ import RaftServer
 import RaftStorage
 import Synchronization
 
-/// Blocks threads while it is closed.
+/// A gate at which threads block until the test opens it.
 final class Gate: Sendable {
   private let isClosed = Atomic(false)
   private let hasTicket = Atomic(false)

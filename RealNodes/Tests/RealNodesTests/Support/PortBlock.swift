@@ -11,7 +11,7 @@ enum PortBlock {
   private static let tried = Atomic(0)
   private static let claims = Mutex<[Int: LoopbackSocket]>([:])
 
-  /// Claims a block by listening on its first port, which other processes see too.
+  /// Reserves a range of ports by listening on the first one, so that other test processes skip the range too.
   ///
   /// - Returns: the first port. The others are for nodes.
   static func take(_ wanted: Int? = nil) -> Int {

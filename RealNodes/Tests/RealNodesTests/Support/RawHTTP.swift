@@ -40,7 +40,7 @@ func onThread<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async ->
   await withCheckedContinuation { waiter in Thread.detachNewThread { waiter.resume(returning: body()) } }
 }
 
-/// Polls until a condition holds, for about half a minute.
+/// Polls until a condition holds, and gives up after about half a minute.
 func eventually(_ what: Comment, sourceLocation: SourceLocation = #_sourceLocation, _ holds: () async throws -> Bool) async throws {
   for _ in 0..<600 {
     if try await holds() { return }

@@ -5,11 +5,11 @@ import RaftRecording
 import RaftServer
 import RaftStorage
 
-/// Commands in the order in which they were applied.
+/// A state machine that records commands in the order in which they were applied.
 struct History: StateMachine {
   var commands: [String] = []
   let snapshotCount = Counter()
-  /// Blocks snapshots while closed.
+  /// Closing this gate blocks the state machine's snapshots.
   let gate = Gate()
 
   init() {}
@@ -35,7 +35,7 @@ struct History: StateMachine {
   }
 }
 
-/// A transport written against the API of commit f82a46a. It has no `setVerifier`, so it speaks protocol 1.
+/// A transport written against the API of commit f82a46a. It has no `setVerifier`, so it uses version 1 of the peer protocol.
 private struct LegacyTransport: Transport {
   let base: any Transport
 
@@ -58,7 +58,7 @@ actor ServerNodes {
   private let configure: @Sendable (inout ServerConfig) -> Void
   private var runs: [NodeID: Task<Void, any Error>] = [:]
   private(set) var nodes: [NodeID: Node] = [:]
-  /// Blocks disk writes while closed.
+  /// Closing a node's gate blocks its disk writes.
   private(set) var gates: [NodeID: Gate] = [:]
   private(set) var links: [NodeID: FaultyTransport] = [:]
 
@@ -125,7 +125,7 @@ actor ServerNodes {
     PortBlock.release(port)
   }
 
-  /// Waits until every node has applied `count` commands, and returns them.
+  /// Waits until every node has applied `count` commands, and returns each node's commands.
   func states(count: Int) async throws -> [[String]] {
     var states: [[String]] = []
     for _ in 0..<3_000 {

@@ -6,10 +6,10 @@ actor ServerProcesses {
   enum Program: String {
     /// The example in the library's manual.
     case example = "key-value-server"
-    /// What `fastraft serve` runs.
+    /// The program that `fastraft serve` runs.
     case node = "fastraft-node"
 
-    /// `FASTRAFT_NODE` substitutes another build, which shows whether a test fails there.
+    /// The executable's path. Set `FASTRAFT_NODE` to run the tests against another build of `fastraft-node`.
     var path: String {
       (self == .node ? ProcessInfo.processInfo.environment["FASTRAFT_NODE"] : nil)
         ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: rawValue).path
@@ -27,7 +27,7 @@ actor ServerProcesses {
   let directory: URL
   let port: Int
   private let program: Program
-  /// Nodes with higher IDs join the cluster later.
+  /// The number of founding members. Nodes with higher IDs join the cluster later.
   private let founderCount: Int
   private var options: [String] = []
   private var processes: [Int: Process] = [:]
@@ -51,9 +51,9 @@ actor ServerProcesses {
   func start(_ nodes: ClosedRange<Int>) throws { for node in nodes { try start(node) } }
 
   /// - Parameters:
-  ///   - node: its id.
+  ///   - node: the node's ID.
   ///   - executable: another build of the program.
-  ///   - offset: moves the peer ports of all founders.
+  ///   - offset: a number that is added to the peer ports of all founding members.
   func start(_ node: Int, executable: String? = nil, offset: Int = 0) throws {
     let process = Process()
     process.executableURL = URL(filePath: executable ?? program.path)
@@ -120,14 +120,14 @@ actor ServerProcesses {
     try #require(await RawHTTP.request(method, port: port + 100 + node, "/\(path)", body: body, headers: headers))
   }
 
-  /// Returns nil unless the status is 200.
+  /// Sends a GET, or a PUT of `value`. Returns the response body, or nil unless the status is 200.
   nonisolated func ask(_ node: Int, _ path: String, put value: String? = nil) async -> String? {
     let reply = await RawHTTP.request(value == nil ? "GET" : "PUT", port: port + 100 + node, "/\(path)", body: value ?? "")
     guard let reply, reply.status == 200 else { return nil }
     return String(decoding: reply.body.dropLast(reply.body.last == 10 ? 1 : 0), as: UTF8.self)
   }
 
-  /// Retries until the status is 200.
+  /// Repeats an HTTP request until the status is 200.
   @discardableResult
   nonisolated func retryUntilOK(_ node: Int, _ path: String, put value: String? = nil) async throws -> String {
     let deadline = ContinuousClock.now + .seconds(30)
