@@ -102,7 +102,7 @@ struct ExploreFromTests {
     let result = try Fastraft.run(["explore", "--quiet", "--from", "break-m23"])
     #expect(result.errors == "")
     #expect(
-      result.output.hasPrefix("VIOLATION by the scenario itself, before any search: break-m23:27: linearizable (R15, R16): S3 answers"),
+      result.output.hasPrefix("VIOLATION by the scenario itself, before any search: break-m23:27: linearizable (R15, R16): S3 returns"),
       "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1)
     #expect(result.status == 1)

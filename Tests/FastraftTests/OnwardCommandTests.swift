@@ -13,7 +13,8 @@ struct OnwardCommandTests {
     #expect(result.status == 1)
     #expect(result.output.hasPrefix("from event 69 of break-m20\nsteps ≤ 5, terms ≤ 1, proposals ≤ 0, crashes ≤ 0, restarts ≤ 1,"))
     #expect(
-      result.output.contains("\nVIOLATION after 5 steps: leader-completeness (R5, R8, R9, R10): S2 leads term 2 with ‘y’ instead of ‘x’"))
+      result.output.contains(
+        "\nVIOLATION after 5 steps: leader-completeness (R5, R8, R9, R10): S2, elected in term 2, lacks a committed entry: ‘x’"))
     #expect(result.output.contains("\n  1. restart 2\n  2. deliver S4>S2 MsgFastProp 4\n  3. campaign 2\n"), "\(result.output)")
     let replayed = try Fastraft.run(["run", "--quiet", found])
     #expect(replayed.errors == "")

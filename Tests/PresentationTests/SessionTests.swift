@@ -145,7 +145,7 @@ import Testing
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("One step per line is enough"))
+    #expect(driver.shows("One step from each line is enough"))
     driver.press(.enter)
     #expect(driver.application.run.view().rows.contains { max($0.commit, $0.fast) >= 2 })
   }

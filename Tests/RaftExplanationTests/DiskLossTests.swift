@@ -41,7 +41,8 @@ import Testing
     #expect(line.text.contains("S1's disk came back empty") && line.text.contains("S2's disk came back empty"))
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
-      elected.paragraph.hasPrefix("This would be guaranteed if disks never lost acknowledged writes: a quorum voted for S1 in term 1")
+      elected.paragraph.hasPrefix(
+        "The following would be guaranteed if disks never lost acknowledged writes: a quorum voted for S1 in term 1")
     )
   }
 

@@ -9,7 +9,7 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; tick 1", line: "all clocks tick",
       present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "No message"]),
-    Case(lines: "tick 1", line: "all clocks tick", present: ["No message is sent."]),
+    Case(lines: "tick 1", line: "all clocks tick", present: ["No message is sent as a result."]),
     Case(
       lines: "campaign 1; settle; tick 1; deliver 1>2", line: "receives MsgHeartbeat",
       present: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], absent: ["No message"]),
@@ -86,7 +86,7 @@ extension EventContextTests {
       absent: ["heard of none", "election"]),
     Case(
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
-      present: ["The leader's identity is not stored on disk"],
+      present: ["does not store on disk who the leader is"],
       absent: ["heard of no leader"]),
     // Disk writes: when a node may count itself towards a quorum, and disks that falsely report success.
     Case(
@@ -99,10 +99,10 @@ extension EventContextTests {
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
       present: ["the next crash will lose the data"],
-      absent: ["S2 has written", "survive"]),
+      absent: ["S2 has written", "S2 has stored", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      present: ["This would be guaranteed if disks never lost", "S2's disk lost writes"]),
+      present: ["The following would be guaranteed if disks never lost", "S2's disk lost writes"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
@@ -120,7 +120,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
-      present: ["This would be guaranteed if disks never lost"]),
+      present: ["The following would be guaranteed if disks never lost"]),
     // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",

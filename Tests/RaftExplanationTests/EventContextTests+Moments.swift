@@ -64,11 +64,11 @@ extension EventContextTests {
       line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
     Case(
       lines: "campaign 1; settle; propose 1 b; settle", line: "learns from S1 that the log is committed up to index 2",
-      present: ["It can now apply them."]),
+      present: ["It can now apply the committed entries."]),
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",
-      present: ["S1 was the leader of term 1 when it sent this. Its append continues from index 1"], absent: ["S1 is the leader"]),
+      present: ["S1 was the leader of term 1 when it sent this. This append starts right after index 1"], absent: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; crash 1; deliver 1>3 MsgApp",
@@ -91,7 +91,8 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
-      line: "queues the no-op at index 1", present: ["So this is not guaranteed: a crash would lose this write"],
+      line: "queues the no-op at index 1",
+      present: ["The following normally holds, but is not guaranteed here: a crash would lose this write"],
       absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(

@@ -68,7 +68,7 @@ import Testing
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
-      present: ["went to another value"], absent: ["may have been lost"]),
+      present: ["Another value won the index"], absent: ["may have been lost"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "stores ‘v’ in slot 2",
       present: ["It is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
@@ -80,7 +80,7 @@ import Testing
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",
-      line: "counts S3's vote", present: ["3 for the same value to commit", "2 of 3 for a fast commit"]),
+      line: "counts S3's vote", present: ["3 matching votes to commit", "2 of 3 for a fast commit"]),
     Case(
       cluster: "nodes=3 classic break=electionByUnion",
       lines:

@@ -38,17 +38,17 @@ import Testing
     // A follower commits only as far as its log is known to match.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      present: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match up to index 1"],
-      absent: ["reported commits up to index 1. S4"]),
+      present: ["S1 is the leader, and reported that the log is committed up to index 2. S4's log is only known to match up to index 1"],
+      absent: ["reported that the log is committed up to index 1. S4"]),
     // An empty append.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle",
-      present: ["An append without entries checks where the logs match"]),
+      present: ["An append without entries checks that the logs match"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      present: ["nothing was committed there. The value with the most reports wins, and ties go to the lowest content ID"]),
+      present: ["none was committed at this index. The value with the most reports wins, and ties go to the lowest content ID"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",

@@ -20,17 +20,21 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
         "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "So this is not guaranteed: a node votes once per term, and never for a less up-to-date log.",
+        "The following normally holds, but is not guaranteed here: a node votes once per term, "
+          + "and never for a candidate whose log is behind its own.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: a node votes "
+        "The rule “one vote a term” is switched off here: a restart forgets the vote. "
+          + "The following normally holds, but is not guaranteed here: a node votes "
           + "once per term"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
-      paragraph: ["The rule “read index” is switched off here: ", "So this is not guaranteed: a quorum confirmed"]),
+      paragraph: [
+        "The rule “read index” is switched off here: ", "The following normally holds, but is not guaranteed here: a quorum confirmed",
+      ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
       paragraph: [
@@ -40,17 +44,26 @@ import Testing
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
         "The rule “commit rule” is switched off here: ",
-        "So this is not guaranteed: entry 2 is from the leader's own term",
+        "The following normally holds, but is not guaranteed here: entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
-      paragraph: ["R10 is switched off here: ", "So this is not guaranteed: a value that was committed on the fast track"]),
+      paragraph: [
+        "R10 is switched off here: ",
+        "The following normally holds, but is not guaranteed here: a value that was committed on the fast track",
+      ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
-      paragraph: ["R9 is switched off here: voters report nothing. So this is not guaranteed: none of its voters (S2, S3 and S4)"]),
+      paragraph: [
+        "R9 is switched off here: voters do not report their entries to the candidate. "
+          + "The following normally holds, but is not guaranteed here: none of its voters (S2, S3 and S4)"
+      ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
-      paragraph: ["So this is not guaranteed: without a majority, nothing was committed", "recovered entries keep their old term"]),
+      paragraph: [
+        "The following normally holds, but is not guaranteed here: if no value has a majority, none was committed",
+        "recovered entries keep their old term",
+      ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
       paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
@@ -83,7 +96,7 @@ import Testing
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     #expect(why.paragraph.contains("R1 is switched off here: half of the voters count as a classic quorum."))
-    #expect(why.paragraph.contains("not guaranteed: any two quorums share a voter"))
+    #expect(why.paragraph.contains("not guaranteed here: any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 

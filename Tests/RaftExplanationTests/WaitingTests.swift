@@ -90,7 +90,7 @@ import Testing
     #expect(
       answer.needs.map(\.text) == [
         "S1 is replicating to S3 (match 1, next 3) and is waiting for a reply",
-        "S1 has filled its window for S3 with 1 unacknowledged append (5 bytes)",
+        "S1 has reached its flow-control limit for S3, with 1 unacknowledged append (5 bytes)",
       ]
     )
     #expect(answer.obstacles.map(\.text) == ["MsgApp #14 S1>S3 (‘a’ at index 2) is in flight"])

@@ -25,10 +25,10 @@ extension WhyNotEndTests {
     // Pre-votes are summarized like votes.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
-      present: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], absent: ["everything"]),
+      present: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], absent: ["every message", "all messages"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
-      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"], absent: ["too many", "everything"]),
+      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"], absent: ["too many", "every message", "all messages"]),
   ]
 
   private static let prices = [

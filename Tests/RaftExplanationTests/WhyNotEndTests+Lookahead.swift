@@ -8,7 +8,7 @@ extension WhyNotEndTests {
     // A transfer is preferred to a campaign, which would lose entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      present: ["MsgApp #13 S1>S2 and all that follows from it: S2 is elected"], absent: ["campaign 2", "may be lost"]),
+      present: ["MsgApp #13 S1>S2 and all the messages that result: S2 is elected"], absent: ["campaign 2", "may be lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
       present: ["S1 is transferring leadership to S2"],
@@ -62,7 +62,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; add 4", subject: .lag(4),
       present: [
         "S4 is not a member of S1's configuration. Index 2, the addition of S4, is not committed yet",
-        "MsgApp #13 S1>S2 and all that follows",
+        "MsgApp #13 S1>S2 and all the messages that result",
       ]),
     Case(
       lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,

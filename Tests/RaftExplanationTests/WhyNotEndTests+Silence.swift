@@ -67,11 +67,13 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all",
       subject: .lag(2), isPossible: false,
-      present: ["has filled its window for S2 with 2 unacknowledged appends", "the append that carried it was lost", "after 1 tick"],
+      present: [
+        "has reached its flow-control limit for S2, with 2 unacknowledged appends", "the append that carried it was lost", "after 1 tick",
+      ],
       absent: ["(‘a’ at index 2) is in flight"]),
     Case(
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c", subject: .lag(2),
-      present: ["has filled its window for S2", "is waiting for a reply"]),
+      present: ["has reached its flow-control limit for S2", "is waiting for a reply"]),
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all; cut 1>2 MsgHeartbeat", subject: .lag(2),

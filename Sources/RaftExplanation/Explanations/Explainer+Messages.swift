@@ -26,9 +26,9 @@ extension Explainer {
     }
   }
 
-  /// Formats the message's commit indexes. For example, `commit 6+1` means that the classic commit index is 6 and the fast one is 7.
+  /// Formats the message's commit indexes, as in `commit 6` or, if the fast track is ahead, `commit 6, fast commit 7`.
   private func frontiers(_ message: Message) -> String {
-    "commit \(message.commit)" + (message.fastCommit > message.commit ? "+\(message.fastCommit - message.commit)" : "")
+    "commit \(message.commit)" + (message.fastCommit > message.commit ? ", fast commit \(message.fastCommit)" : "")
   }
 
   private func fastVote(_ message: Message) -> String {

@@ -175,11 +175,11 @@ extension ClassicReason {
     switch self {
     case .off: ("fast proposals are switched off", .r17)
     case .gateClosed: ("it has no entry from the current term yet", .r2)
-    case .windowFull: ("it has no free slot within its window", .l5)
+    case .windowFull: ("all slots in its proposal window are taken", .l5)
     case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
     case .confChange: ("membership changes never use the fast track", .r13)
     case .contention(let quiet, let caution):
-      ("it tries the fast track after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
+      ("it tries the fast track only after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
     case .noLeader: ("it does not know of a leader", nil)
     }
   }

@@ -5,7 +5,8 @@ extension RejectionReason {
   /// Returns the event-log text for the rejection, the rule that requires it, and a sentence that explains that rule.
   func words(at node: NodeID, event: Int = 0) -> (text: String, rule: Rule?, principle: String) {
     func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.summaryText(in: event) }) }
-    let unapplied: String = "A node uses its old configuration until it has applied the change, and the old voters may not be a quorum."
+    let unapplied: String =
+      "A node uses its old configuration until it has applied the change, and a majority of the old voters may no longer be a quorum."
     let learners: String = "A learner replicates the log but is not a voter, so it is not part of any quorum and cannot be elected."
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
     switch self {
@@ -60,7 +61,8 @@ extension RejectionReason {
     case .logLost(let commit, let last, let fault?):
       return (
         "has lost entries that it acknowledged: index \(commit) is committed, but its log ends at index \(last)\(blaming([fault]))", .r11,
-        "The message is valid. A leader trusts an acknowledgement and never resends those entries. Only a new leader would probe again."
+        "The message is valid. A leader trusts an acknowledgement and never resends those entries. "
+          + "Only a new leader would check this log again."
       )
     case .logLost(let commit, let last, nil):
       return ("rejects commit index \(commit): its own log ends at index \(last)", .r15, "A node commits only entries that it has.")

@@ -34,10 +34,14 @@ extension Rule {
     case .r6:
       Text(
         "R6", "the classic commit",
-        "an entry from the leader's term commits once a classic quorum has it in its log. Whichever track finishes first wins.")
-    case .r7: Text("R7", "appending", "logs are matched by index and term. A truncated entry moves to a slot, and slots above it are kept.")
+        "an entry from the leader's term commits once a classic quorum has it in its log. The faster of the two tracks commits it.")
+    case .r7:
+      Text(
+        "R7", "appending",
+        "logs are matched by index and term. A follower that truncates conflicting entries moves them into slots and keeps its later slots."
+      )
     case .r8: Text("R8", "up-to-date", "candidates are compared by their last leader-approved entry only; slots do not count.")
-    case .r9: Text("R9", "hints", "with its vote, a node reports every entry that it has above the candidate's log, in full.")
+    case .r9: Text("R9", "hints", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
     case .r10:
       Text(
         "R10", "recovery",
@@ -46,8 +50,10 @@ extension Rule {
     case .r12:
       Text(
         "R12", "compaction",
-        "only applied entries up to the classic commit index are compacted. Voters refuse a candidate whose log ends before that.")
-    case .r13: Text("R13", "membership changes stay classic", "these entries are never stored in slots, demoted, reported or recovered.")
+        "only applied entries up to the classic commit index are compacted. A voter refuses a candidate that lacks its compacted entries."
+      )
+    case .r13:
+      Text("R13", "membership changes stay classic", "a membership change is never stored in a slot, demoted, reported or recovered.")
     case .r14:
       Text(
         "R14", "membership",
@@ -55,9 +61,9 @@ extension Rule {
     case .r15:
       Text(
         "R15", "two frontiers",
-        "a fast commit fixes an entry's value but not its term, so it advances a separate fast frontier, not the commit index.")
+        "a fast commit fixes an entry's value but not its term, so it advances a separate index, the fast frontier, not the commit index.")
     case .r16:
-      Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index is the higher of the two frontiers.")
+      Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
     case .r17:
       Text(
         "R17", "one setting",
@@ -69,7 +75,7 @@ extension Rule {
         "L1", "one index at a time", "a fast proposal targets one index at a time, and is resent until that index is known to be committed."
       )
     case .l2:
-      Text("L2", "one track at a time", "a proposal never uses both tracks under one identifier; the state machine removes duplicates.")
+      Text("L2", "one track at a time", "a proposal is never sent on both tracks with the same ID; the state machine removes duplicates.")
     case .l3:
       Text(
         "L3", "no waiting forever",
@@ -77,12 +83,12 @@ extension Rule {
     case .l4:
       Text(
         "L4", "repeated votes",
-        "a node votes for all its slots when it learns of a leader, repeats its lowest slots in later votes, and answers "
-          + "duplicate proposals again.")
+        "a node votes for all its slots when it learns of a leader, resends its lowest votes with later ones, "
+          + "and votes again on a duplicate proposal.")
     case .l5:
       Text(
         "L5", "the window",
-        "a node fills slots only within a fixed window above its log, and tells other proposers which indexes are taken.")
+        "a node fills slots only within a fixed window past the end of its log, and tells other proposers which indexes are taken.")
     case .l6:
       Text(
         "L6", "pipelining",
@@ -170,7 +176,7 @@ extension Rule {
     case .flowControl:
       Text(
         "flow control", "etcd/raft tracker",
-        "the leader probes a follower, replicates to it or sends it a snapshot, and limits what is in flight.",
+        "for each follower, the leader is either probing, replicating or sending a snapshot, and it limits the messages in flight.",
         "etcd/raft tracker/progress.go and inflights.go; thesis 10.2.1")
     case .jointQuorums:
       Text(

@@ -23,7 +23,7 @@ extension Glossary {
       rules: [.r4]),
     Entry(
       "slot",
-      "A position above a node's leader-approved log that holds one self-approved entry. The first entry to arrive stays: no "
+      "A position past the end of a node's leader-approved log that holds one self-approved entry. The first entry to arrive stays: no "
         + "other proposal can replace it.",
       related: ["self-approved", "window"], rules: [.r2]),
     Entry(
@@ -48,7 +48,7 @@ extension Glossary {
       related: ["tally", "fast commit"], rules: [.r4]),
     Entry(
       "fast commit",
-      "A commit through votes: a fast quorum has voted for the leader's value, and every lower index is committed. It is marked "
+      "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. It is marked "
         + "with !.", related: ["fast quorum"], rules: [.r5]),
     Entry(
       "voter's gate", aliases: ["gate"],

@@ -77,8 +77,9 @@ extension Glossary {
       related: ["leader's gate"], rules: [.r3]),
     Entry(
       "committed", aliases: ["commit"],
-      "Permanent: no later leader can have a different value at that index. Committed entries are bold in the log matrix. A "
-        + "mark shows which track committed it first: ! for fast, = for classic.", related: ["commit index", "fast commit", "applied"],
+      "A committed entry is permanent: no later leader can have a different value at that index. Committed entries are bold "
+        + "in the log matrix. A mark shows which track committed it first: ! for fast, = for classic.",
+      related: ["commit index", "fast commit", "applied"],
       rules: [.commitRule]),
     Entry(
       "commit index", aliases: ["frontier", "classic frontier"],
@@ -110,11 +111,11 @@ extension Glossary {
     Entry(
       "compaction", aliases: ["compact"],
       "A node removes log entries that a snapshot covers. It never compacts beyond the classic commit index, because a new "
-        + "leader may still need those entries to be reported.",
+        + "leader may still need the node to report those entries.",
       related: ["snapshot"], rules: [.r12]),
     Entry(
       "vote request", aliases: ["MsgVote"],
-      "MsgVote, in which a candidate gives its term and the last entry of its log. It is sent only once both are on disk. "
+      "MsgVote, in which a candidate gives its term and the last entry of its log. It is sent only after both are on disk. "
         + "Otherwise a candidate could crash and run again in the same term with a shorter log, as the scenario break-m26 shows.",
       related: ["candidate"], rules: [.r18]),
     Entry(

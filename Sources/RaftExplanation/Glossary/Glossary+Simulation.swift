@@ -16,7 +16,7 @@ extension Glossary {
     Entry(
       "joint configuration", aliases: ["joint"],
       "The transition between two configurations. Elections and commits need a majority of the old voters and a majority of the "
-        + "new ones. The fast track is closed during it.", related: ["configuration"], rules: [.jointQuorums, .r14]),
+        + "new ones. The fast track is closed meanwhile.", related: ["configuration"], rules: [.jointQuorums, .r14]),
     Entry(
       "barrier", aliases: ["fast barrier"],
       "The no-op that a leader appends after a membership change. The fast track stays closed until this no-op is committed, "

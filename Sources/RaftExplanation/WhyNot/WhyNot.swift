@@ -130,7 +130,8 @@ extension WhyNot {
   public var waysTitle: String {
     if ways.first?.steps.isEmpty == true { return "Running \(commands(opening)) is enough:" }
     let title: String? = choice.map { count, groups in
-      (count == groups.count ? "one step per line is" : "any \(count) of these \(groups.count) are") + " enough, and \(ways[0].outcome):"
+      (count == groups.count ? "one step from each line is" : "any \(count) of these \(groups.count) are")
+        + " enough, and \(ways[0].outcome):"
     }
     return (Wording.after(opening) + (title ?? (ways.count == 1 ? "this is enough:" : "any one of these is enough:"))).asSentence
   }

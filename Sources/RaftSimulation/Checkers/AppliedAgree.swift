@@ -17,11 +17,11 @@ struct AppliedAgree: Checker {
     case .applied(let node, let entry, let history, _):
       let before = applied[node] ?? 0
       let wrong = compare(node, entry.index, history)
-      if entry.index != before + 1 { return "\(nodeName(node)) applies \(entry.index) right after \(before)" }
+      if entry.index != before + 1 { return "\(nodeName(node)) applies index \(entry.index) right after index \(before)" }
       return wrong
     case .restored(let node, let application, let index):
       if application.appliedIndex != index {
-        return "\(nodeName(node)) restores a snapshot labelled \(index) that holds the state at \(application.appliedIndex)"
+        return "\(nodeName(node)) restores a snapshot for index \(index) that actually holds the state at index \(application.appliedIndex)"
       }
       return compare(node, index, application.history)
     default: return nil
@@ -35,6 +35,6 @@ struct AppliedAgree: Checker {
       histories[index] = history
       return nil
     }
-    return "\(nodeName(node)) and another node have applied different entries up to \(index)"
+    return "\(nodeName(node)) and another node have applied different entries up to index \(index)"
   }
 }

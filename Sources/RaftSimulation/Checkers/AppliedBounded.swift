@@ -4,10 +4,10 @@ import Raft
 struct AppliedBounded: Checker {
   static let name = "applied-bounds"
   static let rule = "R15"
-  static let claim = "A node applies nothing beyond the higher of its two frontiers."
+  static let claim = "A node applies only entries that it knows to be committed, on the classic or the fast track."
 
   mutating func check(_ observation: Observation) -> String? {
     guard case .applied(let node, let entry, _, let frontier) = observation, entry.index > frontier else { return nil }
-    return "\(nodeName(node)) applies \(entry.index), but its highest known commit is \(frontier)"
+    return "\(nodeName(node)) applies index \(entry.index), but only knows of commits up to index \(frontier)"
   }
 }

@@ -28,6 +28,7 @@ struct ContentIdentity: Checker {
     if before.kind == entry.kind && before.data == entry.data { return nil }
     let other = EntryValue(Entry(kind: before.kind, data: before.data))
     return
-      "\(nodeName(node)) holds \(EntryValue(entry).quoted) at \(entry.index) under \(entry.content), which already identifies \(other.quoted)"
+      "\(nodeName(node)) has \(EntryValue(entry).quoted) at index \(entry.index) with content ID \(entry.content), "
+      + "but that ID already belongs to \(other.quoted)"
   }
 }

@@ -88,36 +88,36 @@ extension DurablePromises {
     let state = disk.hardState
     if state.term > message.term { return nil }
     if state.term < message.term || state.vote != message.from {
-      return "asks for votes in term \(message.term), but its own vote in it is not on its disk"
+      return "asks for votes in term \(message.term) before its own vote for that term is on disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
     // If the request's last log index refers to a slot, the node breaks rule R8 (the `slotsCountAsLog` mutant) but not durability.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
-      return "asks for votes with a log up to \(message.index) of term \(message.logTerm), which is not on its disk"
+      return "asks for votes with a log that ends at index \(message.index) (term \(message.logTerm)), but that entry is not on its disk"
     }
     guard let campaign = campaigns[message.from], campaign.term == message.term else { return nil }
     let stored = disk.slots.filter { $0.index > disk.lastIndex() }
     guard stored != campaign.slots else { return nil }
     let indexes = Set(stored.map(\.index)).symmetricDifference(campaign.slots.map(\.index)).min()
     return "asks for votes in term \(message.term), but the slots on its disk differ from those in memory"
-      + (indexes.map { ", at \($0)" } ?? "")
+      + (indexes.map { " at index \($0)" } ?? "")
   }
 
   private func violation(toGrant message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
     if state.term < message.term || state.vote != message.to {
-      return "grants \(nodeName(message.to)) its vote of term \(message.term), which is not on its disk"
+      return "grants \(nodeName(message.to)) its vote for term \(message.term), but that vote is not on its disk"
     }
     guard let entry = message.entries.first(where: { !Self.holds($0, on: disk, since: message.term) }) else { return nil }
-    return "reports \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"
+    return "reports \(EntryValue(entry).quoted) at index \(entry.index), but that entry is not on its disk"
   }
 
   /// A leader's own vote must be on disk, so that it cannot win the same term again after a restart.
   private func violation(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term || (state.term == message.term && state.vote == message.from) { return nil }
-    return "leads in term \(message.term), but its own vote in it is not on its disk"
+    return "acts as leader of term \(message.term) before its own vote for that term is on disk"
   }
 }
 
@@ -127,21 +127,24 @@ extension DurablePromises {
   private func violation(toSnapshot message: Message, _ disk: MemoryStorage) -> String? {
     if let violation = violation(toLeadershipIn: message, disk) { return violation }
     guard let snapshot = message.snapshot, snapshot.index > disk.snapshot().index else { return nil }
-    return "sends a snapshot at \(snapshot.index), but its disk has one at \(disk.snapshot().index)"
+    return "sends a snapshot at index \(snapshot.index), but the one on its disk is at index \(disk.snapshot().index)"
   }
 
   private func violation(toAcknowledgement message: Message, _ disk: MemoryStorage) -> String? {
     if Self.lastTerm(on: disk) > message.term { return nil }
-    if disk.lastIndex() < message.index { return "acknowledges \(message.index), but its disk ends at \(disk.lastIndex())" }
+    if disk.lastIndex() < message.index {
+      return "acknowledges index \(message.index), but its log on disk ends at index \(disk.lastIndex())"
+    }
     guard let sent = leaderLogs[message.term]?.entry(at: message.index), message.index >= disk.firstIndex() else { return nil }
     guard let held = disk.entry(at: message.index) else { return nil }
     if held.term == sent.term && held.hasSameValue(as: sent) { return nil }
-    let promised = "acknowledges \(message.index) of term \(message.term)"
+    let promised = "acknowledges index \(message.index) to the leader of term \(message.term)"
     if held.term == sent.term && EntryValue(held) == EntryValue(sent) {
       return
         "\(promised), but holds \(EntryValue(held).quoted) there with a different content ID: \(held.content) instead of \(sent.content)"
     }
-    return "\(promised), which is \(EntryValue(sent).quoted), but holds \(EntryValue(held).quoted) of term \(held.term) there"
+    return "\(promised), but has \(EntryValue(held).quoted) (term \(held.term)) there "
+      + "instead of the leader's \(EntryValue(sent).quoted) (term \(sent.term))"
   }
 
   private func violation(toName message: Message, _ disk: MemoryStorage) -> String? {
@@ -153,9 +156,9 @@ extension DurablePromises {
   }
 
   private func violation(toVote message: Message, _ disk: MemoryStorage) -> String? {
-    if disk.hardState.term < message.term { return "votes in term \(message.term), which is not on its disk" }
+    if disk.hardState.term < message.term { return "votes in term \(message.term) before that term is on its disk" }
     guard let entry = message.entries.first(where: { !Self.holds($0, on: disk, since: message.term) }) else { return nil }
-    return "votes for \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"
+    return "votes for \(EntryValue(entry).quoted) at index \(entry.index), but that entry is not on its disk"
   }
 
   private static func lastTerm(on disk: MemoryStorage) -> Term { (try? disk.term(at: disk.lastIndex())) ?? 0 }

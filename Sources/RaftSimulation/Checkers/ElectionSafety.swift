@@ -15,7 +15,7 @@ struct ElectionSafety: Checker {
       leaders[term] = node
       return nil
     }
-    if other == node { return "\(nodeName(node)) leads term \(term) again after a restart" }
-    return "\(nodeName(node)) leads term \(term), which \(nodeName(other)) already led"
+    if other == node { return "\(nodeName(node)) becomes leader of term \(term) a second time, after a restart" }
+    return "\(nodeName(node)) becomes leader of term \(term), but \(nodeName(other)) was already elected in that term"
   }
 }

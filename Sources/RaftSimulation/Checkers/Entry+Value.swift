@@ -17,6 +17,6 @@ extension Entry {
   func tag(beside other: Entry) -> String {
     let tag = EntryValue(self).quoted
     if tag != EntryValue(other).quoted || hasSameValue(as: other) { return tag }
-    return content != other.content ? "\(tag) (\(content))" : "\(tag) of term \(term)"
+    return content != other.content ? "\(tag) (\(content.isNone ? "no content ID" : "content ID \(content)"))" : "\(tag) (term \(term))"
   }
 }

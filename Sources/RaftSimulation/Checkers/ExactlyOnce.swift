@@ -5,7 +5,7 @@ import Raft
 struct ExactlyOnce: Checker {
   static let name = "exactly-once"
   static let rule = "L2"
-  static let claim = "A client request takes effect at the same single index on every node."
+  static let claim = "A client request takes effect only once, and at the same index on every node."
 
   private var indexes = PagedDictionary<RequestID, LogIndex>()
 
@@ -15,7 +15,7 @@ struct ExactlyOnce: Checker {
       indexes[request] = index
       return nil
     }
-    return "\(request) takes effect at \(index) on \(nodeName(node)), but already took effect at \(before)"
+    return "\(request) takes effect at index \(index) on \(nodeName(node)), but already took effect at index \(before)"
   }
 }
 

@@ -38,6 +38,6 @@ struct FrontiersMonotone: Checker {
   private mutating func advance(_ node: NodeID, to index: LogIndex) -> String? {
     let before = known[node]?.applied ?? 0
     known[node, default: Known()].applied = index
-    return index > before ? nil : "\(nodeName(node)) applies \(index) after \(before)"
+    return index > before ? nil : "\(nodeName(node)) applies index \(index) after index \(before)"
   }
 }

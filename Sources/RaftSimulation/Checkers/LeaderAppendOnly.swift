@@ -41,13 +41,14 @@ struct LeaderAppendOnly: Checker {
       let position = Int(entry.index - seen.firstIndex)
       let count = leaderLogs[node]?.log.count ?? 0
       if position > count {
-        return "\(nodeName(node)) leads term \(term) and appends \(entry.index) after \(seen.firstIndex) + \(count)"
+        return "\(nodeName(node)), the leader of term \(term), leaves a gap in its log: it appends index \(entry.index), "
+          + "but the next index is \(seen.firstIndex + LogIndex(count))"
       }
       if position == count {
         leaderLogs[node]?.log.append(entry)
       } else if let known = leaderLogs[node]?.log[position], known.term != entry.term || !known.hasSameValue(as: entry) {
-        return "\(nodeName(node)) leads term \(term) and puts \(EntryValue(entry).quoted) at \(entry.index) in place of "
-          + EntryValue(known).quoted
+        return "\(nodeName(node)), the leader of term \(term), overwrites index \(entry.index) of its own log: "
+          + "\(EntryValue(entry).quoted) replaces \(EntryValue(known).quoted)"
       }
     }
     return nil

@@ -5,7 +5,7 @@ import Raft
 struct LeaderCompleteness: Checker {
   static let name = "leader-completeness"
   static let rule = "R5, R8, R9, R10"
-  static let claim = "A new leader's log, with what it recovers, holds every value that was committed in an earlier term."
+  static let claim = "A new leader's log, including the entries that it recovers, holds every value that was committed in an earlier term."
 
   private struct Committed: Sendable {
     let entry: Entry
@@ -59,12 +59,12 @@ struct LeaderCompleteness: Checker {
 
   private func difference(at index: LogIndex, in election: Election) -> String? {
     guard let record = committed[index], index >= election.firstIndex else { return nil }
-    let who = "\(nodeName(election.leader)) leads term \(election.term)"
-    let committed = "committed at \(index) in term \(record.term)"
+    let who = "\(nodeName(election.leader)), elected in term \(election.term), lacks a committed entry"
+    let committed = "was committed at index \(index) in term \(record.term)"
     let position = Int(index - election.firstIndex)
-    guard position < election.log.count else { return "\(who) without \(EntryValue(record.entry).quoted), \(committed)" }
+    guard position < election.log.count else { return "\(who): \(EntryValue(record.entry).quoted) \(committed)" }
     let entry = election.log[position]
     if entry.hasSameValue(as: record.entry) { return nil }
-    return "\(who) with \(entry.tag(beside: record.entry)) instead of \(record.entry.tag(beside: entry)), \(committed)"
+    return "\(who): \(record.entry.tag(beside: entry)) \(committed), but it has \(entry.tag(beside: record.entry)) there"
   }
 }

@@ -30,13 +30,13 @@ struct LogMatching: Checker {
       known[entry.position] = Known(entry: entry, previousTerm: previousTerm)
       return nil
     }
-    var place: String { "\(nodeName(node)) holds \(EntryValue(entry).quoted) at \(entry.index) of term \(entry.term)" }
+    var place: String { "\(nodeName(node)) has \(EntryValue(entry).quoted) at index \(entry.index) (term \(entry.term))" }
     if !entry.hasSameValue(as: before.entry) {
-      return "\(nodeName(node)) holds \(entry.tag(beside: before.entry)) at \(entry.index) of term \(entry.term), "
-        + "where another log holds \(before.entry.tag(beside: entry))"
+      return "\(nodeName(node)) has \(entry.tag(beside: before.entry)) at index \(entry.index) (term \(entry.term)), "
+        + "but another log has \(before.entry.tag(beside: entry)) with the same index and term"
     }
     if previousTerm != 0 && before.previousTerm != 0 && previousTerm != before.previousTerm {
-      return "\(place) after an entry of term \(previousTerm), where another log has it after one of term \(before.previousTerm)"
+      return "\(place) after an entry of term \(previousTerm), but in another log it follows one of term \(before.previousTerm)"
     }
     if before.previousTerm == 0 { known[entry.position]?.previousTerm = previousTerm }
     return nil

@@ -15,6 +15,6 @@ struct OneIndex: Checker {
       indexes[entry.content] = entry.index
       return nil
     }
-    return "\(nodeName(node)) commits \(EntryValue(entry).quoted) at \(entry.index); the same proposal is committed at \(before)"
+    return "\(nodeName(node)) commits \(EntryValue(entry).quoted) at index \(entry.index), but it was already committed at index \(before)"
   }
 }

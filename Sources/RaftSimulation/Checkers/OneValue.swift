@@ -23,7 +23,7 @@ struct OneValue: Checker {
       return nil
     }
     if entry.hasSameValue(as: before.entry) { return nil }
-    return "\(nodeName(node)) \(verb) \(entry.tag(beside: before.entry)) at \(entry.index), "
+    return "\(nodeName(node)) \(verb) \(entry.tag(beside: before.entry)) at index \(entry.index), "
       + "where \(nodeName(before.node)) committed \(before.entry.tag(beside: entry))"
   }
 }

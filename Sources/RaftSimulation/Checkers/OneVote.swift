@@ -5,7 +5,7 @@ import Raft
 struct OneVote: Checker {
   static let name = "one-vote"
   static let rule = "R11"
-  static let claim = "A node votes for at most one candidate in a term, restarts included, and its durable term never decreases."
+  static let claim = "A node votes for at most one candidate per term, even across restarts, and the term on its disk never decreases."
 
   private var states: [NodeID: HardState] = [:]
 
@@ -14,7 +14,7 @@ struct OneVote: Checker {
     let before = states[node] ?? HardState()
     states[node] = state
     if state.term < before.term {
-      return "\(nodeName(node)) goes back from term \(before.term) to \(state.term)"
+      return "\(nodeName(node)) goes back from term \(before.term) to term \(state.term)"
     }
     if state.term == before.term, let former = before.vote, state.vote != former {
       guard let vote = state.vote else {

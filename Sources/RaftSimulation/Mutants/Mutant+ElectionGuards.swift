@@ -13,22 +13,24 @@ extension Mutant {
       rule: "thesis 3.8", .grantBeforeDurable, nodes: 3, "a vote is granted before it is durable",
       "a crash makes the voter forget its vote, and it votes again"),
     Mutant(
-      rule: "thesis 3.3", .grantsOfOlderTermsCount, nodes: 3, "grants of older terms count",
+      rule: "thesis 3.3", .grantsOfOlderTermsCount, nodes: 3, "votes granted in older terms count",
       "a candidate wins a term without votes from that term"),
     Mutant(
-      rule: "thesis 3.4", .olderGrantsKept, nodes: 3, "grants are kept from one campaign to the next",
+      rule: "thesis 3.4", .olderGrantsKept, nodes: 3, "granted votes are kept from one campaign to the next",
       "a candidate wins a term without votes from that term"),
     Mutant(
-      rule: "thesis 3.4", .refusalCountsAsGrant, nodes: 3, "a refusal counts as a grant", "a candidate wins although a quorum rejected it"),
+      rule: "thesis 3.4", .refusalCountsAsGrant, nodes: 3, "a refusal counts as a granted vote",
+      "a candidate wins although a quorum rejected it"),
     Mutant(
-      rule: "thesis 4.3", .electionByUnion, nodes: 4, "in a joint configuration a majority of the union of both halves elects",
-      "two leaders are elected in one term, or one that lacks entries of a half"),
+      rule: "thesis 4.3", .electionByUnion, nodes: 4,
+      "in a joint configuration, a majority of the old and new voters combined can elect a leader",
+      "two leaders are elected in one term, or a leader lacks entries that the old or the new voters committed"),
     Mutant(
-      rule: "thesis 4.3", .electionByIncomingHalf, nodes: 4, "in a joint configuration the incoming half elects",
-      "a leader lacks what the outgoing half has committed"),
+      rule: "thesis 4.3", .electionByIncomingHalf, nodes: 4, "in a joint configuration, the new voters alone can elect a leader",
+      "a leader lacks entries that the old voters have committed"),
     Mutant(
       rule: "thesis 9.6", .preVoteTakesVote, nodes: 3, "a granted pre-vote is recorded as a vote",
-      "a node that has voted in its term votes again in it"),
+      "a node votes twice in the same term"),
     Mutant(
       rule: "thesis 9.6", .preVoteRaisesTerm, nodes: 3, verdict: .livenessOnly, "a request for a pre-vote raises the term",
       "a partitioned node deposes the leader when it rejoins"),
@@ -36,7 +38,7 @@ extension Mutant {
       rule: "thesis 4.2.3, 6.4.1", .leaseNotHonoured, nodes: 3, "a follower votes for another node although its leader is alive",
       "a deposed leader serves lease reads"),
     Mutant(
-      rule: "thesis 6.2, 6.4.1", .lostQuorumIgnored, nodes: 3, "a leader without a quorum still leads",
+      rule: "thesis 6.2, 6.4.1", .lostQuorumIgnored, nodes: 3, "a leader that has lost its quorum does not step down",
       "a deposed leader serves lease reads"),
     Mutant(
       rule: "thesis 4.2.1", .learnerCampaigns, nodes: 3, verdict: .livenessOnly, "a learner campaigns",
@@ -44,7 +46,7 @@ extension Mutant {
     Mutant(
       rule: "etcd/raft", .campaignBeforeSnapshotInstalled, nodes: 3, verdict: .safeWhereSearched,
       "a node campaigns while its snapshot is being installed",
-      "nothing: what it claims is durable before it asks (R18), and its log begins after the snapshot"),
+      "nothing: its state is on disk before it asks for votes (R18), and its log begins after the snapshot"),
     Mutant(
       rule: "thesis 3.4", .timeoutsNotRandom, nodes: 3, verdict: .livenessOnly, "all election timeouts are equal",
       "candidates split the vote again and again"),

@@ -5,7 +5,7 @@ extension Mutant {
       "two configurations that differ by two voters have disjoint quorums"),
     Mutant(
       rule: "R14.1", .inheritedConfChangesForgotten, nodes: 3, "a new leader does not look for configuration changes in its log",
-      "two unapplied ones have disjoint quorums"),
+      "two unapplied changes lead to disjoint quorums"),
     Mutant(
       rule: "R14.1", .confChangeBeforeNoop, nodes: 4, verdict: .safeWhereSearched,
       "a configuration change is appended before the leader's no-op has committed",
@@ -15,7 +15,7 @@ extension Mutant {
       "nothing in the simulation, which uses joint changes; an application that proposes one risks disjoint quorums"),
     Mutant(
       rule: "R14.2", .fastWhileJoint, nodes: 3, "the fast track stays open in a joint configuration",
-      "the outgoing half elects a leader that does not hear of the fast commit"),
+      "the old voters elect a leader that never learns of the fast commit"),
     Mutant(
       rule: "R14.2", .fastDespiteConfChange, nodes: 3, "the fast track stays open with an unapplied configuration change",
       "an election under the other configuration gets too few reports of a fast commit"),
@@ -39,10 +39,13 @@ extension Mutant {
       rule: "thesis 6.4", .readsBeforeFirstCommit, nodes: 3, "a read is served before an entry of the term has committed",
       "the leader does not know yet what was committed before it"),
     Mutant(
-      rule: "R16", .readsAtClassicCommit, nodes: 3, "a read is served at the classic commit index", "it misses what was committed fast"),
-    Mutant(rule: "thesis 6.4", .oneAnswerConfirmsReads, nodes: 5, "one answer confirms a read", "a deposed leader serves a stale value"),
+      rule: "R16", .readsAtClassicCommit, nodes: 3, "a read is served at the classic commit index",
+      "the read misses writes that were committed on the fast track"),
     Mutant(
-      rule: "thesis 6.4", .olderRoundsConfirmReads, nodes: 3, "the answer to an older heartbeat confirms a read",
+      rule: "thesis 6.4", .oneAnswerConfirmsReads, nodes: 5, "a single heartbeat reply confirms a read",
+      "a deposed leader serves a stale value"),
+    Mutant(
+      rule: "thesis 6.4", .olderRoundsConfirmReads, nodes: 3, "the reply to an older heartbeat confirms a read",
       "a deposed leader serves a stale value"),
   ]
 
@@ -52,7 +55,7 @@ extension Mutant {
       "nothing with correct peers: they never reuse a content ID"),
     Mutant(
       rule: "R17", .otherFastPathAccepted, nodes: 3,
-      "a node starts with a fast path setting that differs from its storage's",
-      "it does not report what its slots hold"),
+      "a node starts with a fast track setting that differs from the one stored on its disk",
+      "it does not report the entries in its slots"),
   ]
 }

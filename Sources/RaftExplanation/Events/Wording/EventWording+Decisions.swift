@@ -44,13 +44,13 @@ extension EventWording {
       let matching: String = "\(name) has the entry at \(logPosition(previous)). Logs that share an entry are identical up to it."
       if count == 0 {
         return line(node, "confirms that its log matches \(nodeName(leader))'s up to \(logPosition(previous))", .neutral, .r7)
-          .because("An append without entries checks where the logs match and passes on the commit index.")
+          .because("An append without entries checks that the logs match and carries the commit index.")
           .inGeneral(previous.index > 0 ? matching : "")
       }
       let entries: String = "\(indexRange(previous.index + 1, last)) from \(nodeName(leader))"
       if let had = claims.details.first { return line(node, "already has \(entries)", .neutral, .r7).because("\(sentence(had)).") }
       return line(node, "accepts \(entries)", .leaderApproved, .r7)
-        .because("\(nodeName(leader))'s append continues from \(logPosition(previous)).")
+        .because("\(nodeName(leader))'s append starts \(previous.index > 0 ? "right after " + logPosition(previous) : "at index 1").")
         .inGeneral(previous.index > 0 ? matching : "There is no earlier entry that could conflict.")
     case .appendRejected(let leader, let previous, let ownTerm, let hint):
       let start: String = hint == 0 ? "from the start of the log" : "after index \(hint)"
@@ -59,7 +59,7 @@ extension EventWording {
         ? "it has no entry \(previous.index)" : "its entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
       let text: String = "rejects the append: \(own). It asks \(nodeName(leader)) to retry \(start)"
       return line(node, text, .refused, .r7)
-        .because("\(nodeName(leader))'s append continues from \(logPosition(previous)), and \(name) does not have that entry.")
+        .because("\(nodeName(leader))'s append requires an entry at \(logPosition(previous)), and \(name) does not have that entry.")
         .comparing(ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
@@ -67,7 +67,7 @@ extension EventWording {
       let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
       let reported: LogIndex = max(commit, fast > commit ? 0 : message?.commit ?? 0)
       return line(node, "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)", .leaderApproved, .r15)
-        .because("\(leading(leader)), and reported commits up to index \(max(reported, fast)).")
+        .because("\(leading(leader)), and reported that the log is committed up to index \(max(reported, fast)).")
         .inGeneral(reported > commit ? "\(name)'s log is only known to match up to index \(commit)." : "\(name) has these entries.")
     case .snapshotRestored(let position, rebased: true):
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
@@ -101,7 +101,7 @@ extension EventWording {
       let winner: String = leader == node ? "as the leader, it" : "\(nodeName(leader)), \(leaderTitle),"
       let text: String = "discards \(explainer.quoted(content)) from slot \(index): \(winner) has put another value there"
       return line(node, text, .selfApproved, .r7)
-        .because("\(leading(leader)). A leader's entry replaces a slot, and the proposer that lost can try another index.")
+        .because("\(leading(leader)). A leader's entry overrides the value in a slot, and the losing proposer can try another index.")
     case .demoted(let index, let content, let term):
       let text: String = "moves the conflicting \(explainer.quoted(content)) (term \(term)) from its log to slot \(index)"
       return line(node, text, .selfApproved, .r7)
@@ -113,7 +113,7 @@ extension EventWording {
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
       let text: String = leader == node ? "votes" : "\(verb) \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
       return line(node, "\(text) for \(indexRange(first, last))", .selfApproved, .l4)
-        .because("A fast vote reports what \(name) has stored in a slot. The leader counts the votes for each value.")
+        .because("A fast vote tells the leader which value \(name) has stored in a slot. The leader counts the votes for each value.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
     case .fastVoteIgnored(let voter, let index, let reason):
@@ -125,7 +125,7 @@ extension EventWording {
         }
       let vote: String = reason == .repeated ? "repeated vote" : "vote"
       return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused, .r2)
-        .inGeneral("A leader counts one vote per voter for each uncommitted index within a fixed window above its log.")
+        .inGeneral("A leader counts one vote per voter for each uncommitted index within a fixed window past the end of its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
@@ -148,7 +148,7 @@ extension EventWording {
         .comparing(barrier == 0 ? [] : [comparison(commit, barrier)])
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
-        .because("Until the fast track reopens, votes commit nothing, so \(name) decides each index without waiting for them.")
+        .because("Until the fast track reopens, fast votes cannot commit anything, so \(name) decides each index without waiting for them.")
 
     // MARK: Membership, reads and errors
 
@@ -172,7 +172,7 @@ extension EventWording {
           .because("\(why) If another leader has been elected, the answer may be stale.")
         : line(node, text, .read, .r16)
           .because(why)
-          .inGeneral("A quorum confirmed the leader after the read arrived, so nothing newer was committed before it began.")
+          .inGeneral("A quorum confirmed the leader after the read arrived, so the read index covers every earlier commit.")
     case .readPostponed(let noop, let commit):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
@@ -218,7 +218,7 @@ extension EventWording {
     let place: String = replaced.count == positions.count ? "there" : "at \(indexRange(replaced.first ?? 0, replaced.last ?? 0))"
     let cause: String =
       replaced.isEmpty
-      ? "its log diverges earlier from that of \(who)"
+      ? "an earlier entry conflicts with the log of \(who)"
       : "\(who), has \(replaced.count == 1 ? "a different entry" : "different entries") \(place)"
     let (first, last): (Term, Term) = (positions.first?.term ?? 0, positions.last?.term ?? 0)
     let entries: String = valuesAt(zip(positions, contents).map { ($0.index, explainer.quoted($1, at: $0)) })

@@ -55,13 +55,14 @@ extension EventWording {
       line(
         node, "steps down as leader of term \(term): it \(was.isVoter ? "has not heard from a quorum" : "is no longer a voter")", .election
       )
-      .because(was.isVoter ? "The others may have elected a new leader." : "It has applied the change that takes away its vote.")
+      .because(
+        was.isVoter ? "The others may have elected a new leader." : "It has applied a membership change that removes it from the voters.")
     case .candidate: line(node, "loses the election for term \(term)", .election, .r1).because("\(refused) It becomes a follower again.")
     case .preCandidate:
       line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
     case .follower:
       line(node, "is \(was.phrase) with no known leader", .election)
-        .because("The leader's identity is not stored on disk, so a node has to hear from it.")
+        .because("A node does not store on disk who the leader is, so it has to wait for a message from the leader.")
     }
   }
 
@@ -77,7 +78,10 @@ extension EventWording {
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is older and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
       .because("\(who)'s \(explainer.log) \(logEnd(last)), and \(name)'s \(logEnd(own)). The candidate's log \(verdict).")
-      .inGeneral(preVote ? "A pre-vote is not binding." : "A node votes once per term, and never for a less up-to-date log.\(report)")
+      .inGeneral(
+        preVote
+          ? "A pre-vote is not binding." : "A node votes once per term, and never for a candidate whose log is behind its own.\(report)"
+      )
       .comparing([Self.compare(last, own)])
   }
 
@@ -99,7 +103,7 @@ extension EventWording {
         .comparing([Self.compare(last, own)])
     case .belowCompacted(let index):
       return line(node, text, .refused, .r12)
-        .because("\(nodeName(node)) could not report the entries that the candidate lacks.")
+        .because("\(nodeName(node)) has compacted entries that the candidate lacks, so it cannot report them.")
         .comparing([comparison(last.index, index)])
     case .leaseNotExpired(let ticks):
       text =

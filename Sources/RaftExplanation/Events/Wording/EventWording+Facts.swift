@@ -57,7 +57,8 @@ extension EventWording {
     case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
-      return lost(item, "\(name(item)) is lost: the link is cut or blocks it", "The link does not let this message through.")
+      return lost(
+        item, "\(name(item)) is lost: the link is cut or blocks this kind of message", "The link does not let this message through.")
     case .duplicated(let item):
       return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as message \(item.number)")
     case .held(let item): return network("\(name(item)) is held back: \(explainer.text(of: item.message))")
@@ -112,7 +113,7 @@ extension EventWording {
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
     case .diskCopySaved(let node, true):
       return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
-    case .diskCopySaved(let node, false): return host(node, "has its disk backed up", .neutral)
+    case .diskCopySaved(let node, false): return host(node, "has a backup made of its disk", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
       return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)
@@ -181,7 +182,7 @@ extension EventWording {
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
         .because(mode)
-        .inGeneral(to.match > 0 ? "\(who) has written \(name)'s log to disk up to index \(to.match)." : "")
+        .inGeneral(to.match > 0 ? "\(who) has stored \(name)'s entries on its own disk up to index \(to.match)." : "")
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)
@@ -206,7 +207,7 @@ extension EventWording {
   }
 
   private static let durability: String =
-    "A message is sent only after the writes that it depends on, so no other node relies on what is lost."
+    "A message is sent only after the writes that it depends on are on disk, so no other node relies on the lost data."
 
   private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String, _ why: String) -> Line {
     line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer).because(why)

@@ -14,7 +14,9 @@ extension EventWording {
     }
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
-      .because((attempt > 1 ? "Its previous index went to another value." : "That is the first index that it believes to be free.") + route)
+      .because(
+        (attempt > 1 ? "Another value won the index that it tried before." : "That is the first index that it believes to be free.") + route
+      )
   }
 
   func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
@@ -35,7 +37,7 @@ extension EventWording {
       line(
         node, "lost index \(from) to another value and moves its proposal \(explainer.quoted(content)) to index \(to)", .selfApproved, .l1
       )
-      .inGeneral("A proposal moves only once another value is committed at its index, so it cannot be committed twice.")
+      .inGeneral("A proposal moves only after another value is committed at its index, so it cannot be committed twice.")
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
         .because("A snapshot contains the result of the entries, but not the entries themselves.")
@@ -88,7 +90,7 @@ extension EventWording {
         .comparing(["\(lastTerm) ≠ \(term)"])
     case .beyondWindow(let last):
       line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
-        .because("A node accepts proposals only within a fixed window above its log, so that slots cannot pile up.")
+        .because("A node accepts proposals only within a fixed window past the end of its log, so that slots cannot pile up.")
         .comparing(["\(index) > \(last)"])
     }
   }
@@ -106,7 +108,7 @@ extension EventWording {
     let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
     var needs: String =
-      "While the fast track is open, a leader needs \(toChoose) votes to choose a value and \(toCommit) for the same value to commit it."
+      "While the fast track is open, a leader needs \(toChoose) votes to choose a value and \(toCommit) matching votes to commit it."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var blocker: String?
     for claim in claims.details {
@@ -137,7 +139,10 @@ extension EventWording {
           "Choosing only puts the value in the leader's log. It still needs a fast quorum of votes or a classic quorum to commit."
         )
       case .eager where votes == 0 && ownSlot.isNone:
-        (" at once, to fill the gap below a later proposal", .l3, "A log cannot have gaps, and a leader that avoids stalls does not wait.")
+        (
+          " at once, to fill the gap below a later proposal", .l3,
+          "A log cannot have gaps, and waiting for votes here would stall the later proposal."
+        )
       case .eager: (" at once, without waiting for a quorum of votes", .e1, "A leader may choose any value for an undecided index.")
       case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
@@ -196,8 +201,9 @@ extension EventWording {
     let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
       rival != nil
-      ? "A value that was committed on the fast track is reported by a majority of any quorum, so such a value is kept."
-      : "Without a majority, nothing was committed there. The value with the most reports wins, and ties go to the lowest content ID."
+      ? "A value that was committed on the fast track is reported by a majority of any quorum, so the new leader keeps it."
+      : "If no value has a majority, none was committed at this index. The value with the most reports wins, "
+        + "and ties go to the lowest content ID."
     let verdict: String =
       byMajority
       ? ", so it must be kept"
@@ -205,7 +211,7 @@ extension EventWording {
     let text: String = "recovers \(value) at index \(index): \(share) reported it\(verdict)"
     return line(node, text, .recovery, .r10)
       .because("\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority is \(majority).")
-      .inGeneral("\(principle) The entry gets the new term.")
+      .inGeneral("\(principle) The recovered entry gets the new leader's term.")
       .comparing([comparison(supporters.count, majority)])
   }
 }

@@ -36,10 +36,13 @@ extension EventWording {
       "\(nodeName(item.sender)) is not the leader, so it forwards the request from the client at \(from)."
     case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
     case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."
-    case .append: "\(leading(message.from)). Its append continues from index \(message.index)."
+    case .append:
+      "\(leading(message.from)). "
+        + (message.index == 0
+          ? "This append starts at the beginning of the log." : "This append starts right after index \(message.index).")
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
-    case .appendResponse where message.index == 0: "\(from) only tells \(to) that it is in term \(message.term)."
-    case .appendResponse: "\(from) acknowledges \(to)'s log up to index \(message.index)."
+    case .appendResponse where message.index == 0: "\(from) replies only to tell \(to) that the current term is \(message.term)."
+    case .appendResponse: "\(from) acknowledges \(to)'s entries up to index \(message.index)."
     case .vote: "\(from) asks for \(to)'s vote in term \(message.term)."
     case .preVote: "\(from) asks whether \(to) would vote for it in term \(message.term)."
     case .voteResponse: "\(from) replies to \(to)'s vote request."
@@ -51,8 +54,10 @@ extension EventWording {
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
     case .fastProposal: "\(from) sent this proposal to the leader only, because its value lost an earlier index."
-    case .fastVote where message.reject && message.rejectHint == 0: "\(from) has received a vote for a value whose payload it lacks."
-    case .fastVote: message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) reports what it has stored in its slots."
+    case .fastVote where message.reject && message.rejectHint == 0:
+      "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
+    case .fastVote:
+      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) votes for the values that it has stored in its slots."
     default: "\(from) sent it to \(to)."
     }
   }
@@ -72,7 +77,7 @@ extension EventWording {
       case .appendResponse, .heartbeat, .heartbeatResponse: "A later message of the same kind can make up for it."
       case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
       case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
-      case .fastVote: "Later votes can repeat it, and a leader that has waited too long chooses without a quorum."
+      case .fastVote: "A later message can repeat the vote, and a leader that has waited too long chooses a value without a quorum."
       default: "Anything important is resent or superseded by a later message."
       }
     return line(nil, text, .fault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
@@ -105,25 +110,25 @@ extension EventWording {
         switch role {
         case .leader: "it has already won term \(term)"
         case .candidate: isPreVote ? "it is already past the pre-vote" : "it has already counted \(voter)'s reply"
-        case .preCandidate: "it is a duplicate or belongs to an earlier round"
+        case .preCandidate: "it is a duplicate or belongs to an earlier election or pre-vote"
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
         }
       return line(node, "ignores the reply: \(cause)", .refused, .majority)
-        .because("A reply counts once, and only until its round is decided.")
+        .because("Each reply counts once, and only until the election or pre-vote is decided.")
     case .acknowledgement(_, let term, let hasLed):
       let text: String = "ignores the reply: it is \(hasLed ? "no longer" : "not") the leader of term \(term)"
       return line(node, text, .refused, hasLed ? nil : .terms)
-        .because("Only a leader uses these replies, to learn which nodes are up and what they have.")
+        .because("Only a leader uses these replies, to learn which nodes are up and which entries they have.")
     case .membership:
       return line(node, "already has that configuration: the change goes through the log but has no effect", .membership, .oneChange)
     case .entries(let commit):
       return line(node, "ignores the entries: it has already committed up to index \(commit)", .neutral, .logMatching)
-        .because("The append starts within the committed entries, which never change, so the reply only gives the commit index.")
+        .because("The append starts within the committed entries, which never change, so the reply only reports the commit index.")
     case .refusal(let index, let follower, let progress) where progress.state != .snapshot && index <= progress.match:
       let text: String = "ignores the rejection: \(nodeName(follower)) has already acknowledged index \(progress.match)"
       return line(node, text, .refused, .flowControl)
         .because("A leader never resends entries that were acknowledged.")
-        .inGeneral("A node keeps what it acknowledged, unless a newer leader replaces it.")
+        .inGeneral("A node keeps the entries that it has acknowledged, unless a newer leader replaces them.")
         .comparing(["\(index) ≤ \(progress.match)"])
     case .refusal(_, let follower, let progress):
       let cause: String =

@@ -66,10 +66,12 @@ struct EventWording {
     var premise: String = ""
     switch claims.premise {
     case .afterwards(let rule)? where line.principle.isEmpty: premise = "\(sentence(.afterwards(rule)))."
-    case .afterwards(let rule)?: premise = "\(sentence(.afterwards(rule))). So this is not guaranteed: \(line.principle.afterColon)"
+    case .afterwards(let rule)?:
+      premise = "\(sentence(.afterwards(rule))). The following normally holds, but is not guaranteed here: \(line.principle.afterColon)"
     case .diskFault(let fault)? where !line.principle.isEmpty:
       premise =
-        "This would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) But \(fault.summaryText(in: event))."
+        "The following would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) "
+        + "But \(fault.summaryText(in: event))."
     default: premise = line.principle
     }
     return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
@@ -101,7 +103,7 @@ struct EventWording {
     case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
     case .configured(let node, .snapshot): "\(nodeName(node)) took this configuration from the snapshot that it restored"
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
-    case .nothingSent: "No message is sent"
+    case .nothingSent: "No message is sent as a result"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .countsOwnEntries(let node, let index):
@@ -113,7 +115,7 @@ struct EventWording {
     case .alreadyCommitted(let index): "Index \(index) is already committed"
     case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
     case .appliedBefore(_, let index): "It had already applied the entries up to index \(index)"
-    case .appliesNow: "It can now apply them"
+    case .appliesNow: "It can now apply the committed entries"
     case .unwritten(_, let last): "It applies only entries that are on disk, and its log on disk ends at index \(last)"
     case .placed(let leader, let position, let content):
       "\(nodeName(leader)) has already put \(explainer.quoted(content, at: position)) at that index"

@@ -41,7 +41,7 @@ struct HeadlineBuilder {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
       sentences.append("That took \(counted(delays, "message delay"))" + (savesOne ? "; classic Raft needs 3." : "."))
     }
-    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows so far.") }
+    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows of the commit.") }
     let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
     return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
   }
@@ -64,7 +64,7 @@ struct HeadlineBuilder {
       let vacancy: String = view.leader == nil ? " There is no leader until a node times out and wins an election." : ""
       let hasLied: Bool = record.facts.contains { if case .diskFailed = $0 { true } else { false } }
       let loss: String =
-        hasLied ? "It loses its memory, and the writes that its disk only pretended to make." : "It loses its memory and keeps its disk."
+        hasLied ? "It loses its memory, and the writes that its disk only pretended to make." : "Its memory is lost, but its disk survives."
       return Headline(.fault, "\(nodeName(node)) crashes.", loss + vacancy)
     case .restarted(let node, _): return Headline(.neutral, "\(nodeName(node)) restarts from its disk.")
     case .linksCut:
@@ -119,7 +119,7 @@ struct HeadlineBuilder {
     case .slotFilled(let index, _, _, _, _):
       return Headline(
         .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).",
-        "It is self-approved: it did not come from the leader's log.")
+        "The entry is self-approved: it came from a proposer, not from the leader's log.")
     case .fastVoteCounted(let index, let voter, let content, let votesForValue, _, let voters):
       let entry: Entry? = record.delivered?.message.entries.first { $0.content == content }
       guard let entry, cluster.commits[index] == nil else { return nil }

@@ -98,7 +98,7 @@ struct Wording {
       (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
     case .unaware(let leader, let first, let last):
       (nil, "the leader, \(nodeName(leader)), does not know yet that \(indexRange(first, last)) \(first < last ? "are" : "is") committed")
-    case .unknownToRunningNodes: (nil, "no running node knows that yet")
+    case .unknownToRunningNodes: (nil, "no running node knows of that commit yet")
     case .earlierUncommitted(let first, let last): (nil, "\(indexRange(first, last)) must commit first")
     case .olderTerm(let leader, let index, let term, let own):
       (
@@ -133,7 +133,7 @@ struct Wording {
     case .windowFull(let leader, let node, let messages, let bytes):
       (
         leader,
-        "has filled its window for \(nodeName(node)) with \(counted(messages, "unacknowledged append")) "
+        "has reached its flow-control limit for \(nodeName(node)), with \(counted(messages, "unacknowledged append")) "
           + "(\(counted(Int(clamping: bytes), "byte")))"
       )
     case .diskLostEntries(let node, let leader, let last, let match):
@@ -223,7 +223,7 @@ struct Wording {
               + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would be counted")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
-    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering everything in order is not enough")
+    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering all messages in order is not enough")
     case .wait(_, let wait) where wait.ticks == 0: (nil, "if \(wait.condition), \(wait.outcome)")
     case .wait(_, let wait):
       (
@@ -296,7 +296,7 @@ extension Wording {
     case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
     case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
       "would refuse: \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
-    case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry \(previous)"
+    case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
     case .refusesProposal(_, .gateClosed(_, let term)): "cannot vote, because it has no entry from the leader of term \(term) yet"
     case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
@@ -386,13 +386,13 @@ extension Outcome {
 extension WhyNot.Step {
   /// The step as an instruction: `deliver MsgFastVote #17 S5>S1`.
   public var text: String {
-    if isEverything { return "deliver everything in flight and all that follows from it" }
-    let rest: String = includesCascade ? " and all that follows from it" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
+    if isEverything { return "deliver every message in flight and all the messages that result" }
+    let rest: String = includesCascade ? " and all the messages that result" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
     guard let message, let kind else {
       let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
       let what: String = write.map { "write \($0.phrase)" } ?? "finish \(counted(writeCount, "write"))"
       return "let \(nodeName(link.from)) \(what) (\(persist))"
-        + (rest.isEmpty ? "" : includesCascade ? " and deliver all that follows" : " and deliver its reply")
+        + (rest.isEmpty ? "" : includesCascade ? " and deliver all the messages that result" : " and deliver its reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
     let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") \(link)"
