@@ -47,8 +47,10 @@ import Testing
     #expect(row.delaysAhead == 1 && row.leader == .fast)
     #expect(row.fast.fallBacks.isEmpty)
     #expect(try #require(row.fast.microseconds) < #require(row.classic.microseconds))
-    #expect(row.text == "x (S3): fast 2 ! after 2 message delays; classic 2 = after 3 message delays; fast leads by 1 message delay")
-    #expect(race.standing.text == "fast 1 of 1 committed, classic 1; fast leads by 1 message delay over 1 proposal")
+    #expect(
+      row.text == "x (S3): fast lane committed at index 2 (fast track) after 2 message delays; "
+        + "classic lane committed at index 2 (classic track) after 3 message delays; fast leads by 1 message delay")
+    #expect(race.standing.text == "the fast lane committed 1 of 1, the classic lane 1; fast leads by 1 message delay over 1 proposal")
   }
 
   @Test("The leader's own proposal gains nothing, and the row says why") func leaderProposes() throws {
@@ -94,7 +96,7 @@ import Testing
     let row = try #require(race.rows.first)
     #expect(row.fast.track == .classic)
     #expect(row.fast.fallBacks.map(\.kind) == [.missingVotes])
-    #expect(row.fast.fallBacks[0].text == "3 of 4 votes had arrived, and S4 and S5 could not be reached")
+    #expect(row.fast.fallBacks[0].text == "3 of the 4 votes needed had arrived, and S4 and S5 could not be reached")
   }
 
   @Test("Both lanes get the same message loss, everything commits, and every fallback has a reason", arguments: [UInt64(1), 2, 3, 4, 5])

@@ -59,7 +59,7 @@ struct LessonNumbers {
           switch subject {
           case .index: problem(index: LogIndex(number), values.suffix(1))
           case .indexes: problem(index: LogIndex(number), values[...])
-          case .term: Term(number) > highestTerm ? "the text mentions term \(number), but the highest is \(highestTerm)" : nil
+          case .term: Term(number) > highestTerm ? "the text mentions term \(number), but the highest term so far is \(highestTerm)" : nil
           case .figure: nil as String?
           case nil: known.contains(number) ? nil : "the number \(number) is not checked; if it describes the run, write {\(number)|QUERY}"
           }
@@ -73,7 +73,7 @@ struct LessonNumbers {
 
   /// - Parameter values: The values that the sentence may be placing at the index.
   private func problem(index: LogIndex, _ values: ArraySlice<String>) -> String? {
-    if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at \(lastIndex)" }
+    if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at index \(lastIndex)" }
     guard let value = values.last, let seen = valuesSeen[index] else { return nil }
     // An entry may be `key=value`, while the sentence names only one of the two.
     for value in values where seen.contains(where: { $0 == value || $0.hasPrefix(value + "=") || $0.hasSuffix("=" + value) }) { return nil }
@@ -87,7 +87,7 @@ struct LessonNumbers {
       let whole = words[position + 1].number
     else { return nil }
     if part <= whole && (groupSizes.contains(whole) || known.contains(whole)) { return nil }
-    return "the text mentions \(words[position - 1].text) of \(words[position + 1].text), but no group here has that size"
+    return "the text mentions \(words[position - 1].text) of \(words[position + 1].text), but no group of nodes here has that size"
   }
 }
 

@@ -191,7 +191,7 @@ extension LessonParser {
 
   private mutating func readOption(_ text: String, isRight: Bool) throws(CommandSyntaxError) {
     guard case .question(var question)? = lesson.pages.last?.items.last else {
-      throw CommandSyntaxError("an option without a question", expected: "? … before it")
+      throw CommandSyntaxError("this option does not follow a question", expected: "? … before it")
     }
     lesson.pages[lesson.pages.count - 1].items.removeLast()
     question.options.append(LessonQuestion.Option(text: text, isRight: isRight))

@@ -85,7 +85,7 @@ public struct RaceRow: Hashable, Sendable {
 
   /// A one-line description.
   public var text: String {
-    "\(tag) (\(nodeName(request.client))): fast \(fast.text); classic \(classic.text)"
+    "\(tag) (\(nodeName(request.client))): fast lane \(fast.text); classic lane \(classic.text)"
       + (delaysAhead.map { "; " + Self.words(ahead: $0) } ?? "")
   }
 
@@ -118,7 +118,7 @@ public struct RaceScore: Hashable, Sendable {
   /// A one-line description.
   public var text: String {
     if proposalCount == 0 { return "no proposals yet" }
-    let counts = "fast \(fastCommitCount) of \(proposalCount) committed, classic \(classicCommitCount)"
+    let counts = "the fast lane committed \(fastCommitCount) of \(proposalCount), the classic lane \(classicCommitCount)"
     let delays = comparedCount == 0 ? "" : "; " + RaceRow.words(ahead: delaysAhead) + " over \(counted(comparedCount, "proposal"))"
     let fallBacks = fallBackCount == 0 ? "" : "; \(counted(fallBackCount, "fallback"))"
     return counts + delays + fallBacks

@@ -13,7 +13,7 @@ extension Lane {
     case .appended(_, _, let content, .proposal):
       if let position = latest(of: node, in: record), contents[position] == nil {
         contents[position] = content
-        add(.leaderProposed, "\(nodeName(node)) is the leader, so its append already goes to every node", to: position, record.number)
+        add(.leaderProposed, "\(nodeName(node)) is the leader, which sends its entries to every node anyway", to: position, record.number)
       }
     case .roleChanged(.leader, _, _): votes = [:]
     case .fastVoteCounted(let index, let voter, let content, _, _, _):
@@ -23,7 +23,7 @@ extension Lane {
       noteDecided(content, votesForContent, votes, cause, record.number)
     case .recovered(let index, let content, _, _, _):
       if let position = position(of: content), !meter.proposals[position].result.isCommitted {
-        add(.recovered, "\(nodeName(node)) recovered it at index \(index) when it was elected", to: position, record.number)
+        add(.recovered, "\(nodeName(node)) became leader and recovered the value at index \(index)", to: position, record.number)
       }
     default: break
     }
@@ -46,7 +46,7 @@ extension Lane {
       switch reason {
       case .off: "fast proposals are switched off"
       case .gateClosed: "the proposer's last leader-approved entry is from an older term"
-      case .windowFull: "the proposer's window is full"
+      case .windowFull: "the proposer has too many entries awaiting the leader's approval"
       case .proposalsFull(let countMax): "the proposer has \(counted(countMax, "fast proposal")) in flight, which is the limit"
       case .confChange: "membership changes always use the classic track"
       case .noLeader: "the proposer does not know the leader"
@@ -58,7 +58,7 @@ extension Lane {
   private mutating func noteLost(_ content: ContentID, _ from: LogIndex, _ to: LogIndex, _ event: Int) {
     guard let position = position(of: content) else { return }
     let winner = cluster.commits[from]?.value.quoted ?? "another value"
-    add(.lostIndex, "index \(from) went to \(winner); proposed again at index \(to)", to: position, event)
+    add(.lostIndex, "\(winner) won index \(from), so this value was retried at index \(to)", to: position, event)
   }
 
   private mutating func noteDecided(
@@ -70,10 +70,11 @@ extension Lane {
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(
-        .decidedAlone, "\(counted(votes, "vote")) had arrived after \(counted(ticks, "tick")), so the leader stopped waiting", to: position,
+        .decidedAlone, "\(counted(votes, "vote")) had arrived in \(counted(ticks, "tick")), so the leader stopped waiting", to: position,
         event)
-    case .classicFollows: add(.decidedAlone, "the leader did not wait for votes: a classic entry had to follow", to: position, event)
-    case .askedAlone: add(.decidedAlone, "the leader did not wait for votes: the value had lost an index", to: position, event)
+    case .classicFollows:
+      add(.decidedAlone, "the leader did not wait for votes: it had a classic entry to append next", to: position, event)
+    case .askedAlone: add(.decidedAlone, "the leader did not wait for votes: this retry was sent only to the leader", to: position, event)
     case .fastTrackClosed: add(.decidedAlone, "the leader did not wait for votes: its fast track was closed", to: position, event)
     }
   }
@@ -89,14 +90,14 @@ extension Lane {
     let others = votes.count - own
     if others > voters.count - quorum {
       return FallBack(
-        kind: .splitVote, text: "\(own) of \(voters.count) voted for it, \(others) for others; a fast quorum is \(quorum)",
+        kind: .splitVote, text: "it got \(own) of the \(quorum) votes needed; other values got \(others)",
         event: record.event)
     }
     let missing = voters.filter { voter in !votes.contains { $0.voter == voter } }
     let unreachable = missing.filter { voter in
       cluster.node(voter)?.isAlive != true || cluster.network.isCut(Link(from: voter, to: record.committedBy))
     }
-    let came = "\(own) of \(quorum) votes had arrived"
+    let came = "\(own) of the \(quorum) votes needed had arrived"
     if voters.count - unreachable.count - others < quorum {
       return FallBack(kind: .missingVotes, text: "\(came), and \(nodeNames(unreachable)) could not be reached", event: record.event)
     }
@@ -106,10 +107,10 @@ extension Lane {
     if own + waiting.count < quorum {
       return FallBack(
         kind: .missingVotes,
-        text: "\(came); proposals or votes of \(nodeNames(missing.filter { !waiting.contains($0) })) were lost or late",
+        text: "\(came); messages to or from \(nodeNames(missing.filter { !waiting.contains($0) })) were lost or late",
         event: record.event)
     }
     return FallBack(
-      kind: .acknowledgedFirst, text: "\(came) when a classic quorum had acknowledged it", event: record.event)
+      kind: .acknowledgedFirst, text: "\(came) when the classic track committed it", event: record.event)
   }
 }

@@ -31,9 +31,9 @@ public struct ProposalResult: Hashable, Sendable {
 
   /// A one-line description.
   public var text: String {
-    guard let index, let track else { return "waits" + reasons }
+    guard let index, let track else { return "has not committed yet" + reasons }
     let delays = delaysToCommit.map { counted($0, "message delay") } ?? "an unknown number of message delays"
-    return "\(index) \(track == .fast ? "!" : "=") after \(delays)" + reasons
+    return "committed at index \(index) (\(track == .fast ? "fast" : "classic") track) after \(delays)" + reasons
   }
 
   private var reasons: String { fallBacks.isEmpty ? "" : " (" + fallBacks.map(\.text).joined(separator: "; ") + ")" }
