@@ -7,8 +7,8 @@ import UserFiles
 struct ConfigurationTemplate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "config",
-    abstract: "Print a configuration template with every default and every key.",
-    discussion: "Save it as $XDG_CONFIG_HOME/fastraft/config.toml (~/.config/fastraft/config.toml without that variable).")
+    abstract: "Print a configuration template that lists every default setting and key binding.",
+    discussion: "Save it as $XDG_CONFIG_HOME/fastraft/config.toml (or ~/.config/fastraft/config.toml if that variable is not set).")
 
   func run() throws {
     let environment = ProcessInfo.processInfo.environment

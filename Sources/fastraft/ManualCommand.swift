@@ -43,7 +43,7 @@ struct ManualCommand: ParsableCommand {
 
   private static func addKeys(to page: inout RoffPage) {
     page.section("keys")
-    page.paragraph("A number before a key repeats it. You can change every key: see FILES.")
+    page.paragraph("Type a number before a key to repeat it. You can rebind every key: see FILES.")
     for group in KeyBinding.Group.allCases {
       page.subsection(group.rawValue)
       for binding in KeyBinding.table where binding.group == group {
@@ -54,7 +54,7 @@ struct ManualCommand: ParsableCommand {
 
   private static func addCommands(to page: inout RoffPage) {
     page.section("commands")
-    page.paragraph("The palette (:) and scenario files take the same commands. The palette also takes commands for the screen.")
+    page.paragraph("The command palette (:) accepts the same commands as scenario files, plus commands that control the screen.")
     page.subsection("The cluster")
     for verb in Verbs.all { page.item(verb.usage, verb.help) }
     page.subsection("Only in files")
@@ -87,7 +87,7 @@ struct ManualCommand: ParsableCommand {
     page.item("LC_ALL, LC_CTYPE, LANG", "If the locale is not UTF-8, only ASCII characters are drawn.")
     page.item("XDG_CONFIG_HOME, HOME", "The base directory of your configuration and themes.")
     page.section("files")
-    page.item("$XDG_CONFIG_HOME/fastraft/config.toml", "Your defaults and keys. fastraft config prints a template.")
+    page.item("$XDG_CONFIG_HOME/fastraft/config.toml", "Your default settings and key bindings. fastraft config prints a template.")
     page.item("$XDG_CONFIG_HOME/fastraft/themes/NAME.toml", "Your own themes.")
     page.paragraph("If XDG_CONFIG_HOME is not set, these files are in ~/.config.")
     page.section("exit status")

@@ -14,7 +14,8 @@ struct RunScenario: ParsableCommand {
     discussion: """
       Prints each event with its explanation. If an expectation or a safety property fails, it reports the first failure with its file and \
       line, and exits with status 1. --trace writes a trace for validation against a TLA+ specification. The etcd format is for \
-      etcd/raft's specification, and covers only classic Raft. The full format covers everything, and can be checked with fastraft traces.
+      etcd/raft's specification, and covers only classic Raft. The full format also covers the fast track and all other features, and can \
+      be checked with fastraft traces.
       """)
 
   @Argument(help: ArgumentHelp("Scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
@@ -29,7 +30,7 @@ struct RunScenario: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Write the state trace of one scenario. With - the trace goes to standard output, and nothing else is printed.",
+      "Write one scenario's state trace to this file. If the path is -, print the trace to standard output instead of anything else.",
       valueName: "path"),
     completion: .file())
   var trace: String?

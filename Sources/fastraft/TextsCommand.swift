@@ -11,15 +11,15 @@ struct TextsCommand: ParsableCommand {
     commandName: "texts",
     abstract: "Print the text of the help, glossary, lessons, scenarios and events, or check its readability.",
     discussion: """
-      Each line begins with the text's location. The check rejects two ideas in one sentence, sentences of more than 32 words, roundabout \
-      phrases and unquoted values, and suggests a fix for each. Event lines may have several parts and unquoted values.
+      Each line begins with the text's location. The check rejects semicolons that join two ideas, sentences of more than 32 words, \
+      roundabout phrases and unquoted values, and suggests a fix for each. Event lines may have several parts and unquoted values.
 
-      Exit status: 0 all texts are plain; 1 one is not; 2 a file is unusable.
+      Exit status: 0 all texts pass the check; 1 a text fails it; 2 a file is unusable.
       """,
     shouldDisplay: false)
 
   @Argument(
-    help: ArgumentHelp("Lessons and scenarios of your own. (default: the program's texts)", valueName: "file"),
+    help: ArgumentHelp("Your own lesson and scenario files. (default: the built-in texts)", valueName: "file"),
     completion: Completions.lessons)
   var files: [String] = []
 

@@ -15,7 +15,7 @@ import Testing
     // Port 1 is privileged and normally unused, so both connections should fail.
     let result = try Fastraft.run(["attach", "127.0.0.1:1", "[::1]:1", "--plain"])
     #expect(result.status == 2 && result.output.isEmpty)
-    #expect(result.errors.hasPrefix("fastraft: no node can be observed: 127.0.0.1:1: Connection refused; [::1]:1: "), "\(result.errors)")
+    #expect(result.errors.hasPrefix("fastraft: cannot observe any node: 127.0.0.1:1: Connection refused; [::1]:1: "), "\(result.errors)")
     #expect(result.errors.split(separator: "\n").count == 1)
   }
 }

@@ -67,7 +67,7 @@ struct ExploreFromTests {
   @Test(
     "An unsupported scenario is rejected with its line",
     arguments: [
-      ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster is classic; expected one with the fast track"),
+      ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster uses classic Raft; expected the fast track"),
       ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
       ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
       ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search cannot model this command; expected proposals,"),

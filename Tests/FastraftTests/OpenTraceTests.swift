@@ -13,7 +13,7 @@ struct OpenTraceTests {
   }
 
   private static let statuses: [(String, Int32, String)] = [
-    (leader, 0, "no violation found"), (leader + String(rival.dropLast(9)), 0, "stdin:2: the last line is cut off"),
+    (leader, 0, "no violation found"), (leader + String(rival.dropLast(9)), 0, "stdin:2: the last line is incomplete"),
     (leader + "@raft {oops}\n" + leader, 0, "stdin:2: invalid JSON"), ("ok\n" + leader + rival, 1, "stdin:3: one-leader"),
     ("PASS\n", 2, "has no trace events"), ("@raft {oops}\n", 2, "stdin:1: invalid JSON"),
   ]

@@ -77,6 +77,6 @@ import Testing
     #expect(driver.shows("states=0: expected a number from 1 to 2000000"))
     driver.type(":explore cr")
     #expect(driver.shows("explore crashes="))
-    #expect(driver.shows("maximum crashes with a restart"))
+    #expect(driver.shows("maximum times a node crashes and restarts"))
   }
 }

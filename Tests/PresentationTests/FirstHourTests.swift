@@ -79,7 +79,7 @@ import Testing
     driver.type("p")
     driver.press(.enter, .tab)
     driver.type("sF")
-    #expect(shows(driver, "1 action on single messages skipped"))
+    #expect(shows(driver, "skipped 1 per-message action from your run"))
   }
 
   @Test("A scenario keeps its title when it is saved") func title() throws {

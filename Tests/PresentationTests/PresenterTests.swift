@@ -210,6 +210,6 @@ import Testing
     let driver = try ScreenDriver()
     driver.type("F ")
     _ = playToEnd(driver)
-    #expect(driver.shows("both lanes are idle") && driver.shows("from S2"))
+    #expect(driver.shows("both clusters are idle") && driver.shows("from S2"))
   }
 }

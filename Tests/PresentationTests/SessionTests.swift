@@ -334,7 +334,7 @@ import Testing
     #expect(driver.shows("The cluster is idle. Press p to propose a value."))
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("gH")
-    #expect(driver.shows("There is no earlier milestone"))
+    #expect(driver.shows("There is no earlier election, decision, commit or fault"))
   }
 
   @Test("playback runs at the chosen speed, and any jump pauses it")

@@ -107,7 +107,7 @@ import Testing
     "A search catches the mutants of rule E3",
     arguments: [
       ("rejectionOverstatesCommit", "report a commit, although nothing is committed at index 2"),
-      ("compactedRejectionMovesProposal", "of 2x retry at another index, although 2x is committed at index 2"),
+      ("compactedRejectionMovesProposal", "of ‘2x’ retry at another index, although ‘2x’ is committed at index 2"),
     ])
   func rejectionSearch(name: String, explanation: String) throws {
     var explorer = Explorer(bounds: ExplorationBounds(userIndexMax: 2, indexMax: 4), mutants: [try #require(Mutant.named(name))])

@@ -42,7 +42,7 @@ struct SlowDiskTests {
   @Test("In a cluster of three, a leader whose own vote was never durable leads the same term again with a different log")
   func secondForm() throws {
     let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
-    #expect(twice.violation.description.contains("S2 leads term 2 twice, with 3x at 3 before a restart and nothing after it"))
+    #expect(twice.violation.description.contains("S2 leads term 2 twice, with ‘3x’ at index 3 before a restart and nothing after it"))
     #expect(twice.schedule.count == 8)
     let bounds = bounds(classic: true, values: 2)
     let matching = try #require(explore(bounds, Self.withoutRule, [.logMatching]).counterexample)

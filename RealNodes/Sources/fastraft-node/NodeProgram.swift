@@ -16,35 +16,38 @@ import RaftStorage
       A local cluster: fastraft-node --nodes 3
       One node of three: fastraft-node --id 1 --members 1=10.0.0.1:7000,2=10.0.0.2:7000,3=10.0.0.3:7000 --data /var/lib/fastraft
 
-      Exit status 65 means that data is damaged or lost, so that a restart does not help.
+      Exit status 65 means that the node's data is damaged or lost. Restarting the node will not help.
       """)
 
   @Option(help: "Start this many nodes on this machine, each as a process, and keep them running.") var nodes: Int?
   @Option(help: "Start one node with this id.", transform: node) var id: NodeID?
-  @Option(help: "The founding members, the same list on each: 1=HOST:PORT,2=HOST:PORT.") var members: String?
+  @Option(help: "The initial members, as 1=HOST:PORT,2=HOST:PORT. Give every node the same list.") var members: String?
   @Option(help: "Join a running cluster: listen at HOST:PORT and wait to be added.") var join: String?
-  @Option(help: "The client address, as HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
+  @Option(help: "The client address, as HOST:PORT. (default: 127.0.0.1 and the node's port plus 100)") var clients: String?
   @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
   @Option(help: "The data directory.") var data: String = "fastraft-data"
-  @Option(help: "With --nodes: node N listens at this port plus N, its clients 100 higher, and its observers 200 higher.")
+  @Option(help: "With --nodes: the base port. Node N uses base+N for peers, base+100+N for clients and base+200+N for observers.")
   var port: Int = 7000
   @Option(help: "This node's certificate, as a PEM file. With --key and --authority, it turns on TLS.") var certificate: String?
   @Option(help: "The certificate's private key, as a PEM file.") var key: String?
-  @Option(help: "The certificate authority of all nodes and clients, as a PEM file.") var authority: String?
+  @Option(help: "The certificate authority that signs all node and client certificates, as a PEM file.") var authority: String?
   @Option(help: "Without TLS: also accept this name in the Host header, for example behind a proxy. Repeatable.")
   var allowHost: [String] = []
   @Flag(help: "Use classic Raft without the fast track. This is fixed for the life of the cluster.") var classic: Bool = false
   @Flag(help: "Always try the fast track, for demonstrations. By default a node measures both tracks and uses the faster one.")
   var fast: Bool = false
-  @Option(help: "What to record for fastraft open: everything, hashes instead of keys and values, or nothing.")
+  @Option(help: "What the node records for replay with fastraft open: everything, hashes in place of keys and values, or nothing.")
   var record: RecordingMode = .all
-  @Option(help: "Write the recording of the node at this observer address to standard output.") var observe: String?
-  @Option(help: "The log size that triggers a snapshot. (default: 64 MiB)") var logBytes: Int?
-  @Option(help: "Refuse writes that would grow the keys and values beyond this size.") var quotaBytes: Int = 1_000_000_000
+  @Option(help: "Connect to this observer address and write the node's recording to standard output.") var observe: String?
+  @Option(help: "The log size, in bytes, that triggers a snapshot. (default: 64 MiB)") var logBytes: Int?
+  @Option(help: "Refuse writes that would make the stored keys and values exceed this many bytes.") var quotaBytes: Int = 1_000_000_000
   @Option(help: "With --id: write a backup of the stopped node's directory to this new file, and exit.") var backup: String?
-  @Option(help: "With --id and --members: restore this backup into an empty directory, for a new cluster, and exit.") var restore: String?
-  @Flag(help: "Accept fault commands on loopback, at the port plus 300, from clients that have the token.") var allowFaults: Bool = false
-  @Option(help: "The token file for fault commands, created if missing. (default: token, in the data directory)") var tokenFile: String?
+  @Option(help: "With --id and --members: restore this backup into an empty directory to seed a new cluster, and exit.") var restore:
+    String?
+  @Flag(help: "Accept fault injection commands on loopback, at the node's port plus 300. They require the token in --token-file.")
+  var allowFaults: Bool = false
+  @Option(help: "The file with the secret token for fault commands. It is created if missing. (default: token in the data directory)")
+  var tokenFile: String?
   @Flag(help: .hidden) var endWithInput: Bool = false
 
   func validate() throws {
@@ -58,7 +61,9 @@ import RaftStorage
       throw ValidationError("with --id, expected --members for a new cluster, or --join")
     }
     if !(1...65_000).contains(port) { throw ValidationError("expected --port from 1 to 65000, found \(port)") }
-    if nodes != nil && observers != nil { throw ValidationError("--observers is for one node; --nodes always opens observer ports") }
+    if nodes != nil && observers != nil {
+      throw ValidationError("--observers applies only to a single node; --nodes always opens observer ports")
+    }
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }

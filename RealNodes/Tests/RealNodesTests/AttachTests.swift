@@ -91,7 +91,7 @@ struct AttachTests {
       for options in [[], try Certificates.options(of: 1, authority: "foreign", in: servers.directory)] {
         let stranger = try Observer(servers, options)
         defer { stranger.end() }
-        try await stranger.see("no node can be observed")
+        try await stranger.see("cannot observe any node")
         #expect(!stranger.text.contains("S2"))
       }
     } catch { Issue.record("\(error)\n\(await servers.logs())") }

@@ -45,7 +45,7 @@ extension HeadlineText {
     let selected: String = view.name(of: context.selectedNode)
     let milestones: [MilestoneKind] = context.run.record(of: context.run.cursor)?.milestones ?? []
     if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
-    if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see the reports." }
+    if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
     if context.isAutoplayOn { return "" }
     if !context.run.isAtHead { return context.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step through it." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {

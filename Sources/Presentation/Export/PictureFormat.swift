@@ -9,7 +9,7 @@ public enum PictureFormat: String, Hashable, Sendable, CaseIterable {
 
   public var help: String {
     switch self {
-    case .asciicast: "a recording of the run for asciinema, with markers"
+    case .asciicast: "a recording of the run for asciinema, with chapter markers"
     case .svg: "this screen as a picture"
     case .text: "this screen as text"
     }

@@ -8,8 +8,8 @@ public enum ScreenPart: String, CaseIterable, Sendable {
   public var help: String {
     switch self {
     case .logs: "the log of each node"
-    case .votes: "the votes and their thresholds"
-    case .messages: "the message diagram; in SVG it is to scale in time"
+    case .votes: "the votes and the quorums they need"
+    case .messages: "the message diagram; in SVG, time is drawn to scale"
     case .race: "the run's proposals on the fast track and on the classic track"
     }
   }

@@ -27,7 +27,7 @@ extension KeyBinding {
     KeyBinding(onTop: [.escape, .character("q")], .close, "Close the dialog."),
     KeyBinding(onTop: [.character(" "), .pageDown], .pageDown, "Scroll down one page."),
     KeyBinding(onTop: [.pageUp], .pageUp, "Scroll up one page."),
-    KeyBinding(onTop: [.character("h"), .left], .columnLeft, "Go to the previous column of links, or the previous election."),
-    KeyBinding(onTop: [.character("l"), .right], .columnRight, "Go to the next column of links, or the next election."),
+    KeyBinding(onTop: [.character("h"), .left], .columnLeft, "Go to the previous column of the link matrix, or to the previous election."),
+    KeyBinding(onTop: [.character("l"), .right], .columnRight, "Go to the next column of the link matrix, or to the next election."),
   ]
 }

@@ -70,7 +70,8 @@ enum KeyName {
     case .control("z"): "it suspends the program"
     case .control("c"): "it always quits"
     case .control("l"): "it always redraws the screen"
-    case .control(let character) where !("a"..."z").contains(character) && !"@\\]^_".contains(character): "terminals send nothing for it"
+    case .control(let character) where !("a"..."z").contains(character) && !"@\\]^_".contains(character):
+      "terminals send no code for that key"
     case .alt(let character) where "[]OPX^_".contains(character): "it starts the escape sequences of other keys"
     default: nil
     }

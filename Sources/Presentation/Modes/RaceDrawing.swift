@@ -170,7 +170,7 @@ struct RaceDrawing {
     var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
     if rows.isEmpty {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.")]
+      lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both clusters.")]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width)

@@ -9,20 +9,20 @@ import TerminalUI
 struct RaceMode: Component {
   static let place = "a race"
   static let allKeyHints = [
-    KeyHintSpec(.leave, label: "back", help: "Return to the run, which is unchanged."),
-    KeyHintSpec(.forward, label: "step", help: "Apply the next event in either lane."),
-    KeyHintSpec(.playPause, label: "play", help: "Play or pause both lanes."),
-    KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both lanes are idle."),
-    KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both lanes."),
-    KeyHintSpec(.contend, label: "two at once", help: "Two followers propose at once, in both lanes."),
-    KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each lane."),
+    KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
+    KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
+    KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
+    KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
+    KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
+    KeyHintSpec(.contend, label: "two at once", help: "Make two followers propose at once in both clusters."),
+    KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
     KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race on another network.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(.eagerAppend, label: "eager", help: "Rerun the race with eager append switched on or off.", place: .help),
-    KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both lanes."),
+    KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both clusters."),
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
-    KeyHintSpec(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
+    KeyHintSpec(.changeLook, label: "ms/delays", help: "Measure in milliseconds or in message delays."),
     KeyHintSpec(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
     KeyHintSpec(.start, label: "again", help: "Rerun the race from the start."),
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
@@ -75,8 +75,8 @@ struct RaceMode: Component {
     notice =
       count == 0
       ? (context.run.hasFaults ? "your run's faults apply here too   " : "")
-        + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both lanes"
-      : "\(count) action\(count == 1 ? "" : "s") on single messages skipped; "
+        + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
+      : "skipped \(count) per-message action\(count == 1 ? "" : "s") from your run; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 
@@ -102,7 +102,7 @@ struct RaceMode: Component {
   /// Stops playback. Called once both clusters are idle.
   private mutating func stop() {
     play.isPlaying = false
-    notice = "both lanes are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race"
+    notice = "both clusters are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race"
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
@@ -140,7 +140,7 @@ struct RaceMode: Component {
       notice = "race restarted: " + (loss == 0 ? "no messages are lost" : "\(loss / 10)% of all messages are lost")
     case .nextNetwork:
       script.change { $0.network = Self.next(after: $0.network, in: Self.networks) }
-      notice = "race restarted: " + (script.options.network?.title ?? "the network of your run")
+      notice = "race restarted: " + (script.options.network?.title ?? "same network as your run")
     case .eagerAppend:
       script.change { $0.appendsEagerly.toggle() }
       notice = "race restarted: the leader " + (script.options.appendsEagerly ? "appends a proposal at once" : "waits for votes first")
@@ -178,7 +178,7 @@ struct RaceMode: Component {
     let view = race.fast.view(indexes: 1...1)
     let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
     guard followers.count > 1 else {
-      notice = "contention needs two live followers"
+      notice = "competing proposals need two running followers"
       return
     }
     let contenders = zip(followers, race.fast.suggestedValues(count: 2)).map { Contender(node: .id($0), value: $1) }

@@ -12,7 +12,8 @@ struct BranchesOverlay: ListComponent {
     KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the current branch with the selected one.")
   ]
   static let opener = Opener(
-    [.character("B")], .branches, .time, "branches", "List the branches. Acting in the past starts a new branch and keeps the old one."
+    [.character("B")], .branches, .time, "branches",
+    "List the branches. An action at an earlier event starts a new branch and keeps the old one."
   ) { context in
     let current = BranchTree(context.run.branches).rows.firstIndex { $0.branch.id == context.run.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]
@@ -45,7 +46,7 @@ struct BranchesOverlay: ListComponent {
       let origin = row.branch.parent == nil ? "from the start" : "from event \(row.branch.forkEvent)"
       return StyledText(isCurrent ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
         + StyledText(Self.stem(row.follows, glyphs), .dim) + StyledText(row.branch.name, .branch, isCurrent ? .bold : [])
-        + StyledText("   \(origin) to \(row.branch.eventCount)", .dim)
+        + StyledText("   \(origin) to event \(row.branch.eventCount)", .dim)
     }
     canvas.choice("Branches", lines, cursor, keyHints)
   }

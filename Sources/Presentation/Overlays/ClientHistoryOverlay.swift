@@ -12,7 +12,7 @@ struct ClientHistoryOverlay: Component {
       KeyHintSpec(.start, .end, label: "ends", help: "Go to the start or the end.", place: .bar),
       KeyHintSpec(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
     ] + KeyHintSpec.close(opener: .clientHistory)
-  static let opener: Opener = Opener([.character("U")], .clientHistory, .view, "clients", "Show the clients' operations as bars.") {
+  static let opener: Opener = Opener([.character("U")], .clientHistory, .view, "clients", "Show the clients' operations on a timeline.") {
     $0.refusal(of: .clientHistory) ?? screenActions($0)
   }
 
@@ -27,7 +27,7 @@ struct ClientHistoryOverlay: Component {
     // Convert a simulated run to a trace, so that simulations and traces share the drawing code and the linearizability check.
     let run: TraceRun? = context.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: context.run, to: context.cursor)))?.first
     guard let view = run?.clientHistory, !view.operations.isEmpty else {
-      return [.problem(context.trace == nil ? "No client has proposed or read anything yet." : "The trace has no call events.")]
+      return [.problem(context.trace == nil ? "No client has proposed or read anything yet." : "The trace records no client calls.")]
     }
     return [.open(ClientHistoryOverlay(view, time: context.trace?.step ?? .max))]
   }

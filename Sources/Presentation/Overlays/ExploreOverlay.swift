@@ -75,7 +75,7 @@ struct ExploreOverlay: Component {
 
   private static let rules =
     "Messages can arrive at any time, in any order, or never. Nodes can campaign, propose, crash and restart. Acknowledgements and votes "
-    + "follow immediately. Clocks advance only within the bounds. Cut links, held messages and crashed nodes stay as they are."
+    + "arrive immediately. Clocks advance only as the bounds allow. Cut links, held messages and crashed nodes stay as they are."
 
   private var lines: [StyledText] {
     let report = search.report
@@ -88,7 +88,7 @@ struct ExploreOverlay: Component {
     lines += [
       StyledText(
         "\(report.states) states seen, \(report.frontier) still to expand, depth \(report.depth), \(report.transitions) steps tried", .text),
-      StyledText("new states by step: ", .dim) + StyledText(report.coverage.isEmpty ? "nothing yet" : report.coverage, .text),
+      StyledText("new states by kind of step: ", .dim) + StyledText(report.coverage.isEmpty ? "nothing yet" : report.coverage, .text),
       StyledText("bounds: ", .dim) + StyledText("\(search.bounds), states ≤ \(statesMax)", .text),
     ]
     return lines

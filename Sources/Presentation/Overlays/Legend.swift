@@ -27,15 +27,15 @@ package enum Legend {
     Group(
       title: "Nodes",
       entries: [
-        LegendEntry("▸", "The selected node. Keys act on it."),
-        LegendEntry("━━━──", sign: "━", "The election timer. When it expires, the node campaigns."),
-        LegendEntry("stale", "Still acts as leader, although a later term has elected another.", Style(.conflict, .bold)),
+        LegendEntry("▸", "The selected node. Your key presses act on it."),
+        LegendEntry("━━━──", sign: "━", "The election timer. On expiry, the node starts an election."),
+        LegendEntry("stale", "Still acts as leader, but a later term has another leader.", Style(.conflict, .bold)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
     Group(
       title: "Logs",
       entries: [
-        LegendEntry("( x )", sign: "(self", "Self-approved: accepted straight from a proposer.", Style(.selfApproved, .bold, on: .slot)),
+        LegendEntry("( x )", sign: "(self", "Self-approved: accepted directly from a proposer.", Style(.selfApproved, .bold, on: .slot)),
         LegendEntry("[ x t1 ]", sign: "[", "Leader-approved: appended by the leader of term 1.", Style(.leaderApproved, .reverse)),
         LegendEntry(" x t1 ✓ ", sign: "committed", "Committed, and this node knows it.", Style(.committedFast, [.bold, .reverse])),
         LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed entry or the latest leader's log.", Style(.conflict, .reverse)),
@@ -52,8 +52,8 @@ package enum Legend {
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
         LegendEntry("×", "A lost message. In Votes: a voter that is down or cut off.", Style(.linkCut)),
         LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
-        LegendEntry("■", "Held until you release it."),
-        LegendEntry("delay 2", sign: "delay", "The second message in a causal chain.", Style(.dim)),
+        LegendEntry("■", "A message that is held until you release it."),
+        LegendEntry("delay 2", sign: "delay", "The second hop in a chain of messages.", Style(.dim)),
         LegendEntry("⋮", "Older rows are hidden here.", Style(.dim)),
       ]),
     Group(

@@ -111,7 +111,8 @@ struct RecoveryOverlay: Component {
     var lines: [StyledText] = []
     for slot in report.slots {
       lines.append(
-        StyledText("index \(slot.index)", .heading, .bold) + StyledText("   \(report.majority) matching reports force a value", .dim))
+        StyledText("index \(slot.index)", .heading, .bold)
+          + StyledText("   \(report.majority) matching reports force the choice of a value", .dim))
       lines += slot.reports.map { line(of: $0) }
       lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
       let verdict = slot.isByMajority ? "must be chosen" : "may be chosen"

@@ -7,7 +7,7 @@ struct ShareOverlay: Component {
 
   private static let help =
     "This command opens the same state in another terminal. It has been copied to the clipboard, if your terminal allows that. "
-    + "It is also printed on one line when you quit."
+    + "It will also be printed on one line when you quit."
 
   let line: String
   var scrolling = Scrolling()

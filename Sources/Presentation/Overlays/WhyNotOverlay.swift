@@ -16,7 +16,7 @@ struct WhyNotOverlay: Component {
     ]
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not",
-    "Explain what is missing for an index to commit, a node to be elected or the fast track to open."
+    "Explain why an index has not committed, a node has not been elected or the fast track has not opened."
   ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
 
   private let subjects: [WhyNot]

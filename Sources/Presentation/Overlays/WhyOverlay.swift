@@ -13,7 +13,7 @@ struct WhyOverlay: Component {
       KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
     ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Explain this event: its rule, the numbers behind it and its causes."
+    [.character("w")], .why, .view, "why", "Explain this event: the rule that applied, the values compared and the causes."
   ) { context in open(at: context.run.cursor, context.run, context.keys) }
 
   private let whys: [Why]

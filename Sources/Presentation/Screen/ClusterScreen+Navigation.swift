@@ -63,7 +63,7 @@ extension ClusterScreen {
 
   private mutating func goToPreviousMilestone() {
     guard let event = run.previousMilestone(before: run.cursor) else {
-      notice = Notice(text: "There is no earlier milestone.", kind: .information)
+      notice = Notice(text: "There is no earlier election, decision, commit or fault.", kind: .information)
       return
     }
     run.seek(to: event)

@@ -21,7 +21,8 @@ extension RenderContext {
 
   /// Starts an election at the selected node.
   var campaign: [ScreenAction] {
-    atSelected(.campaign(selectedNode), whileAlive: true, "is down and cannot campaign. Press \(keys.name(of: .restart)) to restart it.")
+    atSelected(
+      .campaign(selectedNode), whileAlive: true, "is down and cannot start an election. Press \(keys.name(of: .restart)) to restart it.")
   }
 
   var crash: [ScreenAction] {
@@ -50,7 +51,7 @@ extension RenderContext {
   /// Switches new proposals between the fast track and the classic track.
   var trackSwitch: [ScreenAction] {
     guard view.fastPath else {
-      return [.problem("This cluster has no fast track (R17). Start fastraft without --classic.")]
+      return [.problem("This cluster has no fast track (rule R17). Start fastraft without --classic.")]
     }
     return [.apply(.fastProposals(!view.fastProposalsOn))]
   }
@@ -61,7 +62,7 @@ extension RenderContext {
     let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
     let first = followers.contains(selectedNode) ? selectedNode : followers.first
     guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
-      return [.problem("Contention needs two running followers.")]
+      return [.problem("Competing proposals need two running followers.")]
     }
     let values = run.suggestedValues(count: 2)
     return [.perform(.contend(zip([first, second], values).map { Contender(node: .id($0), value: $1) }))]

@@ -37,13 +37,13 @@ extension ScreenKey {
       .once { $0.changeSpeed(by: -1) },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .once { $0.changeSpeed(by: 1) },
-    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. Its events are kept.")
+    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. Its events are kept, so you can redo it.")
       .navigating { screen, _ in screen.undo() },
-    KeyBinding([.control("r")], .redo, .time, "redo", "Redo.")
+    KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigating { screen, _ in screen.redo() },
-    KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter.")
+    KeyBinding([.character("m")], .mark, .time, "mark", "Bookmark this event under a letter.")
       .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
-    KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a mark.")
+    KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a bookmarked event.")
       .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
     .opening(BranchesOverlay.opener),
   ]
@@ -53,10 +53,12 @@ extension ScreenKey {
       .requesting {
         $0.valuePrompt
       },
-    KeyBinding([.character("P")], .contend, .cluster, "contend", "Propose at two nodes at once, competing for the same index.")
-      .requesting {
-        $0.contention
-      },
+    KeyBinding(
+      [.character("P")], .contend, .cluster, "contend", "Propose values at two nodes at once, so that they compete for the same index."
+    )
+    .requesting {
+      $0.contention
+    },
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
       .requesting { $0.readKeyPrompt },
     KeyBinding(
@@ -71,10 +73,12 @@ extension ScreenKey {
       .requesting {
         $0.campaign
       },
-    KeyBinding([.character(".")], .tick, .cluster, "tick", "Tick all nodes once. Ticks drive heartbeats, timeouts and retries.")
-      .requesting {
-        [.apply(.tick(nil), times: $0.cappedRepeatCount)]
-      },
+    KeyBinding(
+      [.character(".")], .tick, .cluster, "tick", "Advance every node's clock by one tick. Ticks drive heartbeats, timeouts and retries."
+    )
+    .requesting {
+      [.apply(.tick(nil), times: $0.cappedRepeatCount)]
+    },
     KeyBinding(
       [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: deliver its oldest message or tick its clock."
     )
@@ -115,24 +119,24 @@ extension ScreenKey {
     KeyBinding([.character("Y")], .events, .view, "events", "Show or hide the list of events.")
       .once { $0.focus.toggleEvents() },
     KeyBinding(
-      [.character("a")], .changeLook, .view, "unfold", "Switch between grouped rows, single messages and the delivery queue.",
+      [.character("a")], .changeLook, .view, "unfold", "Show messages in groups, one by one, or as the delivery queue.",
       panes: [.messages]
     ).handledByPane,
-    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).handledByPane,
-    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).handledByPane,
+    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Zoom in to show messages in more detail.", panes: [.messages]).handledByPane,
+    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Zoom out to show more messages.", panes: [.messages]).handledByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
       .performing { $0.selectNode(by: $1.count ?? 1) },
     KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous row.")
       .performing { $0.selectNode(by: -($1.count ?? 1)) },
-    KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.")
+    KeyBinding([.tab], .nextPane, .view, "pane", "Go to the next pane.")
       .once { $0.moveFocus(by: 1) },
-    KeyBinding([.backTab], .previousPane, .view, "pane", "Previous pane.")
+    KeyBinding([.backTab], .previousPane, .view, "pane", "Go to the previous pane.")
       .once { $0.moveFocus(by: -1) },
     KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByPane,
     KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
     .opening(LegendOverlay.opener),
     .opening(GlossaryOverlay.opener),
-    KeyBinding([.character("J")], .names, .view, "names", "Switch message names between the Raft paper's and etcd/raft's.")
+    KeyBinding([.character("J")], .names, .view, "names", "Switch between the Raft paper's message names and etcd/raft's.")
       .once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
       .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },
@@ -148,7 +152,7 @@ extension ScreenKey {
   ]
 
   private static let program: [ScreenKey] = [
-    KeyBinding([.character("y")], .share, .program, "share", "Copy a token for this state. Open it elsewhere with fastraft TOKEN.")
+    KeyBinding([.character("y")], .share, .program, "share", "Copy a command that opens this same state in another terminal.")
       .once { $0.share() },
     KeyBinding(
       [.character("e")], .export, .program, "export",

@@ -15,7 +15,7 @@ extension ScreenVerb {
       help: "Compare two events on this branch, or two branches at the same event."
     ) { $0.compare($1) }
     .completing { typing in typing.one(of: typing.run.branches.filter { $0.id != typing.run.branch }.map { ($0.name, "") }) },
-    ScreenVerb(usage: "explain WORD", help: "Explain a term or a rule: explain joint configuration, explain R10.") { $0.explain($1) }
+    ScreenVerb(usage: "explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") { $0.explain($1) }
       .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
@@ -34,7 +34,7 @@ extension ScreenVerb {
       $0.preferences.isMouseOn = $1 ?? !$0.preferences.isMouseOn
       $0.effects.append(.mouse($0.preferences.isMouseOn))
     },
-    ScreenVerb(usage: "names paper|etcd", help: "Switch message names between the Raft paper's and etcd/raft's.") { screen, word in
+    ScreenVerb(usage: "names paper|etcd", help: "Switch between the Raft paper's message names and etcd/raft's.") { screen, word in
       guard let names = MessageNames(rawValue: word) else { return false }
       screen.use(names)
       return true
@@ -42,7 +42,7 @@ extension ScreenVerb {
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
     faultVerb("pause", help: "Suspend a real node's process. It keeps its memory."),
-    switching("present", help: "Presenter mode shows large text, fewer panes and the keys you press.") {
+    switching("present", help: "Turn presenter mode on or off. It shows large text, fewer panes and the keys you press.") {
       $0.present($1 ?? !$0.presenter.isOn)
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },

@@ -53,9 +53,9 @@ extension TraceScreen {
     let (part, path): (ScreenPart?, String) = isClients ? (nil, ClusterScreen.path(tail[1])) : ClusterScreen.partAndPath(words[1])
     (exportWarning, exportsClients) = (nil, isClients)
     if part == .race {
-      report(problem: "A trace has no race.")
+      report(problem: "A race cannot be exported from a trace.")
     } else if (part != nil || isClients) && PictureFormat(rawValue: name)?.hasParts != true {
-      report(problem: "\(name) cannot show only a part; use svg or text")
+      report(problem: "\(name) cannot show only part of the screen; use svg or text")
     } else if let format = ExportFormat(rawValue: name) {
       let exported: ExportedText = format.export(run, title: title, to: step)
       exportWarning = exported.truncation?.warning

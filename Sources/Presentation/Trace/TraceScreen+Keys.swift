@@ -154,11 +154,11 @@ extension TraceScreen {
 
   private static func refusal(of action: Action) -> String {
     switch action {
-    case .names: "A trace always shows its own program's message names."
-    case .share: "A trace has no share token. Share its file, or export it."
-    case .gallery: "Scenarios and lessons open in the simulation. Quit, and run fastraft."
+    case .names: "A trace always uses the message names of the program that wrote it."
+    case .share: "A trace cannot be shared as a token. Share its file, or export it."
+    case .gallery: "To open scenarios and lessons, quit and run fastraft without a trace."
     case .undo, .redo: "Nothing can be changed in a trace, so there is nothing to undo."
-    case .recovery, .race: "That works only in the simulation. A trace has only what its nodes printed."
+    case .recovery, .race: "That works only in the simulation. A trace has only the nodes' output."
     default: cannotAct
     }
   }

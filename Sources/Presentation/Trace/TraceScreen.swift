@@ -65,7 +65,7 @@ public struct TraceScreen: ScreenModel {
       return showNotice("Press \(keyMap.name(of: .clientHistory)) to see the clients' operations.")
     }
     guard failed != nil else { return }
-    showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for the rule and its lesson.")
+    showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for details.")
   }
 
   /// Moves to an event at the user's request. Moving to the end of a trace with no violations resumes following new events.

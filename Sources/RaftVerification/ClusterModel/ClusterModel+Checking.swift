@@ -24,9 +24,9 @@ extension ClusterModel {
       if committed != 0 && effect.isCommitted == (proposed == committed) { continue }
       reportViolation(
         .trueRejection,
-        "a rejection from \(nodeName(NodeID(column + 1))) makes the proposer of \(Content.name(ofCode: proposed)) "
+        "a rejection from \(nodeName(NodeID(column + 1))) makes the proposer of \(Content.phrase(ofCode: proposed)) "
           + "\(effect.isCommitted ? "report a commit" : "retry at another index"), although "
-          + "\(committed == 0 ? "nothing" : Content.name(ofCode: committed)) is committed at index \(effect.index)")
+          + "\(committed == 0 ? "nothing" : Content.phrase(ofCode: committed)) is committed at index \(effect.index)")
     }
   }
 
@@ -52,7 +52,8 @@ extension ClusterModel {
         let before = state.committed[index]
         reportViolation(
           .oneValue,
-          "\(nodeName(NodeID(column + 1))) commits \(Content.name(ofCode: code)) at \(index), where \(Content.name(ofCode: before)) was committed"
+          "\(nodeName(NodeID(column + 1))) commits \(Content.phrase(ofCode: code)) at index \(index), "
+            + "where \(Content.phrase(ofCode: before)) was already committed"
         )
       }
     }
@@ -65,7 +66,8 @@ extension ClusterModel {
       let log = table.log(state.logs[later] - 1)
       if index >= log.first && log.entry(at: index).map(self.code) != code {
         reportViolation(
-          .leaderCompleteness, "the leader of term \(later) lacks \(Content.name(ofCode: code)) at \(index), committed in term \(term)")
+          .leaderCompleteness,
+          "the leader of term \(later) lacks \(Content.phrase(ofCode: code)), which was committed at index \(index) in term \(term)")
       }
     }
   }
@@ -82,8 +84,9 @@ extension ClusterModel {
     for index in 1...ExplorationBounds.numberMax where state.committed[index] != 0 && index >= log.first {
       if Int(state.committedTerms[index]) >= term { continue }
       if log.entry(at: index).map(code) == state.committed[index] { continue }
-      let lost = Content.name(ofCode: state.committed[index])
-      reportViolation(.leaderCompleteness, "\(nodeName(NodeID(column + 1))) leads term \(term) without \(lost) at \(index)")
+      let lost = Content.phrase(ofCode: state.committed[index])
+      reportViolation(
+        .leaderCompleteness, "\(nodeName(NodeID(column + 1))) leads term \(term) but lacks \(lost), which was committed at index \(index)")
     }
   }
 
@@ -92,7 +95,7 @@ extension ClusterModel {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
       reportViolation(
         .oneLeader,
-        "\(nodeName(NodeID(column + 1))) leads term \(term), which \(nodeName(NodeID(Int(state.owners[term]) + 1))) leads or has led"
+        "\(nodeName(NodeID(column + 1))) and \(nodeName(NodeID(Int(state.owners[term]) + 1))) were both elected leader of term \(term)"
       )
     }
     state.ledTerms |= 1 << UInt8(term)
@@ -122,11 +125,11 @@ extension ClusterModel {
       guard let counterpart = other.entry(at: Int(entry.index)), counterpart.term == entry.term,
         counterpart.content != entry.content || counterpart.data != entry.data
       else { continue }
-      let names = [entry, counterpart].map { Content.name(ofCode: code($0)) }
+      let names = [entry, counterpart].map { Content.phrase(ofCode: code($0)) }
       reportViolation(
         .logMatching,
-        "\(nodeName(NodeID(column + 1))) holds \(names[0]) and \(nodeName(NodeID(otherColumn + 1))) holds \(names[1]) at \(entry.index), "
-          + "both of term \(entry.term)")
+        "\(nodeName(NodeID(column + 1))) has \(names[0]) and \(nodeName(NodeID(otherColumn + 1))) has \(names[1]) "
+          + "at index \(entry.index), although both entries are from term \(entry.term)")
     }
   }
 
@@ -143,7 +146,8 @@ extension ClusterModel {
       {
         return reportViolation(
           .trueAcknowledgement,
-          "\(nodeName(message.from)) acknowledges \(message.index) of term \(message.term) without its entry at \(index)")
+          "\(nodeName(message.from)) acknowledges index \(message.index) in term \(message.term), "
+            + "but lacks the leader's entry at index \(index)")
       }
       index += 1
     }
@@ -158,10 +162,10 @@ extension ClusterModel {
       defer { index += 1 }
       guard let before = sent.entry(at: index) else { continue }
       if let now = held.entry(at: index), now.term == before.term, code(now) == code(before) { continue }
-      let names = [before, held.entry(at: index)].map { $0.map { Content.name(ofCode: code($0)) } ?? "nothing" }
+      let names = [before, held.entry(at: index)].map { $0.map { Content.phrase(ofCode: code($0)) } ?? "nothing" }
       return reportViolation(
         .oneLeader,
-        "\(nodeName(NodeID(column + 1))) leads term \(summary.term) twice, with \(names[0]) at \(index) before a restart and "
+        "\(nodeName(NodeID(column + 1))) leads term \(summary.term) twice, with \(names[0]) at index \(index) before a restart and "
           + "\(names[1]) after it")
     }
   }

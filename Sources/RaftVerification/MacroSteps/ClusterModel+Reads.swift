@@ -13,8 +13,9 @@ extension ClusterModel where Steps == MacroSteps {
     for position in table.outcome(of: state.nodes[Int(leader) - 1], .read(confirming: confirming), ties: []).messages {
       let index = table.envelope(table.sent[Int(position)]).index
       if index >= known { continue }
-      let value = Content.name(ofCode: state.committed[known])
-      reportViolation(.linearizable, "\(nodeName(leader)) answers a read at index \(index), although \(value) is committed at \(known)")
+      let value = Content.phrase(ofCode: state.committed[known])
+      reportViolation(
+        .linearizable, "\(nodeName(leader)) answers a read at index \(index), although \(value) is committed at index \(known)")
     }
   }
 }

@@ -11,10 +11,10 @@ extension Mutant {
     case [.campaignWithUnappliedConfChange], [.commitIndexStoredLate], [.confChangesInSlots]:
       bounds.change == nil ? "configuration changes" : "several configuration changes in a row"
     case [.readsBeforeNoop]: bounds.hasReads ? nil : "reads"
-    case [.incarnationForgotten]: "restarts that lose what clients have proposed"
+    case [.incarnationForgotten]: "restarts that lose clients' proposals"
     case [.memberWithFastPathOff]: "members with different settings"
     case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
-    case [.mergesAcrossTerms]: "several messages between two Readys"
+    case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil
     }
   }

@@ -52,4 +52,11 @@ enum Content {
     if code >> 31 == 1 { return "N\(UInt64(code & 0x7FFF_FFFF) / termStride)" }
     return "\(code & 0xFFFF)\(MacroStep.name(ofValue: Int(code >> 16) - 1))"
   }
+
+  /// Returns the name of a code for use in a sentence, such as `‘2x’` or `the no-op of term 3`.
+  static func phrase(ofCode code: UInt32) -> String {
+    if code == 0 || code == changeCode { return "the configuration change" }
+    if code >> 31 == 1 { return "the no-op of term \(UInt64(code & 0x7FFF_FFFF) / termStride)" }
+    return "‘\(name(ofCode: code))’"
+  }
 }

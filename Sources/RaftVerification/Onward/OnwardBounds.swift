@@ -62,12 +62,12 @@ extension OnwardBounds {
       case .steps: "maximum steps in a schedule"
       case .terms: "maximum new terms"
       case .proposals: "maximum proposals"
-      case .crashes: "maximum crashes with a restart"
+      case .crashes: "maximum times a node crashes and restarts"
       case .restarts: "maximum restarts of crashed nodes"
       case .heartbeats: "maximum heartbeat rounds"
       case .reads: "maximum linearizable reads"
       case .changes: "maximum membership changes"
-      case .ticks: "maximum ticks of individual clocks"
+      case .ticks: "maximum clock ticks, each at one node"
       }
     }
   }

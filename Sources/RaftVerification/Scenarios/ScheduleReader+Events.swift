@@ -64,9 +64,9 @@ extension ScheduleReader {
 
   private func value(of entry: Entry) throws(ScheduleReadingError) -> Int {
     guard let value = names.value(of: entry) else {
-      throw failure("a value is proposed again, for index \(entry.index); expected each value at one index, as in searches")
+      throw failure("a value is proposed again, for index \(entry.index); expected each value at only one index, which a search requires")
     }
-    guard value < 3 else { throw failure("a fourth value for index \(entry.index); expected at most three") }
+    guard value < 3 else { throw failure("a fourth value is proposed for index \(entry.index); expected at most three") }
     return value
   }
 

@@ -73,11 +73,11 @@ public struct ScheduleReader {
       guard let reason = mutant.missingSearchFeature() else { continue }
       return "\(mutant.name) needs \(reason); expected a mutant that a search can expose"
     }
-    if !settings.fastPath { return "the cluster is classic; expected one with the fast track, which searches start from" }
+    if !settings.fastPath { return "the cluster uses classic Raft; expected the fast track, which a search from a scenario requires" }
     if settings.preVote { return "the cluster uses pre-vote; expected one without it, since macro steps do not model it" }
-    if settings.bootstrap { return "the cluster is bootstrapped; expected an empty log, which searches start from" }
-    if settings.hasSlowDisks { return "the cluster has slow disks; expected synchronous writes, as in searches" }
-    if !settings.isApplicationDurable { return "the application is volatile; expected a durable one, as in searches" }
+    if settings.bootstrap { return "the cluster is bootstrapped; expected an empty initial log, which a search requires" }
+    if settings.hasSlowDisks { return "the cluster has slow disks; expected synchronous writes, which a search from a scenario requires" }
+    if !settings.isApplicationDurable { return "the application is volatile; expected a durable one, which a search requires" }
     return nil
   }
 
@@ -144,7 +144,7 @@ public struct ScheduleReader {
     func word(_ entry: Entry) -> String { ContentNames.isNoop(entry) ? "no-op" : name(entry) }
     let log = replica.log.allEntries.map { "\(word($0)) of term \($0.term)" }
     let slots = replica.slots.entries.map(word)
-    let vote = replica.vote == noNode ? "nobody" : nodeName(replica.vote)
+    let vote = replica.vote == noNode ? "no one" : nodeName(replica.vote)
     return "a \(replica.role.word) in term \(replica.term), voted for \(vote), log from \(replica.log.firstIndex): "
       + "\(log.isEmpty ? "empty" : log.joined(separator: ", ")), slots: \(slots.isEmpty ? "none" : slots.joined(separator: ", "))"
   }

@@ -60,7 +60,7 @@ public enum StateTrace {
     case .decision(_, .snapshotRestored): "snapshot responses"
     case .jointAsked: "joint changes"
     case .decision(let node, .confChangeApplied(let members)) where node == before.leader && before.node(node)?.confState == members:
-      "changes that leave the members as they are"
+      "configuration changes that leave the membership unchanged"
     default: nil
     }
   }

@@ -16,7 +16,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
     switch self {
     case .fastTrack: "etcd/raft's trace format covers only the classic track; expected the word classic on the cluster line"
     case .learners:
-      "etcd/raft's trace format starts from bootstrapped voters; expected a cluster line without learners=N, and learner N below it"
+      "etcd/raft's trace format starts from bootstrapped voters; expected a cluster line without learners=N, followed by learner N commands"
     case .slowDisks: "etcd/raft's trace format covers only synchronous writes; expected a cluster line without slow-disks"
     case .recorded: "a trace begins with empty disks; expected a simulated cluster, not a recorded one"
     case .diverged(let event, let command):

@@ -10,13 +10,13 @@ struct AttachCommand: ParsableCommand {
     usage:
       "fastraft attach <host:port> ... [--plain] [--orders <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
     discussion: """
-      Each address is a node's observer port. fastraft serve --nodes 3 opens one for each node and prints this command. \
-      The screen follows the cluster, and you can step back through recent events while it runs. Any action starts a simulation \
-      from that point, which does not affect the cluster. To reach a node on another machine, use a certificate or a tunnel such as \
-      ssh -L 7201:127.0.0.1:7201 HOST.
+      Each address is a node's observer port. fastraft serve --nodes 3 opens one for each node and prints this command. The screen shows \
+      the cluster live, and you can step back through recent events while it runs. Any action, such as crashing a node, starts a \
+      simulation from that point and does not affect the real cluster. To reach a node on another machine, use a certificate or a tunnel \
+      such as ssh -L 7201:127.0.0.1:7201 HOST.
 
-      With --orders, keys act on the real nodes while you are at the latest event. The nodes must have been started with \
-      --allow-faults.
+      With --orders, your key presses act on the real nodes as long as you are viewing the latest event. The nodes must have been started \
+      with --allow-faults.
       """)
 
   @Argument(help: ArgumentHelp("The observer port of each node.", valueName: "host:port"))
@@ -25,10 +25,10 @@ struct AttachCommand: ParsableCommand {
   @Flag(name: .long, help: "Print events as lines of text until interrupted, instead of opening the screen.")
   var plain = false
 
-  @Option(help: ArgumentHelp("A port that accepts fault commands. Repeatable.", valueName: "host:port"))
+  @Option(help: ArgumentHelp("An address at which nodes accept fault injection commands. Repeatable.", valueName: "host:port"))
   var orders: [String] = []
 
-  @Option(help: ArgumentHelp("The file that contains the token for fault commands.", valueName: "path"), completion: .file())
+  @Option(help: ArgumentHelp("The file that contains the secret token for fault commands.", valueName: "path"), completion: .file())
   var tokenFile: String?
 
   @OptionGroup var certificates: CertificateOptions

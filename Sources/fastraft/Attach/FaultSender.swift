@@ -13,7 +13,7 @@ struct FaultSender {
   /// - Throws: ``Failure`` if an address is invalid or the file does not contain a token.
   init(addresses: [String], tokenFile: String) throws {
     ports = try addresses.map(HostAddress.init)
-    let expected = "the file with the token of the nodes"
+    let expected = "the file that contains the nodes' secret token"
     let words = try TextFile.read(tokenFile, expected: expected).split(whereSeparator: \.isWhitespace)
     guard words.count == 1 else { throw Failure.unusable("\(tokenFile): has \(counted(words.count, "word")); expected \(expected)") }
     token = String(words[0])

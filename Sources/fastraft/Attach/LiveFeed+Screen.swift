@@ -20,7 +20,7 @@ extension LiveFeed {
     try faultSender?.check()
     feed.acceptsFaults = faultSender != nil
     _ = model.follow([], feed.state)
-    if faultSender != nil { model.report("Keys act on the real nodes. If you step back, they start a simulation instead.") }
+    if faultSender != nil { model.report("Your keys act on the real nodes. After you step back, they act on a simulation.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     loop.feed = { model in
       do {

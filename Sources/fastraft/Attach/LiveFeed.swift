@@ -99,7 +99,7 @@ struct LiveFeed {
       if !isBehind { usleep(10_000) }
     }
     let reasons: [String] = connections.indices.map { "\(connections[$0].address.text): \(failures[$0] ?? "timed out")" }
-    throw Failure.unusable("no node can be observed: " + reasons.joined(separator: "; "))
+    throw Failure.unusable("cannot observe any node: " + reasons.joined(separator: "; "))
   }
 
   var state: LiveState {

@@ -36,7 +36,10 @@ struct ChaosCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("A new directory for the data.", valueName: "directory"))
   var data = "fastraft-chaos"
 
-  @Option(name: .long, help: ArgumentHelp("The base port. The nodes use ports up to 300 above it.", valueName: "number"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "The base port. Each node uses the base plus its ID, and the ports 100, 200 and 300 above that.", valueName: "number"))
   var port = 7500
 
   func validate() throws {
@@ -77,7 +80,7 @@ struct ChaosCommand: ParsableCommand {
       try faultSender.check()
       _ = try chaos.states()
       try chaos.run(for: .seconds(time))
-      if let line: String = cluster.unexpectedExit { throw Failure.failed("without a fault command: \(line)") }
+      if let line: String = cluster.unexpectedExit { throw Failure.failed("a node exited although no fault was injected: \(line)") }
       try report(chaos)
       try checkFinalState(chaos)
       var clients: ChaosClients = chaos.clients
@@ -92,7 +95,7 @@ struct ChaosCommand: ParsableCommand {
     let writes: [ClientOperation] = operations.filter(\.action.isWrite)
     let acknowledgedCount: Int = writes.count { $0.answered != nil }
     try print(acknowledgedCount, "writes acknowledged")
-    try print(writes.count - acknowledgedCount, "writes without an answer")
+    try print(writes.count - acknowledgedCount, "writes that got no response")
     try print(operations.count - writes.count, "reads answered")
     try print(chaos.counter.successCount, "conditional writes applied")
     try print(chaos.counter.conflictCount, "conditional writes rejected")

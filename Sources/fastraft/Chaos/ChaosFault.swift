@@ -11,7 +11,7 @@ enum ChaosFault: String, CaseIterable {
   case stall = "a disk stalls"
   case loss = "links lose and delay messages"
   case failure = "a disk fails"
-  case hold = "messages are held, and arrive late"
+  case hold = "messages are held back and arrive late"
   case blockedAppends = "appends are blocked, and then their sender is killed"
   case blackout = "all processes are killed"
   case lostDirectory = "a node starts with an empty directory"

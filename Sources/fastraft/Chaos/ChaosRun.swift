@@ -175,7 +175,7 @@ extension ChaosRun {
       until: {
         outcome = outcome ?? exchange.poll()
         return outcome != nil
-      }, orFail: "adding a member got no answer")
+      }, orFail: "the request to add a member got no response")
     if outcome?.isOK == true || status(at: position)?.voters.contains(UInt64(addresses.count + 1)) == true {
       throw Failure.failed("an unreachable node was made a voter")
     }

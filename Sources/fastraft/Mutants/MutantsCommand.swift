@@ -7,9 +7,9 @@ import RaftVerification
 struct Mutants: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "mutants",
-    abstract: "Disable the core's guards one at a time, and report which checks catch each.",
+    abstract: "Disable the protocol's rules one at a time, and report which checks catch each resulting bug.",
     discussion: """
-      A mutant is the protocol with one guard switched off. The table shows each mutant's expected effect and which check caught it first: \
+      A mutant is the protocol with one rule switched off. The table shows each mutant's expected effect and which check caught it first: \
       the built-in scenarios, random schedules, an exhaustive bounded search or, with --tests, the unit tests.
 
       Each check runs in its own process, so crashes are caught too. The table also lists mutants that are harmless or only cause delays. \
@@ -21,10 +21,11 @@ struct Mutants: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("Only these mutants, by number or name, separated by commas.", valueName: "names"))
   var only: String?
 
-  @Option(name: .long, help: ArgumentHelp("The number of random schedules per track.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The number of random schedules to run with the fast track, and again without it.", valueName: "count"))
   var seeds = 300
 
-  @Option(name: .long, help: ArgumentHelp("The number of events per seed during which faults occur.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("How many events of each random schedule run with faults enabled.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))
@@ -33,7 +34,7 @@ struct Mutants: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The test executable from swift build --build-tests. The core's unit tests then run with each mutant.", valueName: "path"))
+      "Also run the core's unit tests against each mutant, using this executable from swift build --build-tests.", valueName: "path"))
   var tests: String?
 
   @Option(name: .long, help: ArgumentHelp("The number of parallel processes. (default: one per core)", valueName: "count"))

@@ -13,14 +13,14 @@ struct OpenCommand: ParsableCommand {
     usage: "fastraft open <path> ... [--check] [--json] [--plain]",
     discussion: """
       Each path is a recording or a directory of recordings, as written by fastraft serve or the RaftRecording library. On the screen, you \
-      can step back through the events and see why each happened. Any action starts a simulation from that point.
+      can step back through the events and see why each happened. Any action, such as crashing a node, starts a simulation from that point.
 
       --check replays the recordings and compares each node with its recorded states. It also checks that every received message was sent. \
       The exit status is 1 if there is a mismatch or a safety violation.
 
       Any other file is read as a trace: the output of a program that prints lines such as @raft {"node": 1, "event": "state", "term": 2}, \
       or a state trace of etcd/raft. Give one file, one file per node, or - for standard input. The screen opens at the first step that \
-      breaks a rule of Raft, and follows a file that grows. With --check, the exit status is 0 if no rule is broken, 1 if one is, and 2 if \
+      breaks a rule of Raft, and updates as the file grows. With --check, the exit status is 0 if no rule is broken, 1 if one is, and 2 if \
       the input is unusable. Traces.md in the documentation describes the events.
       """)
 

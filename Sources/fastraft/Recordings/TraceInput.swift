@@ -97,7 +97,7 @@ final class TraceInput {
     let more: Int = reader.damagedCount - reader.problems.count
     var warnings: [String] = reader.problems + reader.unknownEvents
     if more > 0 { warnings.append("\(more) more lines are damaged") }
-    warnings += reader.cutOffLines.map { "\($0): the last line is cut off, and is ignored" }
+    warnings += reader.cutOffLines.map { "\($0): the last line is incomplete and was ignored" }
     do throws(TraceError) { return (try reader.runs(isComplete: isComplete), warnings) } catch { throw Failure.unusable(error.description) }
   }
 

@@ -8,15 +8,16 @@ import TextFormats
 struct Compare: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
-    abstract: "Compare classic Raft, the fast track and eager append on the same seeds, networks and losses.",
+    abstract: "Compare classic Raft, the fast track and eager append using the same seeds, networks and loss rates.",
     discussion: """
-      Simulates five nodes with S1 as the leader. Each follower proposes alone, then the leader, then all followers at once. The row \
-      "follower" pools the results of the four followers. The track "eager" adds eager append to the published protocol, and "tuned" also \
-      adds stall avoidance, votes by content ID and merged messages.
+      Simulates five nodes with S1 as the leader. First each follower proposes on its own, then the leader does, and then all followers \
+      propose at once. The row "follower" pools the results of the four followers. In the track "eager", the leader appends a proposal \
+      without waiting for votes, unlike in the published protocol. The track "tuned" also adds stall avoidance, votes by content ID and \
+      merged messages.
 
-      Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has. It is reported in \
-      simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per proposal and \
-      exclude heartbeats. Bytes use etcd/raft's encoding plus the fast-track fields.
+      Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
+      reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
+      proposal and exclude heartbeats. Byte counts assume etcd/raft's encoding plus the fast-track fields.
 
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 64 a bad argument.
       """)
@@ -27,10 +28,10 @@ struct Compare: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of proposal rounds per seed.", valueName: "count"))
   var rounds = 40
 
-  @Option(name: .long, help: ArgumentHelp("Percentages of lost messages, separated by commas.", valueName: "percents"))
+  @Option(name: .long, help: ArgumentHelp("The message loss rates to test, as percentages separated by commas.", valueName: "percents"))
   var loss = "0,1,5,10"
 
-  @Option(name: .long, help: ArgumentHelp("One network: datacenter, regions or far. (default: all)", valueName: "network"))
+  @Option(name: .long, help: ArgumentHelp("Simulate only this network: datacenter, regions or far. (default: all)", valueName: "network"))
   var network: String?
 
   @Flag(name: .long, help: "Measure a cluster in which only a classic quorum of nodes is alive.")

@@ -50,7 +50,7 @@ struct ExportCommand: ParsableCommand {
       switch self {
       case .run(let format): format.help
       case .screen(let format): format.help
-      case .token: "a one-line share token, as printed by fastraft share"
+      case .token: "the run encoded as one line of text, as printed by fastraft share"
       }
     }
   }
@@ -61,10 +61,10 @@ struct ExportCommand: ParsableCommand {
   var file: String
 
   @Option(
-    name: .long, help: ArgumentHelp("What to write: \(Format.allValueStrings.joined(separator: ", ")).", valueName: "format"))
+    name: .long, help: ArgumentHelp("The output format: \(Format.allValueStrings.joined(separator: ", ")).", valueName: "format"))
   var format: Format
 
-  @Option(name: .shortAndLong, help: ArgumentHelp("Where to write it. (default: standard output)", valueName: "path"), completion: .file())
+  @Option(name: .shortAndLong, help: ArgumentHelp("The output file. (default: standard output)", valueName: "path"), completion: .file())
   var output: String?
 
   @Option(
@@ -77,23 +77,23 @@ struct ExportCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The first event of asciicast, mermaid or --part messages. (default: the start, or recent messages)", valueName: "event"))
+      "The event at which asciicast, mermaid or --part messages begins. (default: the start, or only recent messages)", valueName: "event"))
   var from: Int?
 
   @Option(
     name: [.customLong("to"), .customLong("at")],
     help: ArgumentHelp(
       """
-      The event that svg, text and token show, at which html opens, and at which asciicast and mermaid end. (default: the last, or for \
-      html the first election)
+      The event to show in svg, text and token output. An html page opens at this event, and asciicast and mermaid end at it. (default: \
+      the last event, or the first election for html)
       """,
       valueName: "event"))
   var at: Int?
 
-  @Option(name: .long, help: ArgumentHelp("The width of asciicast, svg and text.", valueName: "columns"))
+  @Option(name: .long, help: ArgumentHelp("The screen width for asciicast, svg and text output.", valueName: "columns"))
   var width: Int = 120
 
-  @Option(name: .long, help: ArgumentHelp("The height of asciicast, svg and text.", valueName: "rows"))
+  @Option(name: .long, help: ArgumentHelp("The screen height for asciicast, svg and text output.", valueName: "rows"))
   var height: Int = 36
 
   @OptionGroup var naming: NamesOption
@@ -105,10 +105,10 @@ struct ExportCommand: ParsableCommand {
       throw ValidationError("export: expected --width from 80 to 400 and --height from 24 to 200")
     }
     if part != nil && !format.isStill && !(part == .race && format.isPage) {
-      throw ValidationError("export: --part is for the formats svg and text, and --part race for html too")
+      throw ValidationError("export: --part applies only to the formats svg and text; --part race also works with html")
     }
     if from != nil && part != .messages && !format.hasRange {
-      throw ValidationError("export: --from is for asciicast, mermaid, and svg or text with --part messages")
+      throw ValidationError("export: --from applies only to asciicast, mermaid, and svg or text with --part messages")
     }
     if look.mouse || look.color != nil {
       throw ValidationError("export: --mouse and --color only apply to terminals; use --theme or --ascii")

@@ -19,7 +19,7 @@ struct Transcript: ParsableCommand {
   @Flag(name: .long, help: "Replace the expected output in the files with the actual output.")
   var rewrite = false
 
-  @Flag(name: .long, help: "Open one interaction file on the screen: each directive is a step, with both outputs and the cluster.")
+  @Flag(name: .long, help: "Step through one interaction file on the screen, with the expected output, the actual output and the cluster.")
   var open = false
 
   @OptionGroup var look: DisplayOptions

@@ -12,21 +12,21 @@ struct WhyCommand: ParsableCommand {
     abstract: "Explain why an event happened, or why something has not happened yet.",
     usage: "fastraft why <file> [--at <event>] [--not <subject>] [--json]",
     discussion: """
-      Without --not, explains an event or one of its lines (--at 41.2): the rule, the numbers that were compared, and the causes. With --not, \
-      explains why something has not happened by that event, and what would make it happen. The subjects are "commit 3" (an index commits), \
-      "elect 2" (a node is elected), "read 1" (a read is answered), "lag 3" (a node catches up) and "fast" (the fast track opens). If you \
-      omit the number, the most likely one is used.
+      Without --not, explains an event: the rule that applied, the values that were compared, and the causes. --at 41.2 selects line 2 of \
+      event 41. With --not, explains why something has not happened by that event, and what would make it happen. The subjects are "commit \
+      3" (index 3 commits), "elect 2" (S2 is elected), "read 1" (read 1 is answered), "lag 3" (S3 catches up) and "fast" (the fast track \
+      opens). If you omit the number, fastraft picks the most likely index, node or read.
       """)
 
   @Argument(
-    help: ArgumentHelp("A scenario file, the name of a built-in scenario, or a share token.", valueName: "file"),
+    help: ArgumentHelp("A scenario file, the name of a built-in scenario, or a token from fastraft share.", valueName: "file"),
     completion: Completions.scenarios)
   var file: String
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The event, or one of its lines. (default: the first safety violation, or else the last event; with --not, the last event)",
+      "The event to explain, or one of its lines. (default: the first safety violation; with --not or no violation, the last event)",
       valueName: "event"))
   var at: String?
 

@@ -11,7 +11,8 @@ struct DisplayOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "A theme: auto, dark, light, colorblind, high-contrast, mono, one of your own, or a path. (default: auto)", valueName: "name|path"),
+      "A theme: auto, dark, light, colorblind, high-contrast, mono, the name of your own theme, or a path. (default: auto)",
+      valueName: "name|path"),
     completion: .file())
   var theme: String?
 
@@ -20,7 +21,7 @@ struct DisplayOptions: ParsableArguments {
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 
-  @Flag(name: .long, help: "Use the mouse. To select text in the terminal, hold Shift.")
+  @Flag(name: .long, help: "Enable mouse support. To select text in the terminal, hold Shift.")
   var mouse = false
 
   /// Whether any of these options was given.

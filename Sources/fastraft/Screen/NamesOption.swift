@@ -8,7 +8,7 @@ struct NamesOption: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Name messages as the Raft paper does (AppendEntries), or as etcd/raft does (MsgApp). (default: etcd, and paper in lessons)",
+      "Name messages as the Raft paper does (AppendEntries), or as etcd/raft does (MsgApp). (default: paper in lessons, otherwise etcd)",
       valueName: "paper|etcd"),
     completion: .list(MessageNames.allCases.map(\.rawValue)), transform: names)
   var names: MessageNames?

@@ -5,7 +5,7 @@ import UserFiles
 
 /// Options for presenting a scenario or a lesson.
 struct PresentationOptions: ParsableArguments {
-  @Flag(name: .long, help: "Presenter mode: large text, fewer panes, and your key presses on screen.")
+  @Flag(name: .long, help: "Start in presenter mode, which shows large text, fewer panes and the keys you press.")
   var present = false
 
   @Flag(

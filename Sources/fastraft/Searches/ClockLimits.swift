@@ -8,13 +8,14 @@ import RaftVerification
 struct ClockLimits: ParsableArguments {
   @Option(
     name: .long,
-    help: ArgumentHelp("The maximum number of ticks of individual clocks. An election timeout is two ticks.", valueName: "count"))
+    help: ArgumentHelp(
+      "The maximum number of clock ticks. Each advances one node's clock, and an election timeout is two ticks.", valueName: "count"))
   var ticks = 0
 
-  @Flag(name: .long, help: "Nodes ask for pre-votes before they campaign.")
+  @Flag(name: .long, help: "Make nodes ask for pre-votes before they start an election.")
   var preVote = false
 
-  @Flag(name: .long, help: "Leaders step down without a quorum, and their followers refuse other candidates.")
+  @Flag(name: .long, help: "Make leaders step down when they lose their quorum, and followers refuse candidates while they have a leader.")
   var checkQuorum = false
 
   var areGiven: Bool { ticks != 0 || preVote || checkQuorum }

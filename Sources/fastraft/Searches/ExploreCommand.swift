@@ -14,23 +14,27 @@ struct Explore: ParsableCommand {
       election, receives part of a leader's log, crashes, or compacts its log. The resulting votes, acknowledgements and commits are part \
       of the same step. Any message may arrive at any time, more than once, or never.
 
+      Schedules are printed in a short notation. "P(S2,3x)" means that S2 receives a proposal of value x for index 3, and "S1+3x" that the \
+      leader S1 appends it without waiting for votes. "S3→S2" means that S3 answers S2's vote request, and "win S2{S2 S3}" that S2 wins \
+      with those votes. "AE2>1≤3→S3" means that S3 receives the entries after index 1, up to index 3, from the leader of term 2.
+
       With --from, the search starts at the end of a scenario, whose commands are converted to macro steps. The scenario must use the fast \
       track, and S1 must lead term 1. It must not use membership changes, leadership transfers, pre-vote or slow disks.
 
       With --change, leaders may make one membership change. Joining nodes start as learners, and are included in --nodes.
 
       With --ticks, --pre-vote or --check-quorum, the search starts from the same state but uses the steps of fastraft onward. Clients \
-      then propose one value per user index and, with --reads, read once. Logs are not compacted.
+      then propose one value for each index that --user-indexes allows. With --reads, they also read once. Logs are not compacted.
 
       With --slow-disks, storage writes are asynchronous. Writes become durable in order, at any time, and the messages that depend on a \
       write are sent only then. A crash loses the pending writes. Messages from before the crash may still arrive. A node that has \
-      forgotten its term may start an election in it again. "S3→S2′" answers S2's second-to-last request.
+      forgotten its term may start an election in it again. In a schedule, "S3→S2′" means that S3 answers S2's second-to-last vote request.
 
       If the scenario itself breaks a safety property, it is reported as the counterexample. If macro steps cannot reproduce the \
-      violation, its line is reported instead.
+      violation, the scenario line that causes it is reported instead.
 
-      States that differ only in node names, or by swapping two competing values, count as one. The search is breadth-first, so it finds a \
-      shortest counterexample. The result does not depend on the number of cores.
+      States that differ only in node names, or only by swapping two competing values, count as one state. The search is \
+      breadth-first, so it finds a shortest counterexample. The result does not depend on the number of cores.
 
       Exit status: 0 the search is complete and found no violation; 1 a safety property is broken; 2 a file cannot be used; 3 the search \
       is not complete; 64 a bad argument.
@@ -42,7 +46,7 @@ struct Explore: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Start from the end of this scenario (a file, or a built-in one by name).", valueName: "scenario"))
+    help: ArgumentHelp("Start from the end of this scenario, given as a file or the name of a built-in scenario.", valueName: "scenario"))
   var from: String?
 
   @Option(
@@ -53,13 +57,14 @@ struct Explore: ParsableCommand {
   @Flag(name: .long, help: "List the rules that can be switched off.")
   var mutants = false
 
-  @Flag(name: .long, help: "Run one search per mutant, or per rule given with --break, and print a Markdown table.")
+  @Flag(
+    name: .long, help: "Switch off each rule in turn, or each rule given with --break, search for a violation, and print a Markdown table.")
   var eachMutant = false
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Where to save a counterexample as a scenario file. With --each-mutant, a directory for all of them.", valueName: "path"))
+      "Where to save a counterexample as a scenario file. With --each-mutant, give a directory instead.", valueName: "path"))
   var output: String?
 
   @Flag(
@@ -73,8 +78,8 @@ struct Explore: ParsableCommand {
   @Flag(
     name: .long,
     help: """
-      Make each step a single message delivery or node action, instead of a macro step. This suits small bounds, or a search with --steps \
-      or --states.
+      Make each step a single message delivery or node action, instead of a macro step. Use it with small bounds, or limit the search with \
+      --steps or --states.
       """)
   var fine = false
 
@@ -87,7 +92,7 @@ struct Explore: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Print the result in Markdown, as table rows alone or as a whole table with its header.",
+      "Print the result in Markdown, either as table rows only or as a whole table with a header.",
       valueName: "row|table"))
   var markdown: ExploreTable.Extent?
 
@@ -148,7 +153,8 @@ struct Explore: ParsableCommand {
       ("--slow-application", limits.slowApplication), ("--repeated-requests", limits.repeatedRequests),
     ]
     if let (name, _) = others.first(where: \.1) {
-      throw ValidationError("\(name): cannot be used with --ticks, --pre-vote or --check-quorum; fastraft onward takes any cluster")
+      throw ValidationError(
+        "\(name): cannot be used with --ticks, --pre-vote or --check-quorum; use fastraft onward, which accepts any cluster")
     }
     try clocks.bounds(limits).validate()
   }
@@ -236,7 +242,7 @@ struct Explore: ParsableCommand {
     }
     var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
     _ = runner.runToEnd()
-    if markdown == nil { try Output.line("In the simulation, where values may be renamed:") }
+    if markdown == nil { try Output.line("The same schedule in the simulation (values may have other names):") }
     let find = FoundViolation(run: runner.run, text: scenario.text)
     try find.report(output: output, isSilent: markdown != nil)
     if options.open { try find.open() }

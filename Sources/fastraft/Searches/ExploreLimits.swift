@@ -5,23 +5,28 @@ import RaftVerification
 /// The options that bound a search.
 struct ExploreLimits: ParsableArguments {
   @Option(
-    name: .long, help: ArgumentHelp("The number of nodes. (default: 3, or as many as the scenario of --from has)", valueName: "count"))
+    name: .long, help: ArgumentHelp("The number of nodes. (default: 3, or with --from the scenario's node count)", valueName: "count"))
   var nodes: Int?
 
-  @Option(name: .long, help: ArgumentHelp("The highest index at which clients propose. Index 1 is the first no-op.", valueName: "index"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The highest index at which clients propose. Index 1 holds the first leader's no-op.", valueName: "index"))
   var userIndexes = 3
 
   @Option(
-    name: .long, help: ArgumentHelp("The highest index of a log. (default: one more for each term after the first)", valueName: "index"))
+    name: .long,
+    help: ArgumentHelp(
+      "The highest index that a log may reach. (default: --user-indexes, plus one for each term after the first)", valueName: "index"))
   var log: Int?
 
-  @Option(name: .long, help: ArgumentHelp("The highest term.", valueName: "term"))
+  @Option(name: .long, help: ArgumentHelp("The highest term that a node may reach.", valueName: "term"))
   var terms = 3
 
   @Option(name: .long, help: ArgumentHelp("The number of values that compete for an index.", valueName: "count"))
   var values = 2
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of crashes with a restart in a schedule.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The maximum number of times that a node crashes and restarts in a schedule.", valueName: "count"))
   var crashes = 1
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of compactions in a schedule.", valueName: "count"))
@@ -56,7 +61,7 @@ struct ExploreLimits: ParsableArguments {
       """)
   var slowDisks = false
 
-  @Flag(name: .long, help: "One node's application lags. It may apply a committed entry at any time.")
+  @Flag(name: .long, help: "Let one node's state machine lag, so that it applies committed entries after any delay.")
   var slowApplication = false
 
   @Flag(name: .long, help: "Let a vote request be redelivered to a voter that has already granted it.")

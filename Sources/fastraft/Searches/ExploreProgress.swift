@@ -64,7 +64,7 @@ struct ExploreProgress {
     let kinds = StepKind.allCases.filter { report.stepsByKind[$0.rawValue] > 0 }
     try Output.line(
       "covered: " + kinds.map { "\($0) \(report.stepsByKind[$0.rawValue])" }.joined(separator: ", ")
-        + "; fast commit index ahead in \(report.statesFastAhead) states")
+        + "; fast commit index ahead of the classic one in \(report.statesFastAhead) states")
   }
 
   private func printVerdict(_ report: ExplorationReport) throws {

@@ -3,16 +3,18 @@ import RaftSimulation
 
 /// The flags that enable the extensions of the fast track.
 struct FastTrackFlags: ParsableArguments {
-  @Flag(name: .long, help: "Leaders append a fast proposal as soon as it arrives.")
+  @Flag(name: .long, help: "Make leaders append a fast proposal as soon as it arrives, without waiting for votes.")
   var eager: Bool = false
 
-  @Flag(name: .long, help: "Lagging proposers learn outcomes from rejections, and leaders fill gaps immediately.")
+  @Flag(
+    name: .long,
+    help: "Let a lagging proposer learn from rejections whether its proposal committed, and make leaders fill log gaps at once.")
   var avoidStalls: Bool = false
 
-  @Flag(name: .customLong("votes-by-id"), help: "Fast votes carry a content ID instead of the value.")
+  @Flag(name: .customLong("votes-by-id"), help: "Make fast votes carry the value's ID instead of the value itself.")
   var votesByID: Bool = false
 
-  @Flag(name: .long, help: "Nodes merge the messages of one kind that they send to a peer together.")
+  @Flag(name: .long, help: "Merge messages of the same kind that a node sends to the same peer at the same time.")
   var mergeMessages: Bool = false
 
   var options: FastTrackOptions {

@@ -9,13 +9,14 @@ struct OnwardCommand: ParsableCommand {
     commandName: "onward",
     abstract: "Search from an event of any scenario for a schedule that breaks a safety property.",
     discussion: """
-      This is what :explore does on the screen. Each message in flight may arrive at any time, in any order, or never. Nodes may start \
-      elections, propose, crash and restart, clients may read, members may join and leave, and pending writes may complete. \
-      Acknowledgements and votes are delivered immediately. Clocks advance only with --heartbeats or --ticks. Cut links, held messages and \
-      crashed nodes stay that way. The search is breadth-first, so it finds a shortest counterexample.
+      This is the same search that the :explore command runs on the screen. Each message in flight may arrive at any time, in any order, \
+      or never. Nodes may start elections, propose, crash and restart, clients may read, members may join and leave, and pending writes \
+      may complete. Acknowledgements and votes are delivered immediately. Clocks advance only with --heartbeats or --ticks. Cut links stay \
+      cut and held messages stay held. Nodes that are already down stay down, unless --restarts is given. The search is breadth-first, so \
+      it finds a shortest counterexample.
 
-      fastraft explore searches all states of a small cluster. This command takes any cluster, with its members and settings, and searches a \
-      few steps further.
+      fastraft explore searches all states of a small cluster. This command starts from any cluster, with its members and settings, and \
+      searches only a few steps ahead.
 
       Exit status: 0 the search is complete and found no violation; 1 a safety property is broken; 2 a file cannot be used; 3 the search \
       is not complete; 64 a bad argument.

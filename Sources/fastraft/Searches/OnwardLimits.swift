@@ -8,7 +8,7 @@ struct OnwardLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Stop after this many distinct states. (default: 200000, and any number with --checkpoints)", valueName: "count"))
+    help: ArgumentHelp("Stop after this many distinct states. (default: 200000, or no limit with --checkpoints)", valueName: "count"))
   var states: Int?
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of new terms.", valueName: "count"))
@@ -17,13 +17,13 @@ struct OnwardLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The maximum number of new proposals.", valueName: "count"))
   var proposals = OnwardBounds().proposalsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of crashes with a restart.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of times that a node crashes and restarts.", valueName: "count"))
   var crashes = OnwardBounds().crashesMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are down.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are already down.", valueName: "count"))
   var restarts = OnwardBounds().restartsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of rounds of heartbeats.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of heartbeat rounds.", valueName: "count"))
   var heartbeats = OnwardBounds().heartbeatsMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of linearizable reads.", valueName: "count"))
@@ -31,12 +31,14 @@ struct OnwardLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The maximum number of membership changes. A swap of two nodes counts as one.", valueName: "count"))
+    help: ArgumentHelp(
+      "The maximum number of membership changes. Replacing one node with another counts as one change.", valueName: "count"))
   var changes = OnwardBounds().changesMax
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The maximum number of ticks of individual clocks, which make timers and leases expire.", valueName: "count"))
+    help: ArgumentHelp(
+      "The maximum number of clock ticks. Each advances one node's clock, so timers and leases can expire.", valueName: "count"))
   var ticks = OnwardBounds().ticksMax
 
   var bounds: OnwardBounds {

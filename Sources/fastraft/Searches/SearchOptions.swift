@@ -5,7 +5,7 @@ import RaftVerification
 /// The options that all searches share.
 struct SearchOptions: ParsableArguments {
   @Option(
-    name: .long, help: ArgumentHelp("The number of cores to use. The result does not depend on it. (default: all)", valueName: "count"))
+    name: .long, help: ArgumentHelp("The number of cores to use. This does not affect the result. (default: all)", valueName: "count"))
   var jobs: Int?
 
   @Option(name: .long, help: ArgumentHelp("Stop after this many seconds.", valueName: "seconds"))

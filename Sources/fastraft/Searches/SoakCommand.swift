@@ -15,21 +15,21 @@ struct Soak: ParsableCommand {
       Each seed has its own mix of faults. At the end all faults stop, and every proposal must be committed. A failing schedule is shrunk \
       and saved as a scenario file that you can open with fastraft.
 
-      With both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. Whatever classic Raft \
-      commits, the fast track must commit too, or report as unknown, within one more election timeout.
+      With both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. If classic Raft commits a \
+      proposal, the fast track must also commit it, or report its outcome as unknown, at most one election timeout later.
 
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 
       Exit status: 0 nothing found; 1 something failed; 2 a file cannot be written; 3 time limit reached first; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("The number of seeds.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of random schedules to run, one per seed.", valueName: "count"))
   var seeds = 1000
 
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
   var from: UInt64 = 1
 
-  @Option(name: .long, help: ArgumentHelp("The number of events per seed during which faults occur.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("How many events of each random schedule run with faults enabled.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The number of nodes, from 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
@@ -63,7 +63,7 @@ struct Soak: ParsableCommand {
       "Continue after a violation of this property, to see its consequences. The option may be repeated.", valueName: "property"))
   var passOver: [String] = []
 
-  @Option(name: .long, help: ArgumentHelp("Where to write schedules that fail.", valueName: "directory"))
+  @Option(name: .long, help: ArgumentHelp("The directory in which to save failing schedules.", valueName: "directory"))
   var output = "."
 
   @Flag(name: .shortAndLong, help: "Print the result only.")

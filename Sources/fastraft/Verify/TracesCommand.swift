@@ -9,8 +9,8 @@ struct TracesCommand: ParsableCommand {
     abstract: "Validate traces against the TLA+ specification with the TLC model checker.",
     usage: "fastraft traces <file> ... | fastraft traces --seeds <count> [--classic] [--break <rule>]",
     discussion: """
-      Each file is a scenario, or a trace written by fastraft run --trace-form full. TLC reports the first event that the rules do not \
-      allow. It requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless it is in .build.
+      Each file is a scenario, or a trace written by fastraft run --trace-form full. TLC reports the first event that the specification \
+      does not allow. TLC requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless that file is in the .build directory.
 
       Exit status: 0 all traces are accepted; 1 a trace is rejected; 2 a file is unusable, or TLC is missing; 64 a bad argument.
       """)

@@ -17,11 +17,13 @@ struct VerifyCommand: ParsableCommand {
       """)
 
   @Option(
-    name: .long, help: ArgumentHelp("A directory with etcd/raft's test files, such as its source.", valueName: "directory"),
+    name: .long, help: ArgumentHelp("A directory with etcd/raft's test files, such as a checkout of it.", valueName: "directory"),
     completion: .directory)
   var etcd: String?
 
-  @Option(name: .long, help: ArgumentHelp("The number of random schedules on each track. TLC gets a tenth as many.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The number of random schedules per track (fast and classic). TLC checks a tenth as many.", valueName: "count"))
   var seeds = 100
 
   func validate() throws {

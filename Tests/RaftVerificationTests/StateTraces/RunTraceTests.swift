@@ -114,7 +114,7 @@ import Testing
     arguments: [
       ("propose 1 x;add 4", []), ("crash 2;restart 2", ["restarts"]), ("propose 1 x;duplicate 1>2", ["duplicated messages"]),
       ("isolate 3;propose 1 x;settle;drop all;compact 1;heal", ["snapshot responses"]), ("joint add 4 add 5", ["joint changes"]),
-      ("add 2", ["changes that leave the members as they are"]),
+      ("add 2", ["configuration changes that leave the membership unchanged"]),
     ])
   func unmodeledFeatures(commands: String, expected: [String]) throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))

@@ -57,9 +57,9 @@ struct LogsPane: Component, Hashable {
     return switch cell.state {
     case .empty where !cell.isKnown: "The trace does not report what \(node.name) has at index \(index)."
     case .empty: "\(node.name) has no entry at index \(index)."
-    case .compacted: "\(node.name) has index \(index) only in its snapshot."
+    case .compacted: "\(node.name) has compacted index \(index) into its snapshot."
     case .selfApproved: entry + ", self-approved."
-    case .leaderApproved: entry + ", and does not know that it is committed."
+    case .leaderApproved: entry + ", not known to be committed."
     case .committed: entry + ", committed."
     case .conflict: entry + ". It conflicts with the \(view.columns[position].track == nil ? "latest leader's" : "committed") entry."
     }

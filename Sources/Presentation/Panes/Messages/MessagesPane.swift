@@ -110,7 +110,7 @@ struct MessagesPane: Component, Hashable {
     if case .write(let node, let position)? = selected {
       // A disk writes in order, so the earlier writes complete too.
       if action == .deliver { return [.apply(.persist(node), times: position + 1)] }
-      return [.problem("A disk write cannot be changed. To complete it, press \(context.keys.name(of: .deliver)).")]
+      return [.problem("This is a disk write, not a message. To complete it, press \(context.keys.name(of: .deliver)).")]
     }
     guard let message = message(in: context.cluster) else {
       return [
@@ -119,7 +119,7 @@ struct MessagesPane: Component, Hashable {
     }
     if let event = message.endedIn {
       return action == .deliver
-        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Go back to change that.")]
+        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Step back to change that.")]
     }
     switch action {
     case .deliver:
