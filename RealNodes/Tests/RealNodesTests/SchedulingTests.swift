@@ -16,12 +16,15 @@ import Testing
   @Test("The faster track is used, the other is probed rarely, and a margin prevents flapping") func tracks() {
     var chooser = TrackChooser()
     #expect(propose(6, fast: 30, classic: 40, &chooser) == 3)
-    #expect((305..<320).contains(propose(320, fast: 30, classic: 40, &chooser)))
+    #expect((315..<320).contains(propose(320, fast: 30, classic: 40, &chooser)))
     #expect(chooser.choice.reason == "fast takes 30.0 ms, classic 40.0 ms")
+    // A few slow writes do not change the track.
+    #expect(propose(5, fast: 90, classic: 40, &chooser) == 5 && chooser.choice.isFast)
+    _ = propose(11, fast: 30, classic: 40, &chooser)
     #expect(propose(320, fast: 39, classic: 40, &chooser) > 300)
     #expect(propose(320, fast: 50, classic: 40, &chooser) < 20)
     #expect(propose(320, fast: 39, classic: 40, &chooser) < 20)
-    _ = propose(128, fast: 30, classic: 40, &chooser)
+    _ = propose(1000, fast: 30, classic: 40, &chooser)
     #expect(chooser.choice.isFast)
   }
 

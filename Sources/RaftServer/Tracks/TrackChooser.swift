@@ -4,10 +4,10 @@
     private enum Basis { case warmingUp, measured, queue, largeValue }
 
     /// A track's latency is the median of this many recent samples.
-    private static let sampleCountMax: Int = 5
+    private static let sampleCountMax: Int = 11
     private static let sampleCountMin: Int = 3
     /// One in this many samples is taken on the slower track.
-    private static let probeInterval: Int = 32
+    private static let probeInterval: Int = 128
     /// With more pending proposals than this, use the classic track. Throughput then matters most, and that track needs fewer messages and
     /// syncs.
     private static let waitingCountMax: Int = 8
