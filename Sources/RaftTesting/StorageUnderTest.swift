@@ -19,7 +19,8 @@ public protocol StorageUnderTest {
   /// Simulates a crash and returns the reopened storage. The original instance is not used again.
   static func reopen(_ storage: Store, crash: StorageCrash) throws -> Store
 
-  /// Simulates a process crash during `write` and returns the reopened storage. Truncate the write to `permille` thousandths of its bytes.
+  /// Simulates a process crash during `write` and returns the reopened storage. Only the first `permille` / 1000 of the write
+  /// should reach the disk.
   ///
   /// - Returns: Nil if this simulation is not supported, which is the default.
   static func reopen(_ storage: Store, killedWriting write: StorageWrite, permille: Int) throws -> Store?

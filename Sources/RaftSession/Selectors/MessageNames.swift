@@ -11,8 +11,8 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
   @TaskLocal public static var current: MessageNames = .etcd
 
-  /// Runs `body` with this scheme as ``current``. Each message kind is named as it is inserted into text, rather than by search and
-  /// replace, so user-supplied values are never altered.
+  /// Runs `body` with this scheme as ``current``. Message kinds that `body` formats use this scheme's names, and users' text is left
+  /// unchanged.
   public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
 
   public func name(of kind: MessageKind) -> String {
