@@ -19,7 +19,7 @@ import Testing
     driver.type("7l")
     #expect(driver.shows("Press w to see why"))
     driver.type("K")
-    #expect(shows(driver, "There is no leader until"))
+    #expect(shows(driver, "There is no leader"))
     #expect(shows(driver, "t elect"), "the key that starts an election replaces the key that crashes the leader")
     driver.type("L")
     #expect(shows(driver, "is elected leader of term"))

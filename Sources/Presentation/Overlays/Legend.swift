@@ -28,7 +28,7 @@ package enum Legend {
       title: "Nodes",
       entries: [
         LegendEntry("▸", "The selected node. Your key presses act on it."),
-        LegendEntry("━━━──", sign: "━", "The election timer. On expiry, the node starts an election."),
+        LegendEntry("━━━──", sign: "━", "The election timer. When it expires, the node campaigns."),
         LegendEntry("stale", "Still acts as leader, but a later term has another leader.", Style(.conflict, .bold)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
