@@ -88,7 +88,7 @@ public struct ProposalTracker: Sendable {
   private mutating func compare(_ entry: Entry, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     if let own = appended.removeValue(forKey: entry.index) {
       outcomes += own.map { own in
-        // Recovery gives an entry the new leader's term but preserves its content ID (rule R10).
+        // Compare content IDs if the proposal has one, because recovery changes an entry's term but preserves its content ID (rule R10).
         let isSame = own.content.isNone ? entry.term == own.term : entry.content == own.content
         return (own.number, isSame ? .committed(entry.index) : .lost)
       }

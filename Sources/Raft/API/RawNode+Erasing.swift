@@ -3,14 +3,14 @@
 ///
 /// The resulting copy is only valid for encoding.
 extension RawNode where Store == MemoryStorage {
-  /// Clears the fields that have no effect when the node has no pending `Ready`, timers fire only on demand, and clients are modeled
-  /// outside the node.
+  /// Clears the fields that cannot affect a state-space search. This assumes that the node has no pending `Ready`, that the search fires
+  /// timeouts explicitly, and that clients are modeled outside the node.
   package mutating func eraseIrrelevantState() {
     // With no pending `Ready`, the previous soft and hard states equal the current ones, so they carry no information.
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
-    // The fast frontier is irrelevant once the commit index has reached it.
+    // Raise the fast frontier to at least the commit index, because all lower values behave the same.
     replica.log.fast = replica.log.frontier
     // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
     // leader's entries.
@@ -25,21 +25,22 @@ extension RawNode where Store == MemoryStorage {
     }
   }
 
-  /// Clears the fields that only control which messages are sent, for searches that can deliver any part of the leader's log at any time.
+  /// Clears the fields that only control which messages are sent. They are irrelevant to a state-space search that can deliver any part of
+  /// the leader's log at any time.
   package mutating func eraseFlowControl() {
     // A node that may not cast fast votes (rule R2) sends nothing to its leader, so the leader's identity is irrelevant.
     if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
     replica.withLeadership { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]
-      // Acknowledgements of committed entries no longer matter.
+      // Raise the match index to at least the commit index, because acknowledgements of committed entries have no further effect.
       replica.tracker.progress[at: position] = PeerProgress(
         match: max(progress.match, replica.log.committed), next: 0, inflights: progress.inflights, isLearner: progress.isLearner)
     }
   }
 
-  /// Clears the state of an election that can no longer be won. A candidate in that election is equivalent to a follower, and a vote for
-  /// another node is irrelevant.
+  /// Clears the state of an election that can no longer be won. A candidate in such an election behaves like a follower, and it no longer
+  /// matters which other node this node voted for.
   ///
   /// - Parameter isDurable: Whether the disk always matches the in-memory state.
   package mutating func eraseElection(isDurable: Bool) {

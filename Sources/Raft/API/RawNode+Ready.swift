@@ -37,7 +37,8 @@ extension RawNode {
     replica.haltReason == nil && replica.log.hasNextCommittedEntries(allowUnstable: appliesUnstable)
   }
 
-  /// Whether unstable entries may be delivered for application. This is safe only if the application persists before it applies.
+  /// Whether entries that are not yet durable may be delivered to the application. This is safe only with synchronous writes, where the
+  /// application persists the entries before it applies them.
   @inline(__always)
   private var appliesUnstable: Bool { !isAsync || replica.broken.contains(.unwrittenEntriesApplied) }
 
@@ -69,7 +70,7 @@ extension RawNode {
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
   }
 
-  /// Moves outgoing messages into `ready`. Those that depend on the write go last.
+  /// Moves the outgoing messages into `ready`. Messages that must wait for its storage write are placed last.
   private mutating func takeMessages(into ready: inout Ready) {
     replica.noteMessageCount()
     if replica.config.mergesMessages {
@@ -90,8 +91,9 @@ extension RawNode {
     if !ready.committedEntries.isEmpty { stepsOnAdvance.append(applyResponse(to: ready.committedEntries)) }
   }
 
-  /// Routes the messages that depend on the write: those for peers go into `ready`, and self-addressed ones wait for `advance()`. Usually
-  /// they are all for peers (on a follower) or all self-addressed (on a leader), which needs no copying.
+  /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
+  /// itself are held until `advance()`. Usually a follower has only the first kind and a leader only the second, so the queue can be moved
+  /// without copying.
   private mutating func takeMessagesAfterAppend(into ready: inout Ready) {
     let id = replica.id
     let count = replica.messagesAfterAppend.count
@@ -116,7 +118,7 @@ extension RawNode {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     var steps: [Message] = []
     swap(&steps, &stepsOnAdvance)
-    // Popping from the end moves each message instead of copying it.
+    // Reverse the messages and pop them from the end, which processes them in order without copying them.
     if steps.count > 1 { steps.reverse() }
     while let step = steps.popLast() { try? replica.step(step) }
     swap(&steps, &stepsOnAdvance)

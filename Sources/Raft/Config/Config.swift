@@ -48,9 +48,9 @@ public struct Config: Hashable, Sendable {
   /// not in the snapshot's configuration and rejects it, so the leader retries forever. When false, the application is asked for a newer
   /// snapshot (``Ready/snapshotRequest``). Use it only for comparison with etcd/raft.
   public var sendsOutgrownSnapshots = false
-  /// Whether the leader of a single-voter configuration answers every read immediately, as etcd/raft does. The read is stale if a crash
-  /// rolled back the commit index, or if the leader was removed and the remaining voter is another node. Use it only for comparison with
-  /// etcd/raft. It has no effect with the fast track.
+  /// Whether the leader of a single-voter configuration answers every read immediately, as etcd/raft does. Such a read can be stale if a
+  /// crash rolled back the commit index, or if the leader was removed and the remaining voter is another node. Use this setting only for
+  /// comparison with etcd/raft. It has no effect with the fast track.
   public var answersReadsOfLoneVoterAtOnce = false
   /// Whether the fast track is enabled. The setting must be the same on every node and must not change for the lifetime of the storage
   /// (rule R17).
@@ -88,8 +88,9 @@ public struct Config: Hashable, Sendable {
   /// versions can be mixed, because a node omits payloads only if its leader has announced support. See <doc:TheFastTrack>.
   public var votesByContentID: Bool = false
   /// Whether the appends, acknowledgements, fast proposals and fast votes in one ``Ready`` are merged into one message per peer and kind,
-  /// as far as ``sizePerMessageMax`` allows. A classic commit of entries that are already fast-committed is announced with the next append
-  /// or heartbeat. This works on either track, and peers need no support for it. etcd/raft does not merge.
+  /// up to ``sizePerMessageMax``. The leader also sends no separate message to announce the classic commit of entries that are already
+  /// fast-committed; the next append or heartbeat carries the new commit index. Merging works on either track and needs no support from
+  /// peers. etcd/raft does not merge messages.
   public var mergesMessages: Bool = false
   /// Whether the node replays a recording whose payloads were redacted, so that their digests cannot be computed.
   package var hasRedactedPayloads: Bool = false

@@ -45,8 +45,8 @@ package struct ContentionDetector: Hashable, Sendable {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records an entry appended by the leader. The leader assigns its own content IDs to forwarded proposals, so this node can match entries
-  /// to its proposals only by their order.
+  /// Records an entry appended by the leader. A forwarded proposal gets its content ID from the leader, so this node cannot recognize it by
+  /// ID. Instead, entries with the leader's IDs are matched to the forwarded proposals in order.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {
@@ -60,7 +60,8 @@ package struct ContentionDetector: Hashable, Sendable {
     }
   }
 
-  /// Updates the count of uncontended proposals for each forwarded proposal that has committed at or below `index`.
+  /// Stops tracking the forwarded proposals at or below `index`, which are now committed, and updates the count of consecutive uncontended
+  /// proposals for each one.
   mutating func commit(through index: LogIndex) {
     while placedCount > 0 && forwarded[0].index <= index {
       updateQuietCount(since: forwarded[0].foreignEntryCountBefore)

@@ -147,7 +147,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(inFlight)
     encoder.encode(taken)
     encoder.encode(sequence)
-    // Skip the contention detector in its initial state, which it leaves only if `Config.yieldsUnderContention` is set.
+    // Encode the contention detector only if it has changed from its initial state, which requires `Config.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
   }
 }

@@ -24,11 +24,11 @@ extension Replica {
     halt("content ID \(known.content) is used for two payloads, at index \(known.index) and \(other.index)")
   }
 
-  /// Checks new leader-approved entries against the entries already held at their indexes.
+  /// Halts the node if a new leader-approved entry has the same content ID as the entry already held at its index, but a different payload.
   mutating func requireSamePayloads(_ entries: ArraySlice<Entry>) throws(RaftError) {
     let last: LogIndex = log.lastIndex
     for position in entries.indices {
-      // Most entries extend the log and match their slots, which can be checked without copying either.
+      // Most entries are beyond the end of the log and don't conflict with a slot. Check for that case first, because it needs no copies.
       let index: LogIndex = entries[position].index
       if index > last && !slots.conflicts(at: index, content: entries[position].content, data: entries[position].data) { continue }
       let entry: Entry = entries[position]

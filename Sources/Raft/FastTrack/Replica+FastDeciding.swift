@@ -31,7 +31,7 @@ extension Replica {
       let lacksPayload: Bool = message.entries[position].lacksPayload
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       let countsRepeats = broken.contains(.repeatedVoteCounts)
-      // Skip duplicate votes, unless the duplicate may carry a payload that the leader asked for (rule E2).
+      // Skip a duplicate vote unless it carries a payload, which the leader may have requested because the first vote omitted it (rule E2).
       if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
         continue
@@ -55,8 +55,8 @@ extension Replica {
       voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
     {
     case .counted(let isNewValue):
-      // Compare payloads with the leader's own entry only on the first vote for a value, because the tally compares later votes with that
-      // one. The leader's own vote is a copy of its entry and needs no check.
+      // Check the payload of the first vote for a value against the leader's own entry. Later votes need no check here, because the tally
+      // compares them with the first vote. The leader's own vote needs none either, because it is a copy of that entry.
       if isNewValue && voter != id, let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }
@@ -248,10 +248,10 @@ extension Replica {
   /// Advances the per-index decision timers, and decides all overdue indexes without a quorum (rule L3). The timers pause while a
   /// leadership transfer or the uncommitted size limit prevents deciding.
   ///
-  /// A proposal beyond the fast window also starts a timer. Such a proposal occurs when a previous leader's log was longer, and it cannot
-  /// move to another index (rule L1). If no other node proposes, only the leader can close the gap. Each retransmission therefore makes the
-  /// leader decide its whole window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any
-  /// time (rule R4).
+  /// A proposal beyond the fast window also starts a timer. This happens if the proposer chose its index under a previous leader with a
+  /// longer log. The proposal cannot move to another index (rule L1), so unless other nodes propose, only the leader can extend the log far
+  /// enough to reach it. Each time the proposal is retransmitted, the leader therefore decides every index in its window, filling unused
+  /// indexes with empty entries. This is safe because a leader may choose any value at any time (rule R4).
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }
     let last = log.lastIndex

@@ -41,8 +41,8 @@ extension Replica {
     return nil
   }
 
-  /// Whether this node's log is probably behind the leader's. That is the case if the node was removed, a rejection reported later entries,
-  /// or the node has missed two heartbeats.
+  /// Whether this node's log is probably behind the leader's, because the node was removed from the cluster, a rejection reported entries
+  /// beyond the end of its log, or it has missed two heartbeats.
   private mutating func mayBeLagging() -> Bool {
     tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
   }
@@ -56,14 +56,14 @@ extension Replica {
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, base + config.fastWindow)) + 1
   }
 
-  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextTargetIndex(after:)``.
+  /// Chooses a new index inside the fast window for a proposal that lost its previous index.
   ///
-  /// The preferred index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond
-  /// the window (rule L5). The first fallback ignores the hints. The second picks the last index in the window that none of this node's
-  /// proposals targets, preferring an empty slot. That makes the leader decide all lower indexes, so the log and the window advance even if
-  /// the proposal loses again.
+  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because rejection hints are
+  /// untrusted and demoted slots can lie beyond the window (rule L5). The second choice is the next free index when the hints are ignored.
+  /// The last resort is the highest index in the window that this node is not already proposing for, preferably one with an empty slot.
+  /// Proposing there makes the leader decide all lower indexes, so the log and the window advance even if the proposal loses again.
   ///
-  /// - Returns: Nil if this node's own proposals fill the window. They will make progress on their own.
+  /// - Returns: Nil if this node's proposals already target every index in the window. Those proposals will advance the window.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
     let first = base + 1
     let last = base + config.fastWindow
@@ -104,7 +104,8 @@ extension Replica {
   /// Retransmits proposals that may have been lost, and retries those whose backoff has expired (rule L1).
   mutating func tickProposals() {
     guard !proposer.inFlight.isEmpty, !broken.contains(.proposalsSentOnce) else { return }
-    // On the leader, sending one proposal can commit others and remove them from the list.
+    // Look up each proposal by its content ID, because on the leader, sending one proposal can commit others and remove them from
+    // `inFlight`.
     for due in proposer.tick(retransmitTicks: config.fastRetransmitTicks) {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
       let entry = proposer.inFlight[position].entry
@@ -113,7 +114,8 @@ extension Replica {
       } else if retriesWithLeaderOnly && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
         sendToLeaderOnly(entry)
       } else {
-        // With rule E3, even a retried proposal is retransmitted to every node, since any of them may know the outcome.
+        // With `avoidsStalls`, even a proposal that has moved to a new index is retransmitted to every node, because any node may be able
+        // to report its outcome (rule E3).
         record(.fastProposalRepeated(index: entry.index, content: entry.content))
         broadcastProposal([entry])
       }
@@ -124,7 +126,8 @@ extension Replica {
   ///
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
-    // Rule R2 (the last entry must be from the current term) restricts only voting. The leader accepts a proposal from any node.
+    // A retry normally requires the last log entry to be from the current term. With `avoidsStalls`, a retry sent only to the leader is
+    // exempt, because rule R2 restricts only voting and the leader accepts a proposal from any node.
     let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && retriesWithLeaderOnly
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
@@ -153,7 +156,8 @@ extension Replica {
     send(message)
   }
 
-  /// Immediately retries proposals that just lost their index. No backoff is needed, because the leader arbitrates between contenders.
+  /// Immediately retries the proposals that just lost their index, if retries are sent only to the leader. Such retries need no backoff,
+  /// because the leader orders competing proposals.
   private mutating func retryLostProposals(committed: LogIndex = 0) {
     guard retriesWithLeaderOnly else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
@@ -194,7 +198,8 @@ extension Replica {
       if message.index <= committed {
         settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
-        // The proposal is about to lose its index. Retransmit soon, because that is the only way a lagging node learns the outcome.
+        // Another value occupies the proposal's index but is not known to be committed yet. Retransmit on the next tick, because a lagging
+        // node learns the outcome only from the rejection of a retransmission.
         proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
     }

@@ -81,16 +81,16 @@ extension Replica {
     let existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     let free = max(log.lastIndex, slots.lastIndex) + 1
     var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
-    // Rule E3: the proposer takes a committed index with no entry to mean that the entry was compacted. Don't report a commit if the entry
-    // is only missing because it could not be read.
+    // Rule E3: if a rejection reports the index as committed but carries no entry, the proposer assumes that the entry was compacted. So
+    // don't report a commit if the entry is missing only because the storage read failed.
     if config.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.frontier, log.lastIndex)
     }
     send(rejection)
   }
 
-  /// Sends the leader votes for the slots from `first` through `last`, and repeats the votes for the lowest earlier slots in case they were
-  /// lost (rule L4). The message is held until all of these slots are durable (rule R11).
+  /// Sends the leader votes for the slots from `first` through `last`. The message also repeats the votes for the first few slots below
+  /// that range, in case those votes were lost (rule L4). It is not sent until all of these slots are durable (rule R11).
   ///
   /// The leader decides indexes in order, so the lowest slots block all others. Once they are decided, the next slots become the lowest and
   /// their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how quickly.

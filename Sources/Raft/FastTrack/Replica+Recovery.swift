@@ -101,7 +101,7 @@ extension Replica {
       return appendStamped([old], tracedAs: .recover)
     }
     var entry = entry
-    // The `recoveryFillsWithoutMajority` mutant produces filler entries that have no content ID.
+    // A recovered entry normally has a content ID. The exception is an empty entry added by the `recoveryFillsWithoutMajority` mutant.
     let isUnnamed = entry.content.isNone || broken.contains(.recoveredRenamed)
     if isUnnamed && !entry.kind.isConfChange { entry.content = proposer.nextContent() }
     appendUnlimited(entry, cause: nil, &leadership)

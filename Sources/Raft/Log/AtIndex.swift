@@ -16,7 +16,7 @@ extension FrontTrimmedArray where Element: AtIndex {
     guard end > 0, self[end - 1].index >= index else { return end }
     let first = self[0].index
     if index <= first { return 0 }
-    // Try the position that `index` would have if there were no gaps. Gaps can only lower the position.
+    // First try the position that `index` would have if the indexes had no gaps. If there are gaps, the real position is lower.
     let position = Int(clamping: index - first)
     if position < end && self[position].index == index { return position }
     return search(for: index, before: Swift.min(position, end))

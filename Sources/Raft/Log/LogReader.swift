@@ -19,7 +19,7 @@ struct LogReader {
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
     buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
-    // If reading ahead failed, this entry may still be readable on its own.
+    // If reading several entries at once failed, try to read only the requested entry.
     return buffer.first ?? (count > 1 ? log.entry(at: index) : nil)
   }
 }

@@ -65,7 +65,7 @@ package struct PagedArray<Element> {
 
   /// Copies a range of elements into an array. Complexity: linear in the length of the range.
   package func elements(in range: Range<Int>) -> [Element] {
-    // Fast path: single-entry reads are the norm when proposals aren't batched.
+    // Handle a single entry directly, because that is the common case when proposals are not batched.
     if range.count == 1 { return [self[range.lowerBound]] }
     var result: [Element] = []
     result.reserveCapacity(range.count)

@@ -130,7 +130,7 @@ extension RaftLog {
     let size = stored.reduce(0) { $0 + $1.sizeInBytes }
     if size >= sizeMax { return stored }
     let rest = Array(unstable.slice(from: unstable.offset, to: end)).prefix(sizeInBytesMax: sizeMax - size)
-    // `prefix` returns one entry even if it exceeds the limit. Omit it, since the result is already non-empty.
+    // `prefix` always returns at least one entry, even if that entry exceeds the limit. Drop such an entry, because `stored` is not empty.
     if rest.count == 1 && size + rest[0].sizeInBytes > sizeMax { return stored }
     return stored + rest
   }
@@ -148,7 +148,7 @@ extension RaftLog {
   ///
   /// - Throws: ``StorageError/failed(_:)``.
   func conflict(with entries: [Entry]) throws(StorageError) -> LogIndex? {
-    // Fast path: the entries usually extend the log.
+    // The entries usually start after the end of the log, so there is nothing to compare.
     if !entries.isEmpty && entries[0].index > lastIndex { return entries[0].index }
     for position in entries.indices {
       if try !matches(entries[position].position) { return entries[position].index }
@@ -196,8 +196,8 @@ extension RaftLog {
   @inline(__always)
   package var hasNextOrInProgressSnapshot: Bool { unstable.snapshot != nil }
 
-  /// The highest index that may be delivered to the application. It must be committed on either track and present in the log. It must also
-  /// be durable, unless the application persists before it applies.
+  /// The highest index that may be delivered to the application. The entry must be committed on either track and present in the log. It
+  /// must also be durable unless `allowUnstable` is set, which means that the application persists entries before applying them.
   @inline(__always)
   private func appliableIndexMax(allowUnstable: Bool) -> LogIndex {
     let last = min(frontier, lastIndex)

@@ -75,7 +75,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return entries
   }
 
-  /// Whether the slot at `index` holds `content` with a payload other than `data`.
+  /// Whether the slot at `index` holds an entry that has the given content ID but a different payload.
   @inline(__always)
   func conflicts(at index: LogIndex, content: ContentID, data: [UInt8]) -> Bool {
     guard let position: Int = held.position(at: index) else { return false }
@@ -100,7 +100,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     held.removeFirst(end)
   }
 
-  /// Clears the slot at `index`. Only mutants clear a slot that is not covered.
+  /// Clears the slot at `index`. A correct node does this only once its log or a snapshot covers the index.
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)

@@ -19,12 +19,13 @@ public struct SnapshotDrafts: Hashable, Sendable {
   /// Whether no state is waiting to be published.
   public var isEmpty: Bool { states.isEmpty }
 
-  /// Holds the application's state as of `index`. `members` is the configuration at that index, which is the latest result of
-  /// ``RawNode/applyConfChange(_:)``.
+  /// Holds a copy of the application's state at `index` until it can be published. `members` must be the configuration at that index, as
+  /// returned by the latest call to ``RawNode/applyConfChange(_:)``.
   public mutating func keep(_ data: [UInt8], at index: LogIndex, members: ConfState) {
     if let last = states.last, last.index >= index { return }
     if states.count > 1 { states.removeLast() }
-    // The term is left at 0 and looked up in `publish(in:)`, because until then a new leader may change it (rule R15).
+    // Leave the term at 0 for `publish(in:)` to fill in. Until the entry is classically committed, a new leader may change its term
+    // (rule R15).
     states.append(Snapshot(data: data, confState: members, index: index, term: 0))
   }
 

@@ -64,7 +64,8 @@ extension AnyStorage: StateEncodable {
 }
 
 extension AnyStorage {
-  /// The storage of a simulated node. Use this from other modules, where reading `RawNode.storage` would copy the whole node.
+  /// The underlying ``MemoryStorage`` of a simulated node. Other modules should use this property, because reading `RawNode.storage` from
+  /// there would copy the whole node.
   ///
   /// - Precondition: The storage is a ``MemoryStorage``.
   package var memory: MemoryStorage { unsafeDowncast(self, to: StorageBox<MemoryStorage>.self).stored }

@@ -12,7 +12,8 @@ extension Changer {
       for change in incoming { changer.tracker = try changer.simple(changes: [change]) }
       return changer.tracker
     }
-    // Build the outgoing half first, then enter a joint configuration that replaces it with the incoming half.
+    // First add the outgoing voters one at a time. Then enter a joint configuration with a change that removes them and adds the incoming
+    // members.
     for id in state.votersOutgoing { changer.tracker = try changer.simple(changes: [ConfChangeSingle(kind: .addNode, node: id)]) }
     let leaving = state.votersOutgoing.map { ConfChangeSingle(kind: .removeNode, node: $0) }
     return try changer.enterJoint(autoLeave: state.autoLeave, changes: leaving + incoming)

@@ -27,8 +27,8 @@ final class MessageAttachments: Hashable, Sendable {
     self.hintPartCount = hintPartCount
   }
 
-  /// Returns a copy with the given fields replaced, or nil if all fields are empty, so that a message with cleared attachments equals one
-  /// that never had any.
+  /// Returns a copy with the given fields replaced. Returns nil if every field of the copy is empty, so that a message whose attachments
+  /// were cleared equals a message that never had any.
   func with(
     snapshot: Snapshot?? = nil, context: [UInt8]? = nil, responses: [Message]? = nil, vote: NodeID? = nil, incarnation: UInt64? = nil,
     slotWrites: [SlotWrite]? = nil, slotSequence: UInt64? = nil, hintPart: UInt32? = nil, hintPartCount: UInt32? = nil

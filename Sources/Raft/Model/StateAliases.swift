@@ -1,9 +1,9 @@
 /// Maps identifiers to aliases for symmetry reduction, so that states that differ only in their identifiers encode identically.
 @usableFromInline
 package protocol StateAliases: AnyObject, Sendable {
-  /// Returns the alias of a node. Several nodes may share one.
+  /// Returns the alias of a node. Several nodes may have the same alias.
   func alias(of node: NodeID) -> UInt64
-  /// Returns the alias of an incarnation of the node being encoded.
+  /// Returns the alias for one of the encoded node's incarnation numbers.
   func alias(ofIncarnation incarnation: UInt64) -> UInt64
   func alias(of content: ContentID) -> UInt64
   /// Returns the alias of an entry's content ID and payload.

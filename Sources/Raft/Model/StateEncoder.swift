@@ -56,13 +56,14 @@ extension StateEncoder {
   /// Encodes an incarnation number, or its alias.
   package mutating func encode(incarnation: UInt64) { encode(aliases?.alias(ofIncarnation: incarnation) ?? incarnation) }
 
-  /// Encodes a list that is sorted by node ID. With aliases the order is ignored, because it depends on the real IDs.
+  /// Encodes a list that is sorted by node ID. If aliases are in use, the list is encoded as unordered, because its order would depend on
+  /// the real IDs.
   package mutating func encode(byName states: [some StateEncodable]) {
     if aliases == nil { encode(states) } else { encode(unordered: states) }
   }
 
-  /// Returns the per-peer records of a leader or candidate that should be encoded: all of them or, with aliases, only those of
-  /// `StateAliases.peer`.
+  /// Selects which of a leader's or candidate's per-peer records to encode. If aliases are in use, only the records for `StateAliases.peer`
+  /// are selected. Otherwise all records are.
   package func known<Item>(_ items: [Item], of node: (Item) -> NodeID) -> [Item] {
     guard let peer = aliases?.peer else { return items }
     return items.filter { node($0) == peer }

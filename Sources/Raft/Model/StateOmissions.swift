@@ -1,4 +1,4 @@
-/// Parts of the state that a state-space search leaves out of fingerprints, because they don't affect which states can follow.
+/// Parts of the state that a state-space search leaves out of fingerprints, because they don't affect which states are reachable.
 @usableFromInline
 package struct StateOmissions: OptionSet, Sendable {
   @usableFromInline package let rawValue: UInt8

@@ -41,7 +41,7 @@ public struct QuorumCount: Hashable, Sendable {
   /// The incoming half, followed by the outgoing half if there is one.
   public var halves: [Half] { outgoing.map { [incoming, $0] } ?? [incoming] }
 
-  /// Whether every half has a quorum.
+  /// Whether the incoming voters have reached a quorum and, in a joint configuration, the outgoing voters have too.
   public var isReached: Bool { halves.allSatisfy(\.isReached) }
 
   /// Whether a quorum has become impossible in either half.

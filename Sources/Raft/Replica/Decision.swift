@@ -141,8 +141,8 @@ public enum ClassicReason: Hashable, Sendable {
 
 /// Why a fast proposal was not stored in a slot.
 public enum SlotRefusal: Hashable, Sendable {
-  /// The leader-approved log, which ends at the given index, already has an entry at the proposal's index. `by` is that entry's content ID,
-  /// unless the entry was compacted.
+  /// The leader-approved log already has an entry at the proposal's index. The first value is the log's last index. `by` is the content ID
+  /// of the existing entry, unless that entry was compacted.
   case covered(LogIndex, by: ContentID)
   /// The node's last leader-approved entry is not from the current term (rule R2).
   case gateClosed(lastLeaderTerm: Term, term: Term)

@@ -12,7 +12,7 @@ package struct MonotonicState: Hashable, Sendable {
 }
 
 extension Replica {
-  /// The current values of the state that must never regress, saved for comparison after the node's next step.
+  /// A copy of the values that must never regress, to be compared with their values after the node's next step.
   var monotonicState: MonotonicState {
     var now = MonotonicState()
     now.term = term

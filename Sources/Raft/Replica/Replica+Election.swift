@@ -145,8 +145,9 @@ extension Replica {
       if role == .preCandidate {
         campaign(.election)
       } else if !fastPath || votes.vote(of: id) == true || broken.contains(.ledBeforeOwnVoteDurable) {
-        // Rule R10: recovery includes the candidate's own entries, so it must wait for its own vote, which may arrive last with
-        // asynchronous writes. Until that vote arrives, neither the candidate's term nor the incarnation in its content IDs is durable.
+        // With the fast track, a candidate must wait for its own vote, because recovery includes its own entries (rule R10). With
+        // asynchronous writes that vote may arrive last. Until it does, the candidate's term and the incarnation in its content IDs are not
+        // durable.
         becomeLeader()
         withLeadership { $0.broadcastAppend(&$1) }
       }
@@ -187,7 +188,7 @@ extension Replica {
       note(.info, "\(name) received \(message.kind) from \(voter) at term \(term)")
     }
     var tally = tracker.tally(votes)
-    // The tracker always uses correct quorum sizes, so recount for mutants.
+    // The tracker always uses the correct quorum size, but a mutant may lower it, so count the votes again with this node's quorum size.
     if !broken.isSound && count(votes.vote(of:)).isReached { tally.result = .won }
     if broken.contains(.electionByUnion) { tally.result = MajorityConfig(tracker.config.voters.voters).voteResult(of: votes.vote(of:)) }
     if broken.contains(.electionByIncomingHalf) { tally.result = tracker.config.voters.incoming.voteResult(of: votes.vote(of:)) }

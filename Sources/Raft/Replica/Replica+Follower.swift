@@ -67,7 +67,8 @@ extension Replica {
     leader = noNode
   }
 
-  /// Rejects a new commit index beyond the end of the log, which no correct leader sends. An already known commit index is harmless.
+  /// Throws if the message would advance the commit index beyond the end of the log, which no correct leader does. A commit index that this
+  /// node has already reached is always accepted.
   private mutating func validateFrontiers(_ message: Message) throws(RaftError) {
     if message.commit > log.committed && message.commit > log.lastIndex && !broken.contains(.commitBeyondLogTaken) {
       throw .malformedMessage("\(message.kind) commits \(message.commit), beyond the last index \(log.lastIndex)")
@@ -84,8 +85,8 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Clamps the leader's fast frontier to `lastMatching`, because it is valid on a follower only as far as their logs are known to match
-  /// (rule R15). Both the sender and the receiver apply this limit.
+  /// Clamps the leader's fast frontier to `lastMatching`, the last index at which the follower's log is known to match the leader's
+  /// (rule R15). The leader applies this limit when sending, and the follower applies it again when receiving.
   @inline(__always)
   func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
     broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
@@ -107,7 +108,7 @@ extension Replica {
       let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
       raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
-    // Ignore an increase in the fast frontier if the commit index is already past it.
+    // Stop here if nothing new was committed. Raising the fast frontier to an index at or below the commit index commits nothing.
     guard (log.committed, log.frontier) != before else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
@@ -195,7 +196,8 @@ extension Replica {
     if broken.contains(.slotsAboveConflictDropped) && isConflict { slots.removeAll() }
   }
 
-  /// Records the entries lost to truncation, excluding those demoted to slots and those that only received a new leader's term.
+  /// Records a decision that lists the entries discarded by a log truncation. An entry is not listed if it is moved to a slot, or if the
+  /// leader replaces it with the same value in a newer term.
   private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in

@@ -1,6 +1,6 @@
 extension Replica {
-  /// Checks the invariants of each component and their consistency with each other. Like other per-message methods, it is `mutating` to
-  /// avoid a copy.
+  /// Checks the invariants of each component, and that the components are consistent with each other. This method runs for every message,
+  /// so it is declared `mutating` to keep the compiler from copying the replica.
   package mutating func checkInvariants() throws(BrokenInvariant) {
     try log.checkInvariants()
     try slots.checkInvariants()

@@ -15,7 +15,8 @@ extension Replica {
   private mutating func isReadable(_ fast: FastLeadership) -> Bool {
     if broken.contains(.readsBeforeFirstCommit) { return true }
     if fastPath && !broken.contains(.readsBeforeNoop) { return fast.isNoopCommitted(log.committed) }
-    // Even a single voter must wait, because after a crash its stored commit index may be behind what it has already served.
+    // Even the leader of a single-voter cluster must first commit an entry in its term, because a crash may have rolled its commit index
+    // back below an index that it already used for a read.
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }
 
@@ -36,8 +37,8 @@ extension Replica {
     broadcastHeartbeat(leadership.readOnly.context)
   }
 
-  /// Serves the reads that were waiting for the term's first commit, including those from an earlier term. Their read index is taken now,
-  /// so it is at least as recent as every request.
+  /// Serves the reads that were postponed until the leader's first commit in its term, including reads received in an earlier term. The
+  /// read index is chosen now, after the requests arrived, so it cannot be stale.
   mutating func releasePostponedReads(_ leadership: inout Leadership) {
     if postponedReads.isEmpty || !isReadable(leadership.fast) { return }
     let reads = postponedReads

@@ -100,8 +100,8 @@ extension Replica {
     }
   }
 
-  /// Whether announcing the new commit index can wait for the next append or heartbeat. It can if the fast frontier already lets followers
-  /// apply those entries.
+  /// Whether the leader can wait for the next append or heartbeat to announce its commit index. With message merging, it waits if the
+  /// committed entries are already fast-committed, because followers can apply them without the announcement.
   @inline(__always)
   private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
 
@@ -114,7 +114,8 @@ extension Replica {
     switch tracker.progress[at: position].state {
     case .probe: tracker.progress[at: position].becomeReplicate()
     case .snapshot where tracker.progress[at: position].match + 1 >= log.firstIndex:
-      // The follower can now catch up from the log, regardless of where its snapshot came from.
+      // The follower can now catch up from the log, so resume replication even if the snapshot it installed is not the one this leader
+      // sent.
       note(
         .debug,
         "\(name) recovered from needing snapshot, resumed sending replication messages to \(message.from.hexadecimalName) "
@@ -148,7 +149,7 @@ extension Replica {
   mutating func maybeCommit(_ leadership: inout Leadership) -> Bool {
     defer { trace(.commit, in: .etcd) }
     let from = log.committed
-    // Fast path: most acknowledgements don't advance the commit index.
+    // Return early in the common case, where an acknowledgement doesn't advance the commit index.
     guard tracker.mayCommit(beyond: from) || !broken.isEmpty else { return false }
     let index = broken.isSound ? tracker.committedIndex : brokenCommittedIndex()
     guard index > from, index <= log.lastIndex else { return false }

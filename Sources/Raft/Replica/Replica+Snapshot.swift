@@ -90,7 +90,7 @@ extension Replica {
       note(
         .debug, "\(name) snapshot succeeded, resumed sending replication messages to \(from) [\(tracker.progress[at: position])]")
     }
-    // Either way, pause until the follower's append response or the next heartbeat.
+    // Whether or not the snapshot was delivered, pause appends until the follower responds to an append or a heartbeat.
     tracker.progress[at: position].messageAppendFlowPaused = true
   }
 

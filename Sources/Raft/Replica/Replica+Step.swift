@@ -55,7 +55,7 @@ extension Replica {
     switch message.kind {
     case .preVote where !broken.contains(.preVoteRaisesTerm): return
     case .preVoteResponse where !message.reject:
-      // A granted pre-vote carries the requested future term, which no node has entered yet.
+      // Don't adopt the term of a granted pre-vote. It is the term that this node proposed, and no node has entered it yet.
       return
     default: break
     }
@@ -72,8 +72,8 @@ extension Replica {
   private mutating func handleLowerTerm(_ message: Message) {
     switch message.kind {
     case .heartbeat where config.checkQuorum || config.preVote, .append where config.checkQuorum || config.preVote:
-      // The sender is the leader of an older term. This node cannot depose it by campaigning, because the lease or pre-vote would block
-      // that, so reply with the higher term to make it step down.
+      // The sender is a stale leader from an older term. Reply with the current term to make it step down. This node's vote requests would
+      // not have that effect, because the leader's lease or pre-vote keeps them from raising any node's term.
       record(
         .messageIgnored(
           kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term), and it answers with its own"))
@@ -91,7 +91,8 @@ extension Replica {
       send(Message(kind: .preVoteResponse, to: message.from, term: term, reject: true))
     case .storageAppendResponse:
       if message.index != 0 {
-        // The entries may have been overwritten in a later term. Wait for the acknowledgement of that write instead.
+        // Ignore an acknowledgement from an earlier term, because its entries may have been overwritten since. The write that replaced them
+        // will be acknowledged separately.
         note(
           .info,
           "\(name) [term: \(term)] ignored entry appends from a \(message.kind) message with lower term [term: \(message.term)]")
@@ -156,8 +157,8 @@ extension Replica {
     // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The leader tries again when the
     // next entry is applied.
     if fastPath && !leadership.fast.isNoopCommitted(log.committed) { return }
-    // An empty payload decodes to the empty change and is never rejected by a size limit. If a leadership transfer causes it to be
-    // rejected, the leader tries again when the next entry is applied.
+    // Propose an entry with an empty payload, which decodes to the change that leaves the joint configuration and never exceeds a size
+    // limit. If a leadership transfer blocks the proposal, the leader tries again when the next entry is applied.
     do throws(RaftError) {
       try handleProposal([Entry(kind: .confChangeV2)], &leadership)
       note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")

@@ -16,7 +16,8 @@ extension Replica {
     switch message.kind {
     case .append: try Self.validateAppend(message, fastPath: demandsFastPathOfPeers, anyTerms: takesTermless)
     case .appendResponse:
-      // Without the fast track, follow etcd/raft: an acknowledgement beyond the end of the log counts as a match and triggers a snapshot.
+      // Only the fast track rejects an acknowledgement beyond the end of the leader's log. Otherwise the leader accepts it and sends the
+      // follower a snapshot, as etcd/raft does.
       if fastPath && role == .leader && message.term == term && !message.reject {
         try Self.validateAcknowledgement(message, last: log.lastIndex)
       }
@@ -25,8 +26,8 @@ extension Replica {
     case .fastVote: if fastPath { try Self.validateFastVote(message, broken) }
     case .propose, .readIndex: try Self.require(!message.entries.isEmpty, message, "carries no entry")
     case .snapshot:
-      // A bootstrap snapshot has term 1 but is sent in term 0. A message without a snapshot passes validation and is ignored later, as in
-      // etcd/raft.
+      // The snapshot's term must not exceed the message's, except that a bootstrap snapshot has term 1 and is sent in term 0. A message
+      // with no snapshot passes validation and is ignored later, as in etcd/raft.
       try Self.require(
         message.snapshot.map { $0.index < numberMax && $0.term.value < numberMax && ($0.term <= max(message.term, 1) || takesTermless) }
           ?? true,
@@ -125,7 +126,8 @@ extension MessageKind {
     }
   }
 
-  /// Whether this kind of message is used to bootstrap a node from a snapshot before the first election, when it has no term yet.
+  /// Whether this kind of message is used to bootstrap a node from a snapshot. That happens before the first election, so the message
+  /// carries no term.
   fileprivate var isUsedInBootstrap: Bool { self == .snapshot || self == .appendResponse }
 
   /// Whether a message of this kind must be ignored if its sender has the fast track off, because it could harm a node that has it on (rule

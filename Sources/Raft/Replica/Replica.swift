@@ -43,8 +43,8 @@ package struct Replica: Sendable {
   /// The number of messages in the previous `Ready`, used to reserve capacity for the next.
   private var messageCountLast = 0
   private var messageAfterAppendCountLast = 0
-  /// Read requests that the node received as leader and that wait for an entry of its term to commit (etcd/raft's
-  /// `pendingReadIndexMessages`). They survive role changes: if the node is re-elected, it answers them after its first commit.
+  /// Read requests that this node received as leader before it had committed an entry in its term (etcd/raft's `pendingReadIndexMessages`).
+  /// The requests are kept when the node steps down. If it is re-elected, it answers them after its first commit.
   package internal(set) var postponedReads: [Message] = []
   var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
@@ -127,7 +127,8 @@ package struct Replica: Sendable {
     }
   }
 
-  /// Returns the last stored normal entry. Whether it has a content ID shows whether the fast track was enabled when it was written.
+  /// Returns the last stored entry that is not a configuration change. The entry has a content ID only if it was written with the fast
+  /// track enabled, so it reveals the previous setting.
   private func newestPlainEntry() throws(RaftError) -> Entry? {
     var index = log.lastIndex
     while index >= log.firstIndex {
@@ -151,9 +152,9 @@ package struct Replica: Sendable {
 
   /// Initializes the applied index from `Config.applied`.
   ///
-  /// Applied entries are committed, but a crash may have rolled back the stored commit index, which can be written after the application's
-  /// state and is not synced. Without the fast track, the commit index is therefore raised to the applied index. With it, applied entries
-  /// may be only fast-committed, so the commit index is left unchanged (rule R15).
+  /// After a crash, the stored commit index can be lower than the applied index, because it is not synced and may be written after the
+  /// application's state. Without the fast track, every applied entry is classically committed, so the commit index is raised to the
+  /// applied index. With the fast track, an applied entry may be only fast-committed, so the commit index is left unchanged (rule R15).
   private mutating func loadApplied() throws(RaftError) {
     if !fastPath && config.applied > log.committed {
       if config.applied > log.lastIndex {
@@ -276,8 +277,8 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Whether the recipient may respond with fast votes or rejections, and therefore needs to know whether it may omit their payloads (rule
-  /// E2).
+  /// Whether messages of this kind carry `acceptsVotesByID`. These are the messages that can trigger a fast vote or a rejection, so their
+  /// recipient needs to know whether its response may omit payloads (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.

@@ -3,8 +3,8 @@ extension PeerProgress {
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try inflights.checkInvariants()
-    // The snapshot state is exempt, because a follower that acknowledges entries beyond the leader's log is sent a snapshot. With the fast
-    // track, such an acknowledgement is rejected instead.
+    // `match < next` need not hold in the snapshot state: without the fast track, a follower that acknowledges entries beyond the leader's
+    // log is sent a snapshot. With the fast track, the leader rejects such an acknowledgement.
     try invariant(match < next || state == .snapshot, "the follower matches up to index \(match), but \(next) is sent next")
     switch state {
     case .replicate:
@@ -15,6 +15,6 @@ extension PeerProgress {
     }
     try invariant(
       state == .snapshot || pendingSnapshot == 0, "a snapshot of index \(pendingSnapshot) is on its way to a follower in \(state)")
-    // `next` is not compared with the pending snapshot, because a rejection can move it lower, as in etcd/raft (`MaybeDecrTo`).
+    // There is no check of `next` against `pendingSnapshot`, because a rejection can lower `next`, as in etcd/raft's `MaybeDecrTo`.
   }
 }

@@ -6,7 +6,8 @@ public struct PeerProgress: Hashable, Sendable {
   public package(set) var match: LogIndex
   /// The index of the next entry to send. Entries between ``match`` and this index are in flight.
   public package(set) var next: LogIndex
-  /// The highest commit index sent to the peer. It is lowered if the message that carried it could not have taken effect.
+  /// The highest commit index sent to the peer. It is lowered when appends are lost or rejected, because the peer cannot commit entries
+  /// that it has not received.
   public private(set) var sentCommit: LogIndex = 0
   /// The highest fast frontier sent to the peer (rule R15), maintained in the same way as ``sentCommit``.
   public private(set) var sentFastCommit: LogIndex = 0
@@ -44,7 +45,7 @@ extension PeerProgress {
     inflights.reset()
   }
 
-  /// Lowers the commit index and fast frontier recorded as sent to `next - 1`. Later appends were lost or rejected, so the peer cannot have
+  /// Caps `sentCommit` and `sentFastCommit` at `next - 1`. The appends from `next` onward were lost or rejected, so the peer cannot have
   /// learned of a commit beyond that index.
   private mutating func lowerSentFrontiers() {
     sentCommit = min(sentCommit, next - 1)

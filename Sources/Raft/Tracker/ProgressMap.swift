@@ -58,7 +58,8 @@ public struct ProgressMap: Hashable, Sendable {
     return best
   }
 
-  /// Returns the number of non-learners whose match index exceeds `index`. Outside a joint configuration, these are exactly the voters.
+  /// Returns the number of members, excluding learners, whose match index exceeds `index`. Unless the configuration is joint, the members
+  /// that are not learners are exactly the voters.
   func countMatching(beyond index: LogIndex) -> Int {
     var count = 0
     for position in values.indices where values[position].match > index && !values[position].isLearner { count += 1 }

@@ -14,7 +14,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case voterGateAlwaysOpen
   /// R7: entries truncated by a conflict are dropped instead of demoted.
   case cutEntriesDropped
-  /// R9: stale leader-approved entries are not reported.
+  /// R9: a voter reports only its slots, and omits the leader-approved entries that it holds above the candidate's log.
   case staleEntriesUnreported
   /// R8: self-approved slots count as log entries when a voter compares logs.
   case slotsCountAsLog
@@ -32,9 +32,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastCommitOutOfOrder
   /// R10: recovered entries keep their old term.
   case recoveredKeepOldTerm
-  /// R10, harmless: recovery stops at the first index where no value has a majority of the reports.
+  /// R10 (a harmless mutant): recovery stops at the first index where no value has a majority of the reports.
   case recoveryStopsWithoutMajority
-  /// R10, harmless: where no value has a majority of the reports, recovery appends an empty entry and continues.
+  /// R10 (a harmless mutant): if no value at an index has a majority of the reports, recovery appends an empty entry and continues.
   case recoveryFillsWithoutMajority
   /// R10: recovery requires a majority of all voters instead of a majority of those that granted their vote.
   case recoveryByMajorityOfAllVoters
@@ -54,7 +54,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case confChangesInSlots
   /// R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
-  /// R15: a follower uses the fast frontier instead of the commit index to detect appends that are already committed.
+  /// R15: a follower skips an append that starts below its fast frontier. It should skip only appends that start below its commit index.
   case appendShortcutReadsFast
   /// R15: a follower uses the applied index instead of the commit index to detect obsolete snapshots.
   case snapshotShortcutReadsApplied
@@ -147,9 +147,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case commitClampedByOwnLog
   /// etcd/raft: a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
-  /// etcd/raft: even a stale rejection sends the leader back to probing.
+  /// etcd/raft: the leader switches a follower to the probe state even if the follower's rejection is stale.
   case staleRefusalsHeeded
-  /// R11, thesis 10.2.1: storage acknowledgements from an earlier term are matched by index alone.
+  /// R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their terms.
   case olderWritesCountByIndex
   /// R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten

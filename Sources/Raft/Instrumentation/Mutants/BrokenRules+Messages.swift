@@ -1,5 +1,5 @@
-/// Queries about which messages a node with disabled rules accepts and sends. State-space searches use the same queries, so they prune only
-/// messages that no node would act on.
+/// Describes how the disabled rules change which messages a node accepts and sends. State-space searches consult the same properties as the
+/// node, so they never prune a message that a node would act on.
 extension BrokenRules {
   /// Whether a proposal overwrites an occupied slot.
   @inline(__always)

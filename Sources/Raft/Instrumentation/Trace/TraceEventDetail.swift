@@ -14,7 +14,7 @@ public enum TraceEventDetail: Hashable, Sendable {
   case index(LogIndex)
   /// The voters that elected the leader.
   case grants([NodeID])
-  /// The committed entries in a ``Ready``, and whether a ``RawNode/traceWrite()`` call will follow for it.
+  /// The committed entries in a ``Ready``. `isWritten` is true if the application must call ``RawNode/traceWrite()`` for that `Ready`.
   case work(committed: [Entry], isWritten: Bool)
   /// The contents of storage after a write.
   case disk(HardState, TraceHoldings)

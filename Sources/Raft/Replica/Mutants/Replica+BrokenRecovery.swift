@@ -1,6 +1,6 @@
 /// Mutants that violate the recovery rules (R9, R10).
 extension Replica {
-  /// Returns the entries to report to a candidate, without those that an enabled mutant omits.
+  /// Returns the entries to report to a candidate. The `hintsCutAtCommit` and `hintsCutAtGap` mutants leave some of them out.
   func brokenHints(_ held: [Entry], above index: LogIndex) -> [Entry] {
     if broken.contains(.hintsCutAtCommit) { return held.filter { $0.index > log.frontier } }
     if broken.contains(.hintsCutAtGap) {
