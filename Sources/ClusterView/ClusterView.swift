@@ -29,7 +29,7 @@ public struct ClusterView: Hashable, Sendable {
 
   public init() {}
 
-  /// The running leader, or nil if there is none or it has been superseded in a later term.
+  /// The current leader. Nil if no leader is running, or if the only running leader is stale.
   public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
 
   /// The nodes, ordered so that those on the same side of a partition are adjacent.

@@ -49,7 +49,8 @@ public struct MessageView: Hashable, Sendable {
   public var from: NodeID
   public var to: NodeID
   public var content: Content
-  /// The message's depth in its causal chain: 1 if a client or a timer triggered it, otherwise the triggering message's depth plus 1.
+  /// The number of message delays since the client request or timeout that started this exchange, counting this message. For example, it is
+  /// 1 for a heartbeat and 2 for the reply.
   public var delay: Int = 1
   public var status: Status = .inFlight
   /// The number of the event in which the message was sent.

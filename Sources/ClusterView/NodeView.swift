@@ -70,7 +70,7 @@ public struct LogCell: Hashable, Sendable {
     case leaderApproved
     /// The entry is committed, and this node knows that it is.
     case committed
-    /// The entry differs from the committed entry, or from the entry in the log of the leader with the highest term.
+    /// The entry differs from the committed entry at this index or, if none is committed, from the latest leader's entry.
     case conflict
   }
 
@@ -79,7 +79,7 @@ public struct LogCell: Hashable, Sendable {
   public var value: String = ""
   /// The term of a leader-approved entry. Nil for a self-approved one.
   public var term: Term?
-  /// False if an imported trace doesn't report this entry's term or, for an empty cell, whether the node has an entry at this index.
+  /// Whether the cell's contents are known. An imported trace may omit an entry's term, or may not report whether the entry exists.
   public var isKnown: Bool = true
   /// Whether a different value was proposed for this index first.
   public var isRival: Bool = false

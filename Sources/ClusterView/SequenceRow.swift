@@ -69,7 +69,7 @@ public struct MessageGroup: Hashable, Sendable {
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
     let isReply: Bool = isReply
-    // A message that a client or timer triggered in a later event is a retry, so it doesn't belong to the original broadcast.
+    // If a client or a timer triggered the message in a later event, the message is a retry and doesn't join the original broadcast.
     guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
     else { return false }
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }

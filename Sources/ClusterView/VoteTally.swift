@@ -1,7 +1,7 @@
 import Raft
 
-/// Progress towards a quorum. A tally counts fast-track votes for an index, replicas of an entry, votes or recovery reports in an election,
-/// or acknowledgements of a read.
+/// A count of progress towards a quorum. Tallies are used for fast-track votes, log replication, elections (both votes and recovery
+/// reports) and read confirmation.
 public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {

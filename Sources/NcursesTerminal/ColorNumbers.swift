@@ -31,8 +31,8 @@ package struct ColorNumbers: Hashable, Sendable {
     return wanted
   }
 
-  /// Returns the number of a foreground colour. Eight-colour terminals have no grey, so grey becomes the dimmed default colour or, on a
-  /// themed background, whichever of black and white is visible.
+  /// Returns the number of a foreground colour. Eight-colour terminals have no grey. They show grey text as dimmed default text on the
+  /// default background, as dimmed white on black, and as black on any other background.
   package func foreground(_ color: ResolvedColor, on background: Answer) -> Answer {
     guard case .ansi(.brightBlack) = color, count < 16 else { return Answer(number: number(color)) }
     switch background.number {
@@ -54,7 +54,8 @@ package struct ColorNumbers: Hashable, Sendable {
     case .ansi(let color): Int32(count < 16 ? color.rawValue % 8 : color.rawValue)
     case .indexed(let index): Int32(index)
     case .rgb(let color):
-      // On a direct-colour terminal, 0–7 still select the ANSI colours. Round the near-black blues 1–7 up to 8. Zero is black either way.
+      // Direct-colour terminals treat the numbers 0–7 as ANSI colours rather than RGB values. The RGB values 1–7 are almost black, so use 8
+      // instead. 0 needs no change, because it is black in both interpretations.
       color.value == 0 ? 0 : Int32(max(8, color.value))
     }
   }

@@ -12,8 +12,8 @@ struct Painter {
     var affectsOnlyGlyph: Bool
   }
 
-  /// The longest run of spaces that is painted in the colour of the preceding text. That looks the same, and takes fewer bytes than
-  /// resetting the colour.
+  /// The maximum number of consecutive spaces that keep the colour of the preceding text. A space looks the same in any foreground colour,
+  /// so this saves the escape sequence that would reset the colour.
   private static let gapLength: Int = 9
 
   /// A new theme takes effect with the next frame.
@@ -52,7 +52,7 @@ struct Painter {
     let cells: ArraySlice<Cell> = row.prefix(width)
     func isChanged(_ index: Int) -> Bool { before?[index] != cells[index] }
     guard let first = cells.indices.first(where: isChanged), let last = cells.indices.last(where: isChanged) else { return }
-    // Widen the range, because a changed cell can alter the colour in which the spaces on either side of it are painted.
+    // Spaces take the colour of the preceding text (see `gapLength`), so also repaint the cells around the changed ones.
     let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
     // Adjacent cells usually share a style, so cache the last lookup.
     var cached: (style: Style, rendition: Rendition)?

@@ -37,8 +37,8 @@ struct TerminalKind {
     names(for: type, ending: "-256color").lazy.compactMap(entry).first { !$0.colors.isDirect && $0.colors.count >= 256 }
   }
 
-  /// Returns terminfo entry names to try. With the ending `-direct`, `xterm-256color` gives `xterm-direct`, and `xterm-kitty` also gives
-  /// `kitty-direct`.
+  /// Returns candidate terminfo names for a variant of the terminal type. For example, if `ending` is `-direct`, the candidates for
+  /// `xterm-kitty` are `xterm-kitty-direct`, `kitty-direct` and `xterm-direct`. Colour suffixes such as `-256color` are removed first.
   static func names(for type: String, ending: String) -> [String] {
     let parts = type.split(separator: "-").filter { !["256color", "direct", "color", "16color", "88color"].contains($0) }
     guard let first = parts.first, let last = parts.last else { return [] }

@@ -102,8 +102,8 @@ public final class TerminalSession {
     terminal_query("\u{1B}]52;c;\(base64)\u{1B}\\")
   }
 
-  /// Queries the background colour, followed by the device attributes. Every terminal answers the second query, which reveals when the
-  /// first is unsupported.
+  /// Queries the background colour and then the device attributes. All terminals answer the second query, so if its response arrives first,
+  /// the terminal doesn't support the colour query.
   public func queryBackground() {
     hasAsked = true
     terminal_query("\u{1B}]11;?\u{1B}\\\u{1B}[c")
@@ -163,7 +163,8 @@ public final class TerminalSession {
     }
   }
 
-  /// Reinitializes the terminal after an uncatchable stop (SIGSTOP), during which the shell may have changed its modes.
+  /// Reinitializes the terminal when the process resumes after SIGSTOP. That signal can't be caught, and the shell may have changed the
+  /// terminal modes while the process was stopped.
   private func reinitializeTerminal() {
     if terminal_reinitialize() { painter.forget() }
     if isMouseOn { terminal_mouse(true) }

@@ -59,7 +59,7 @@ extension InputDecoder {
       state = .escape(before: before + 1)
       return
     }
-    // An extra Escape directly before a key sequence means Alt. Any earlier ones are presses of the Escape key.
+    // Some terminals report Alt by sending an extra Escape before a key sequence. Any other preceding Escapes are Escape key presses.
     let isKeySequence = byte == 0x5B || byte == 0x4F
     for _ in 0..<max(before - (isKeySequence ? 1 : 0), 0) { add(.escape) }
     hasAlt = isKeySequence && before > 0

@@ -73,7 +73,7 @@ package struct InputDecoder: Sendable {
   /// Decodes a chunk of input from a single read.
   package mutating func feed(_ piece: some Collection<UInt8>) {
     if didEscapeTimeOut && state == .ground && SequenceStart.isLikely(piece.prefix(256)) {
-      // This is the rest of a sequence whose Escape timed out and was already emitted as a key.
+      // The chunk continues an escape sequence that arrived late: its leading Escape has already timed out and been emitted as a key.
       begin(.escape(before: 0))
     }
     didEscapeTimeOut = false

@@ -3,8 +3,8 @@ import TerminalUI
 /// The terminal's responses to queries.
 package struct TerminalReports: Hashable, Sendable {
   package internal(set) var background: RGB?
-  /// Whether the device attributes response has arrived. Every terminal answers that query and responses arrive in order, so an earlier
-  /// query that is still unanswered is unsupported.
+  /// Whether the terminal has answered the device attributes query. All terminals support that query and answer queries in order, so once
+  /// this is true, any earlier query that is still unanswered is unsupported.
   package internal(set) var hasAttributes = false
 
   /// Whether the background query has been answered or is known to be unsupported.

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The sentence that says what just happened, followed by what to press next if there is room.
+/// The headline text: a description of the latest event, followed by a suggestion for the next key to press if there is room.
 struct HeadlineText {
   let headline: Headline
   /// A hint that suggests which key to press next.

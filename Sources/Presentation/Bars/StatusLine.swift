@@ -9,8 +9,8 @@ struct StatusLine {
   let eventCount: Int
   /// The playback state, such as `paused` or `playing 5/s`, or the state of a live cluster.
   let mode: String
-  /// Whether the screen shows a live cluster. If so, `mode` is among the last items to be dropped, because it warns that keys act on real
-  /// nodes.
+  /// Whether the screen shows a live cluster. If so, `mode` warns that keys act on real nodes, so it is one of the last items to be omitted
+  /// when the line is too long.
   let isLive: Bool
   /// The repeat count that is being typed.
   let count: Int?

@@ -22,7 +22,7 @@ protocol Component: Sendable {
   var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The frequently changing parts of the render context that this component reads. It isn't redrawn when only the remaining parts change.
+  /// The frequently changing parts of the render context that this component depends on. Changes to other aspects don't redraw it.
   static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -75,7 +75,8 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// The default response of a read-only dialog to this key: any bound key closes it, except the help key, which the screen handles.
+  /// The default actions of a read-only dialog for this key press. Any bound key closes the dialog. Nil for unbound keys and for the help
+  /// key, which the screen handles.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
   /// The repeat count with this key appended, if the key is a digit that can extend it.

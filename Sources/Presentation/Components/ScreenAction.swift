@@ -9,7 +9,7 @@ import RaftVerification
 enum ScreenAction: Sendable {
   /// Apply an input to the simulation, possibly several times.
   case apply(Input, times: Int = 1)
-  /// Run a command. On a live cluster, `atRealNodes` is sent instead if it is set.
+  /// Run a command in the simulation. If `atRealNodes` is set, a live cluster is sent that fault command instead.
   case perform(Command, atRealNodes: FaultCommand? = nil)
   /// Run a line from the command palette.
   case line(String)
@@ -25,7 +25,7 @@ enum ScreenAction: Sendable {
   case checkout(Branch.ID)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Apply a solution from the "why not" dialog: first the `opening` inputs, then its message deliveries.
+  /// Apply a solution from the "why not" dialog: first `opening`, such as starting an election, then its message deliveries.
   case applySolution(WhyNot.Solution, opening: [Input])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)

@@ -81,8 +81,8 @@ enum SVGGlyph: Hashable {
       return parts.filter { edges.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
     case .double(.across): return "M\(x) \(centerY - 2)H\(right)M\(x) \(centerY + 2)H\(right)"
     case .double(let edges):
-      // Draw a double line as four corners, one per quadrant. Each leg of a corner runs outward if that edge is connected, and otherwise
-      // inward to close the gap.
+      // Draw a double-line glyph as four L-shaped strokes, one in each quadrant of the cell. Each arm of an L extends to the cell's edge if
+      // the glyph connects to that edge. Otherwise it turns towards the centre to meet the neighbouring stroke.
       var path: String = ""
       for (side, edgeX, cornerX) in [(Edges.left, x, centerX - 2), (Edges.right, right, centerX + 2)] {
         for (end, edgeY, cornerY) in [(Edges.up, y, centerY - 2), (Edges.down, bottom, centerY + 2)] {

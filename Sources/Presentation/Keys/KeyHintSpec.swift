@@ -43,7 +43,7 @@ struct KeyHintSpec: Sendable {
     self.place = place
   }
 
-  /// A copy that the help doesn't list separately, for keys that have their standard meaning in a pane.
+  /// A copy with `isInKeyTable` set. Use it for keys that keep their standard meaning in a pane, so that the help lists them only once.
   var listedInKeyTable: KeyHintSpec {
     var spec = self
     spec.isInKeyTable = true

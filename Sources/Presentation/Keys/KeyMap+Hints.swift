@@ -15,7 +15,7 @@ extension KeyMap {
     return nil
   }
 
-  /// Returns the action's first key that isn't already taken by an action earlier in `keyHints`.
+  /// Returns the key to show for an action: the first of its keys that no earlier action in `keyHints` uses.
   private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }

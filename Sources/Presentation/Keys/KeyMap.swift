@@ -33,7 +33,7 @@ public struct KeyMap: Sendable {
       guard let key = KeyName.key(keyName) else {
         throw KeyMapError("unknown key \"\(keyName)\" for \(name); expected \(KeyName.accepted)")
       }
-      // An action may keep its default keys, even those that can't otherwise be bound.
+      // Allow a reserved key if the action is already bound to it by default.
       if let obstacle = KeyName.obstacle(key), !bindings[position].keys.contains(key) {
         throw KeyMapError("the key \"\(keyName)\" of \(name) cannot be bound: \(obstacle)")
       }
@@ -45,7 +45,8 @@ public struct KeyMap: Sendable {
     rebound.insert(bindings[position].action)
   }
 
-  /// Settles a conflict in favour of the user's binding, so that a new default key never breaks an existing configuration.
+  /// Resolves a conflict between two actions that share a key, by removing the key from the action that the user didn't rebind. This way a
+  /// newly added default binding never breaks an existing configuration.
   ///
   /// - Returns: False if the user bound the key to both actions, or to neither.
   mutating func dropDefault(_ key: KeyEvent, sharedBy first: Action, and second: Action) -> Bool {

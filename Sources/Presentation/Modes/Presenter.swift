@@ -26,7 +26,7 @@ struct Presenter: Hashable, Sendable {
 
   /// Records a key before it is dispatched.
   ///
-  /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a mark's letter.
+  /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a bookmark letter.
   mutating func handle(_ press: KeyPress, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
     guard isOn else { return }
     // A repeat count is shown together with its key, as in 7l.

@@ -105,7 +105,8 @@ struct RaceBars {
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
     var lines: [String] = []
     if let waitText = row.waitText { lines.append(waitText) }
-    // Omit `decidedAlone` when it isn't the cause: the proposal committed on the fast track anyway, or it had lost its index.
+    // Don't report that the leader decided without a quorum of votes if that didn't affect the result, because the proposal still committed
+    // on the fast track or another proposal took its index.
     let isIncidental: Bool = row.fast.track == .fast || row.fast.fallBacks.contains { $0.kind == .lostIndex }
     let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
     if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }

@@ -119,7 +119,7 @@ struct RaceDrawing {
       let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
       var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
-      // The race ends at the commit. Drop the rows of messages delivered after the commit, which would push the proposal out of view.
+      // A proposal's race ends when it commits. Hide messages delivered after that, so that they don't scroll the proposal out of view.
       if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
         !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
       {

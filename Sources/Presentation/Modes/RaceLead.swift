@@ -10,7 +10,8 @@ struct RaceLead {
   /// Sums the margins of the proposals that both clusters committed without waiting for an election or a retry. Returns nil if there are
   /// none.
   ///
-  /// If any of those proposals has no message delay count, the lead is measured in time, because omitting it would hide the worst losses.
+  /// If any of those proposals has no message delay count, the lead is measured in time instead. Leaving such proposals out of the sum
+  /// would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
     let margins: [Int] = rows.compactMap(\.marginMilliseconds)
     let delays: [Int] = rows.compactMap(\.delaysAhead)
@@ -26,7 +27,8 @@ struct RaceLead {
     }
   }
 
-  /// The largest lead among the latest simultaneous proposals, or nil until both lanes have committed all of them.
+  /// Returns the lead for the most recent proposal. If several proposals were made at the same time, uses the one with the largest margin.
+  /// Returns nil until both clusters have committed all of them.
   static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
     let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }
     guard last.allSatisfy({ $0.marginMilliseconds != nil }) else { return nil }

@@ -52,7 +52,7 @@ struct RaceMode: Component {
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
-  /// Whether the user has switched between logs and messages.
+  /// Whether the user has toggled the default choice between logs and message diagrams. Applies only if there is no room for both.
   private(set) var isSwapped = false
   private(set) var play = PlayState()
 

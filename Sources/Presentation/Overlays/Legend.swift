@@ -4,7 +4,7 @@ import TerminalUI
 package struct LegendEntry: Sendable {
   package var mark: String
   package var meaning: String
-  /// The legend lists this entry only while this text is on the screen.
+  /// The text to look for on the screen. The legend shows this entry only if the text is visible.
   var sign: String
   var style: Style
 

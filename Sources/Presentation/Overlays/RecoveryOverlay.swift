@@ -125,7 +125,7 @@ struct RecoveryOverlay: Component {
     return lines
   }
 
-  /// Describes the index of the new leader's no-op, and any reports at or after it that arrived too late.
+  /// Returns lines that explain why the new leader's no-op is at index `end`, and that list any late reports for that index or higher.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
     let who = late.isEmpty ? "no voter reported an entry" : "no counted vote reported an entry"

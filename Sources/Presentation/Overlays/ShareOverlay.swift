@@ -1,6 +1,7 @@
 import TerminalUI
 
-/// Shows a token that opens the same state in another terminal. It spans the full width, so that a mouse selection includes no borders.
+/// Shows a command that reproduces the current state in another terminal. The dialog spans the full width of the screen, so that the user
+/// can select the command with the mouse without also selecting border characters.
 struct ShareOverlay: Component {
   static let place = "the share dialog"
   static let allKeyHints = KeyHintSpec.reading()

@@ -3,7 +3,8 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// Explains why something has not happened: what it needs, which nodes are blocked and why, and which deliveries would achieve it.
+/// Explains why something, such as a commit, has not happened yet. Shows what is required, which nodes are blocked and why, and which
+/// message deliveries would make it happen.
 struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs

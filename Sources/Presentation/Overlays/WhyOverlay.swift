@@ -3,8 +3,8 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Explains an event. Lists the event's lines from the event log, and shows the calculation, causes and protocol rule for the selected
-/// line.
+/// Explains why an event happened. The user selects one of the event's log lines, and the dialog shows the protocol rule that applied, the
+/// values that were compared and the causes.
 struct WhyOverlay: Component {
   static let place = "the explanation"
   let backdrop: Backdrop = .logs

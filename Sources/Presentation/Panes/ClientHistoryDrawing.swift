@@ -82,7 +82,7 @@ struct ClientHistoryDrawing: Sendable {
     return columns.first.map { $0.lowerBound..<(columns.map(\.upperBound).max() ?? 0) }
   }
 
-  /// Returns the column at which the last operation that started by `time` ends.
+  /// Returns the end column of the bar for the last operation that was invoked at or before `time`.
   func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
   /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.

@@ -69,7 +69,7 @@ struct EventsPane: Component, Hashable {
       }
     }
     var shown = parts.suffix(room.height)
-    // Hide a sentence whose start has scrolled out of view.
+    // If the first lines of a wrapped sentence have scrolled out of view, hide the rest of that sentence too.
     if shown.contains(where: \.isFirst) { shown = shown.drop { !$0.isFirst } }
     let newest = shown.lastIndex { $0.isFirst } ?? shown.startIndex
     for (row, part) in shown.enumerated() {

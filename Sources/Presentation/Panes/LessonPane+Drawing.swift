@@ -12,12 +12,12 @@ extension LessonPane {
     let room = canvas.panel(.lesson, title, note: note, isFocused: context.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
-    // The footer shows the same keys, so a small terminal uses this row for text instead.
+    // In the compact layout, use the row of key hints for lesson text instead. The footer shows the same hints.
     let hasHints: Bool = context.layout?.kind != .compact
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
-    // Dim the text while events play toward the next page, because it describes an earlier state.
+    // While the events leading to the next page are playing, the text describes an earlier state, so dim it.
     if context.isLessonPlaying { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height

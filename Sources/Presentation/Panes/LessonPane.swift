@@ -35,7 +35,7 @@ struct LessonPane: Component, Hashable {
 
   var stop: LessonStop? { stops.indices.contains(position) ? stops[position] : nil }
 
-  /// Whether the text was longer than the pane. If it wasn't, the scroll keys select a node instead.
+  /// Whether the lesson text was too long for the pane in the last frame. If the text fits, the scroll keys select a node instead.
   private var scrolls: Bool { nextPage != nil || scrolling.line > 0 }
 
   var nextStop: LessonStop? { stops.indices.contains(position + 1) ? stops[position + 1] : nil }
@@ -45,7 +45,7 @@ struct LessonPane: Component, Hashable {
     BuiltInLesson.number(ofTitle: title).flatMap { BuiltInLesson.all.indices.contains($0) ? BuiltInLesson.all[$0] : nil }
   }
 
-  /// The previous page's question and the user's answer, if the current page reveals the solution.
+  /// If the current page reveals the answer to the previous page's question, that question and the option that the user chose.
   var revealed: (question: LessonQuestion, chosen: Int?)? {
     guard let stop, stop.isReveal, position > 0, let question = stops[position - 1].question else { return nil }
     return (question, answers[position - 1])

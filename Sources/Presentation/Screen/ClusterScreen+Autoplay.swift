@@ -105,7 +105,8 @@ extension ClusterScreen {
     return isBrief ? .brief : .event
   }
 
-  /// Whether autoplay needs only a short pause for this event: the first election, a lost message, or nothing to report.
+  /// Whether autoplay should pause only briefly at the current event. That applies to events up to the first milestone (normally the
+  /// initial election), to dropped messages, and to events with nothing worth reading.
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }

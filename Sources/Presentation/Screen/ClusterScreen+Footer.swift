@@ -29,7 +29,8 @@ extension ClusterScreen {
     var keyHints: [KeyHintSpec] = self[focus.pane].keyHints
     for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
       guard let binding = keyMap.bindings.first(where: { $0.action == action }) else { continue }
-      // Prefer to show the arrow key, which is self-explanatory. In ASCII mode the arrow's substitute would look like a different key.
+      // Show the arrow key if one is bound, because it is self-explanatory. Don't in ASCII mode, where the arrow's replacement character
+      // would be mistaken for a different key.
       let arrow: KeyEvent? = context.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
       keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
     }

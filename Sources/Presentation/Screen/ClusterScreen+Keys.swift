@@ -117,8 +117,8 @@ extension ClusterScreen {
     open(HelpOverlay(subject: .component(place: type(of: top).place, top.keyHints)))
   }
 
-  /// Reports an unbound key. If the key belongs to the Messages pane, focuses that pane without acting, so that the user can see which
-  /// message would be affected.
+  /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, moves the focus there but doesn't
+  /// perform the action, so that the user can first see which message it would affect.
   private mutating func reportUnboundKey(_ key: KeyEvent) {
     guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
@@ -162,8 +162,9 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Offers an action that came from the mouse, such as scrolling, to the focused pane. Key presses were already offered to it earlier. The
-  /// lesson pane gets only scrolling, so that a click elsewhere doesn't advance the lesson.
+  /// Lets the focused pane handle a mouse action, such as scrolling, and returns whether the action was handled. Key presses skip the
+  /// focused pane here, because `handleInPane` has already sent them to it. The lesson pane receives only scrolling actions, so that a
+  /// click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil

@@ -68,7 +68,7 @@ extension ClusterScreen {
   /// The text appended to a notice when the user's action forks a simulated branch from a live cluster.
   var liveBranching: String { "   simulated only; press \(keyName(of: .end)) to return to the live cluster" }
 
-  /// Sends commands to the real nodes, if they accept commands and the view is following them.
+  /// Sends fault commands to the nodes of a live cluster, provided that they accept faults and the screen is showing their latest state.
   ///
   /// - Returns: Whether the request was handled here, and so must not be simulated.
   mutating func sendFaults(_ meant: (Run) throws -> [FaultCommand]?) -> Bool {

@@ -137,8 +137,8 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Returns the first event that matches the search text, or the last if searching backwards. `counts` holds event numbers minus one.
-  /// Events are read in batches, because old ones have to be recomputed from a checkpoint.
+  /// Returns the first event that matches the search text, or the last one if searching backwards. The range `counts` is zero-based,
+  /// whereas event numbers start at 1. Events are read in batches, because old ones have to be recomputed from a checkpoint.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

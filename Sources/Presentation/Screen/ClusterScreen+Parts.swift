@@ -40,7 +40,8 @@ extension ClusterScreen {
 }
 
 extension ScreenPart {
-  /// Draws this part of the screen, cropped to its contents. Draws nothing for the race, whose state isn't in the render context.
+  /// Draws this part of the screen, cropped to its contents. The result is blank for `.race`, because the render context doesn't include
+  /// the state of race mode.
   ///
   /// - Parameter growsToFit: Whether the message diagram may be taller than `size`.
   func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {

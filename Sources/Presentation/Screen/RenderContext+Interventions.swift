@@ -29,7 +29,7 @@ extension RenderContext {
     atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.")
   }
 
-  /// Restarts the selected node. If it is running and exactly one other node is down, restarts that one instead.
+  /// Restarts the selected node. If the selected node is running and exactly one node is down, restarts the crashed node instead.
   var restart: [ScreenAction] {
     let down = view.rows.filter { !$0.isAlive }
     if selectedRow?.isAlive == true, down.count == 1 { return [.apply(.restart(down[0].id))] }

@@ -1,4 +1,4 @@
-/// Plays a scenario or lesson automatically, pausing long enough to read each step. It has no clock: the caller passes in the elapsed time.
+/// Plays a scenario or lesson automatically, pausing after each step so that the user can read it. The caller supplies the elapsed time.
 struct Autoplay: Hashable, Sendable {
   var isOn = false
   /// Whether autoplay is waiting for the user to resume it.
@@ -37,10 +37,10 @@ struct Autoplay: Hashable, Sendable {
   /// The time to the next step in whole milliseconds, at least 1.
   var wakeAfterMilliseconds: Int { max(Int(remaining.rounded(.up)), 1) }
 
-  /// The whole seconds until the next step, or nil if autoplay isn't running or at most a second is left.
+  /// The number of seconds until the next step, rounded up. Nil if autoplay isn't running or at most one second is left.
   var secondsLeft: Int? { isRunning && remaining > 1000 ? Int((remaining / 1000).rounded(.up)) : nil }
 
-  /// The time until ``secondsLeft`` changes, or the next step is due, in whole milliseconds, at least 1.
+  /// The number of milliseconds until the countdown needs to be updated or the next step is due. Always at least 1.
   var countdownMilliseconds: Int {
     guard let seconds = secondsLeft else { return wakeAfterMilliseconds }
     return max(Int((remaining - Double(seconds - 1) * 1000).rounded(.up)), 1)

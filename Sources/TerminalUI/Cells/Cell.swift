@@ -1,6 +1,6 @@
 /// One character cell. It holds no references, so buffers of cells are copied as plain memory.
 public struct Cell: Hashable, Sendable {
-  /// The character's scalars. `low` and `high` each pack up to three 21-bit scalars, starting at the lowest bits of `low`.
+  /// The character's Unicode scalars, packed at 21 bits each, lowest bits first. `low` holds the first three and `high` the next three.
   private var low: UInt64
   private var high: UInt64 = 0
   public var style: Style

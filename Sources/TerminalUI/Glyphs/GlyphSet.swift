@@ -59,7 +59,7 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchTee: String { show("├") }
   /// The double-line border that marks the leader's box.
   public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
-  /// A check mark for use next to log values. Its fallback is `ok`, because the usual `y` could be mistaken for a value.
+  /// A check mark for use next to log values. In ASCII it is `ok` rather than the usual `y`, which could be mistaken for a value.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
@@ -73,8 +73,8 @@ public struct GlyphSet: Hashable, Sendable {
     return characters.indices.map { asciiReplacement(for: characters, at: $0) }.joined()
   }
 
-  /// Converts styled text to characters in this set. Quoted values are highlighted first, while their quotation marks are still
-  /// distinguishable from apostrophes.
+  /// Converts styled text to characters in this set. Quoted values are highlighted before the conversion, because in ASCII their curly
+  /// quotes can no longer be told apart from apostrophes.
   public func show(_ text: StyledText) -> StyledText {
     let text = text.markingValues
     guard isASCII || isConsole else { return text }

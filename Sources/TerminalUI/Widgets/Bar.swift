@@ -23,7 +23,7 @@ public struct Bar: Hashable, Sendable {
     buffer.write(plainOnSurface(glyphs.show(left)), row: 0, in: room, ellipsis: glyphs.ellipsis)
   }
 
-  /// Gives unstyled text the bar's own role.
+  /// Applies the bar's `surface` role to the spans that have the plain `text` role.
   private func plainOnSurface(_ text: StyledText) -> StyledText {
     text.restyled { $0.role == .text ? Style(surface, $0.attributes, on: $0.surface) : $0 }
   }

@@ -44,8 +44,8 @@ package enum SourceText {
 
   /// Splits text into lines at LF, CRLF and CR, and drops a byte order mark. A trailing line break produces a final empty line.
   ///
-  /// Unicode's other line separators, which slides and word processors produce, split the text only if it would otherwise be a single line.
-  /// In text with ordinary line breaks, they may be part of a quoted value.
+  /// Text copied from slides or word processors may use other Unicode line separators, such as U+2028. They count as line breaks only if
+  /// the text would otherwise be a single line, because in other text they may be part of a quoted value.
   package static func lines(of text: String) -> [String] {
     let lines: [String] = ordinaryLines(of: text)
     guard lines.dropFirst().allSatisfy(\.isEmpty), lines[0].unicodeScalars.contains(where: isRareLineBreak) else { return lines }

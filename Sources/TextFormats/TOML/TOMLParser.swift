@@ -7,8 +7,8 @@ package struct TOMLParser {
 
   /// Parses a TOML document and returns its root table.
   package static func parse(_ text: String) throws(TOMLError) -> TOMLValue {
-    // In a one-line document, a nonstandard line break could be a line separator or part of a string. Prefer the standard TOML reading,
-    // unless a comment would then swallow the following lines.
+    // A document without ordinary line breaks may contain characters such as U+2028, either as line separators or inside a string. Treat
+    // them as ordinary characters, as TOML specifies, unless parsing then fails or a `#` comment would swallow the lines after it.
     let (standard, split): ([String], [String]) = (SourceText.ordinaryLines(of: text), SourceText.lines(of: text))
     guard split.count > standard.count, let root: TOMLValue = try? parse(lines: standard) else { return try parse(lines: split) }
     let mayHideLines: Bool = split.prefix(split.count - standard.count).contains { $0.unicodeScalars.contains("#") }
@@ -138,7 +138,7 @@ extension TOMLParser {
     while let scalar: Unicode.Scalar = rest.popFirst() {
       if scalar == quote && rest.starts(with: [quote, quote]) {
         rest.removeFirst(2)
-        // Up to two quotes before the delimiter belong to the string.
+        // TOML allows a multi-line string to end with up to two quote characters directly before the closing delimiter.
         for _ in 0..<2 where rest.first == quote { text.append(rest.removeFirst()) }
         return String(text)
       }

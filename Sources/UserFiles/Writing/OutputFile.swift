@@ -13,8 +13,7 @@ public struct OutputFile: Hashable, Sendable {
     path = UserPath.expanded(name, environment: environment)
   }
 
-  /// The reason why the file can't be created right now, or nil if it can. An existing pipe or device is fine, because it is written
-  /// directly.
+  /// The reason why the file can't be created, or nil if it can. An existing pipe or device is not an error: it is written to directly.
   public var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }

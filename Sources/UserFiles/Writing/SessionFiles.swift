@@ -61,8 +61,8 @@ public struct SessionFiles {
     current = nil
   }
 
-  /// Renames the autosave files of sessions that ended without saving, so that the user is asked to resume each only once. The files are
-  /// never deleted.
+  /// Renames the autosave files left by sessions that ended without saving, so that the offer to resume a session is made only once. The
+  /// files are never deleted.
   ///
   /// - Returns: The new path of the most recent file, if any.
   public static func claimLeftoverSessions(environment: (String) -> String?) -> String? {

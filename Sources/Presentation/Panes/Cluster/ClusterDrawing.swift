@@ -95,7 +95,7 @@ struct ClusterDrawing {
   }
 
   private func drawMessages(_ geometry: ClusterGeometry, _ placer: inout LabelPlacer, in room: Rect, on canvas: inout Canvas) -> Int {
-    // Blocked messages accumulate at a partition, so only the messages pane shows them.
+    // Omit blocked messages, which would pile up during a partition. The messages pane still shows them.
     let messages: [MessageView] = view.messages.filter { $0.status != .blocked }
     let groups: [MessageGroup] =
       messages.count <= Self.singleLabelLimit

@@ -2,8 +2,8 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into a width. To save space it drops, in this order: cell padding, the common part of long values, and the terms of
-/// older entries. If that isn't enough, the oldest indexes scroll out of view.
+/// Fits the log columns into the available width. To save space, it first removes cell padding, then the common part of long values, and
+/// then the terms of older entries. If that isn't enough, the oldest indexes scroll out of view.
 struct LogColumns {
   struct Column {
     /// The index into `ClusterView.columns`.
@@ -59,7 +59,8 @@ struct LogColumns {
     }
   }
 
-  /// Whether all entries at this log index have the same term as the entries that follow. If so, the term can be omitted.
+  /// Returns whether the entries in this column and in the next column with leader-approved entries all have the same term. If so, this
+  /// column doesn't need to show the term. The last such column is compared with the current term.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

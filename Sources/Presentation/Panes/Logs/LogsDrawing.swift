@@ -13,11 +13,11 @@ struct LogsDrawing {
 
   private static let timerWidth: Int = 4
 
-  /// The minimum height for every node, the partition dividers and the fault notes, excluding the legend.
+  /// Returns the height needed to show all nodes, the partition dividers and the fault notes, without the legend.
   static func height(for view: ClusterView) -> Int { 1 + view.nodes.count + wallCount(view) + notes(view).count }
 
-  /// The number of partition dividers. With more than three sides there are none, because they would push nodes off the screen. The status
-  /// line still lists the sides.
+  /// Returns the number of divider lines between the sides of a partition. If there are more than three sides, no dividers are drawn,
+  /// because they would push nodes off the screen. The status line still lists the sides.
   private static func wallCount(_ view: ClusterView) -> Int { view.network.sides.count > 3 ? 0 : max(view.network.sides.count - 1, 0) }
 
   private static func notes(_ view: ClusterView) -> [StyledText] {
@@ -28,7 +28,8 @@ struct LogsDrawing {
     return notes
   }
 
-  /// Draws the pane, with a frame if the cluster pane is beside it. Otherwise the rows include the election timers if they fit.
+  /// Draws the logs pane. It has a frame when the cluster pane is beside it. Without the cluster pane, each row also shows the node's
+  /// election timer if there is room.
   func drawPane(in rect: Rect, hasFrame: Bool, on canvas: inout Canvas) {
     var drawing: LogsDrawing = self
     var room: Rect = rect
@@ -139,10 +140,10 @@ struct LogsDrawing {
       }
       (x, index) = (x + column.width + 1, header.index)
     }
-    // If there is no row for message delays, show the latest delay count in the empty columns.
+    // The header is too short for a row of message delay counts, so show only the latest count, in the unused space on the right.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
-      // If the delay count is drawn right after the log index that it describes, it doesn't need to name the index.
+      // The text can omit the log index if it directly follows that index's column.
       let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
       if let text = forms.first(where: { x + $0.columns < rect.width }) {
         return canvas.buffer.write(StyledText(text, .dim), row: 0, aligned: .right, in: rect)

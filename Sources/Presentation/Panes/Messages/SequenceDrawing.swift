@@ -68,7 +68,7 @@ struct SequenceDrawing {
   func draw(in room: Rect, on canvas: inout Canvas) -> [SequenceLine] {
     guard room.height > 1 else { return [] }
     let lanes: Lanes = Lanes(view, width: room.width)
-    // Names such as server-3 are shortened to the part that differs.
+    // If the node names are too wide, drop their common prefix, so that `server-3` becomes `3`.
     let common: Int = view.nodes.contains { $0.name.columns >= lanes.spacing } ? view.commonNamePrefixCount : 0
     for node in view.nodes {
       guard let column = lanes.column(of: node.id) else { continue }
@@ -141,7 +141,7 @@ struct SequenceDrawing {
       let direction: Int = side[0].column < hub ? -1 : 1
       let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
       let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
-      // Draw over a partition divider only if a message was delivered across it.
+      // Let the arrow cross a partition divider only if a message was actually delivered to or from the other side.
       for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
         canvas.put(distance >= solid ? "┄" : group.content.isRival ? "═" : "─", style, column: hub + direction * distance, in: row)
       }

@@ -20,7 +20,7 @@ struct SequenceLine {
   }
 
   var content: Content
-  /// Whether the line's messages are no longer pending and it precedes the latest proposal or election.
+  /// Whether this line precedes the latest proposal or election and has no pending messages.
   var isOld: Bool = false
   /// Whether lines directly above this one were omitted to save space.
   var followsGap: Bool = false
@@ -102,8 +102,8 @@ struct SequenceLines {
     }
   }
 
-  /// Returns the row at which the latest proposal or election starts. If messages from an earlier one overlap it, returns the earlier
-  /// start.
+  /// Returns the row at which the latest proposal or election starts. If messages from an earlier proposal or election were still in flight
+  /// at that point, returns the row at which the earlier one starts.
   private static func firstRelevantRow(_ rows: [SequenceRow]) -> Int {
     guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
     let event: Int = rows[start].note?.event ?? 0

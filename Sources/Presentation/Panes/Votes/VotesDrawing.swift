@@ -10,7 +10,7 @@ struct VotesDrawing {
   /// The width of the count or outcome at the end of a line.
   private static let resultWidth: Int = 7
 
-  /// Returns the header and as many tallies as fit, undecided ones first. Each distinct set of quorum thresholds is explained only once.
+  /// Returns the header and as many tallies as fit, undecided ones first. Tallies with the same quorum thresholds share one explanation.
   func lines(width: Int, height: Int) -> [StyledText] {
     if view.tallies.isEmpty && !view.isComplete { return StyledText("The trace reports no votes here.", .dim).wrapped(toColumns: width) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
@@ -93,7 +93,7 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // List the last threshold first, because it determines the outcome and later parts may not fit.
+    // The last threshold determines the outcome, so list it first in case the others don't fit on the line.
     return StyledText.joining(parts + tally.thresholds.reversed().map(text), within: width, glyphs)
   }
 }

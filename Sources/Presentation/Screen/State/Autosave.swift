@@ -20,7 +20,7 @@ struct Autosave: Sendable {
   /// The branch and event up to which the autosave file is current.
   private var written: Bookmark?
 
-  /// The changes since the last call. A branch is written once and then only appended to.
+  /// Returns the changes since the last call. The first update for a branch contains the whole branch, and later ones only its new lines.
   mutating func takeAutosaveUpdate(of run: Run, hasUnsaved: Bool) -> AutosaveUpdate {
     // Don't autosave live sessions: they are unbounded and hold no user edits.
     if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }

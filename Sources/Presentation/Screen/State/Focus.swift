@@ -5,7 +5,7 @@ struct Focus: Sendable {
   var pane: Pane = .logs {
     didSet {
       if [.messages, .votes, .events].contains(pane) { lowerPane = pane }
-      // The event list covers the messages only while it has the focus.
+      // The event list replaces the messages pane only while the event list has the focus.
       if lowerPane == .events && pane != .events { lowerPane = .messages }
       if pane != .messages { enlargesMessages = false }
     }
