@@ -42,7 +42,8 @@ public struct Milestone: Hashable, Sendable {
 public struct BranchTree: Hashable, Sendable {
   public struct Row: Hashable, Sendable {
     public var branch: Branch
-    /// For each tree level down to this branch, whether the branch at that level has a later sibling. This selects between `├` and `└`.
+    /// One flag for each level of the tree down to this branch. A flag is true if the branch at that level has a later sibling, which
+    /// determines whether `├` or `└` is drawn.
     public var follows: [Bool]
   }
 

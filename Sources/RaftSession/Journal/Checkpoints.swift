@@ -59,13 +59,15 @@ struct Checkpoints: Sendable {
     }
   }
 
-  /// Prepares for a seek by discarding the extra checkpoints from the previous seek, unless the new target is close to them.
+  /// Prepares for a seek to `target`. The extra checkpoints from the previous seek are discarded, unless the new seek stays on the same
+  /// branch and replays only a few events.
   mutating func expect(_ target: Int, from event: Int, on branch: Branch.ID) {
     if branch == near.branch && target - event <= 2 * Self.eventsApartNear { return }
     near = (branch, [])
   }
 
-  /// Saves an extra checkpoint if the cluster is shortly before the seek target, which makes stepping backward from there cheap.
+  /// Saves an extra checkpoint if the cluster's last event is shortly before the seek target. These checkpoints make it cheap to step
+  /// backward from the target.
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
     let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }

@@ -11,8 +11,8 @@ struct RecordWindow: Sendable {
 
   func record(of event: Int) -> EventRecord? { events.contains(event) ? slots[(event - origin) % Self.countMax] : nil }
 
-  /// Adds a record, discarding any cached records of the same or later events. If it is not adjacent to the cached range, the cache is
-  /// cleared first.
+  /// Adds a record, replacing any cached records from its event onward. If adding the record would leave a gap in the cached events, the
+  /// cache is cleared first.
   mutating func append(_ record: consuming EventRecord) {
     let event: Int = record.number
     if events.isEmpty || event < events.lowerBound || event > events.upperBound { (slots, origin, events) = ([], event, event..<event) }

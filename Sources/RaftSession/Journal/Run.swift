@@ -229,8 +229,8 @@ extension Run {
   /// more events than the cache holds.
   package func records(ofEventsAfter event: Int) -> [EventRecord] { event < eventCount ? records(event + 1...eventCount) : [] }
 
-  /// Returns the record of `event` if it is cached. Otherwise a replay is needed anyway, so returns up to `countMax` records ending at
-  /// `event`.
+  /// Returns only the record of `event` if it is cached. Otherwise the events must be replayed anyway, so this method returns up to
+  /// `countMax` records ending at `event`.
   package func latestRecords(endingAt event: Int, countMax: Int) -> [EventRecord] {
     window.record(of: event).map { [$0] } ?? records(max(1, event - countMax + 1)...event)
   }

@@ -1,5 +1,5 @@
-/// A cheap cache key for a run, made of its cursor and the length of each branch. Past events never change, so the same run has the same
-/// contents whenever its position is the same.
+/// A cheap cache key for a run, made of its cursor and the length of each branch. Past events never change, so a run's contents are
+/// unchanged as long as this key is unchanged.
 public struct RunPosition: Hashable, Sendable {
   private struct Extent: Hashable, Sendable {
     var name: String

@@ -107,8 +107,8 @@ package struct RecipientParameter: InputParameter {
 
   package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
 
-  /// Writes the node, if there is one, and selects the verb's second opcode to signal its presence. The first opcode keeps its old format,
-  /// so journals written before this parameter existed still decode.
+  /// Encodes the node, if one was given, and selects the verb's second opcode to indicate that a node follows. The first opcode has no
+  /// node, so journals written before this parameter was added can still be decoded.
   package func encode(_ held: NodeID?, to record: inout InputRecord) {
     guard let held else { return }
     record.codePosition = 1

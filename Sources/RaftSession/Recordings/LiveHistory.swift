@@ -90,8 +90,8 @@ extension SimulatedNode {
       applied = max(applied, write.snapshot?.index ?? 0)
     }
     guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
-    // The application is ahead of the Raft node's applied index, so two events are needed. The first sets the application's applied index,
-    // and the second restores the Raft node's real state.
+    // The application has applied more entries than the Raft node has recorded as applied, so two events are needed. The first event sets
+    // the application's applied index, and the second restores the Raft node's actual state.
     var ahead: RawNode<MemoryStorage> = node
     ahead.replica.log.applied = applied
     return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]
@@ -99,7 +99,8 @@ extension SimulatedNode {
 }
 
 extension RecordedStep {
-  /// The estimated size of the entries in this step. A node's initial state is not counted, because every run has to hold it anyway.
+  /// The estimated size of the entries in this step, in bytes. The entries in a node's initial state are not counted, because a replacement
+  /// run would need them too.
   fileprivate var payloadByteCount: Int {
     switch event {
     case .begins(_, .first), .ends, .faultApplied: 0

@@ -40,7 +40,8 @@ package struct LiveSession: Sendable {
   /// Whether received input is still waiting to be processed. While it is, the caller should stop reading from the connections. That is
   /// safe because nodes never block on a slow observer.
   package private(set) var isBehind = false
-  /// The smallest difference so far between arrival time and event time, which estimates the clock offset.
+  /// The smallest difference so far between the time an event was received and its recorded timestamp. This is an estimate of the offset
+  /// between the two clocks.
   private var delayMin = Int64.max
 
   /// Creates a session with one connection for each name. The names identify the nodes in error messages.
@@ -49,7 +50,8 @@ package struct LiveSession: Sendable {
   /// Records that the node with index `source` has accepted a connection.
   package mutating func connect(_ source: Int, at now: UInt64) { (sources[source].connectedAt, sources[source].heardAt) = (now, now) }
 
-  /// Returns whether it is still worth waiting for ``run(at:)`` to return a run. `now` must be measured from the first connection attempt.
+  /// Returns whether the caller should keep waiting for ``run(at:)`` to return a run. `now` must be the time since the first connection
+  /// attempt.
   package func isWorthWaiting(at now: UInt64) -> Bool {
     if startedAt != nil || now < Self.connectTimeout { return true }
     return sources.contains { ($0.connectedAt ?? .max) < Self.connectTimeout && now < $0.heardAt + Self.stateTimeout }
@@ -105,9 +107,8 @@ package struct LiveSession: Sendable {
     return sources.allSatisfy { $0.node != nil } || now >= startedAt + Self.beginningTimeMax
   }
 
-  /// Returns the next events whose order can no longer change.
-  ///
-  /// - Parameter countMax: The maximum number of recorded inputs to process, which keeps the call short.
+  /// Returns the next events whose position in the merged order is final.
+  /// - Parameter countMax: The maximum number of recorded inputs to process. This bounds how long the call takes.
   package mutating func events(at now: UInt64, countMax: Int = 200) -> [RecordedStep] {
     isBehind = false
     guard hasBegun(at: now) else { return [] }

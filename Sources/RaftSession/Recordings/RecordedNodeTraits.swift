@@ -31,8 +31,8 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    // If the recordings span an upgrade, the older ones come first. Prefer the settings of an upgraded node, which can be recognized by its
-    // asynchronous storage writes.
+    // If the nodes were upgraded while being recorded, the recordings from before the upgrade come first. Prefer the settings of an
+    // upgraded node, which is recognized by its use of asynchronous storage writes.
     return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
   }
 
@@ -57,7 +57,8 @@ struct RecordedNodeTraits: Sendable {
 }
 
 extension ClusterSettings {
-  /// Returns these settings adjusted to show the given nodes, which must be sorted. Other nodes are added when their recordings begin.
+  /// Returns a copy of these settings whose initial voters cover `nodes`, which must be sorted. A node that is not an initial voter is
+  /// added to the cluster when its recording begins.
   func showing(_ nodes: [NodeID]) -> ClusterSettings {
     guard let last: NodeID = nodes.last else { return self }
     var settings: ClusterSettings = self

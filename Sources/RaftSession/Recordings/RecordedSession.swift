@@ -8,8 +8,8 @@ package struct RecordedSession: Sendable {
     package let description: String
   }
 
-  /// The number of recorded inputs to read before first showing the run. They are used to measure the tick interval, and take about a
-  /// second to replay.
+  /// The number of recorded inputs to read before the run is first displayed. These inputs are used to measure the tick interval, and
+  /// replaying them takes about a second.
   package static let openingInputCount = 100_000
 
   /// A run containing the events that the initializer read.

@@ -10,7 +10,8 @@ import RaftSimulation
 /// └───────── one event ─────────────┘  └──── the next ──────
 /// ```
 struct RecordedSteps {
-  /// How long after the start of an event, in microseconds, a follow-up input such as `ready` is still added to that event.
+  /// The time window for grouping inputs, in microseconds. A follow-up input such as `ready` joins an event only if it occurs within this
+  /// time of the event's start.
   private static let followUpTimeMax: UInt64 = 10_000
   /// A recording that ends within this many microseconds of the newest event is not shown as a crash.
   private static let endTimeMax: UInt64 = 1_000_000
@@ -26,7 +27,7 @@ struct RecordedSteps {
   /// The events that have not been returned yet.
   private var groups: [Group] = []
   private var settledCount = 0
-  /// The position of each node's last event, counting the events that were already returned.
+  /// The position of each node's last event. Positions count from the first event, including events already removed from `groups`.
   private var last: [NodeID: Int] = [:]
   private var newestTime: UInt64 = 0
   /// For each node, the number of ticks not yet assigned to an event, and the time of the last one.
@@ -55,13 +56,13 @@ struct RecordedSteps {
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Returns whether `group` marks the end of a recording at about the time of the newest event. Recordings never stop at exactly the same
-  /// time, so such an end is hidden rather than shown as a crash.
+  /// Returns whether `group` is the end of a recording and is close in time to the newest event. The nodes' recordings never stop at
+  /// exactly the same time, so such an ending is hidden instead of being displayed as a crash.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }
 
-  /// Removes and returns the leading events to which no more inputs can be added.
+  /// Removes and returns the oldest events, stopping at the first event that may still change.
   mutating func takeSettled() -> [RecordedStep] {
     let count = groups.indices.first { position in
       isLastEnd(groups[position])

@@ -88,8 +88,8 @@ struct LogBlocks {
       return take(oneOf: value == .noop ? ["no-op", "noop", value.tag] : [value.tag, value == .text("") ? "" : value.cellTag])
     }
 
-    /// Consumes a log entry's closing bracket. Any conflict or violation markers before it are skipped, because they depend on other nodes'
-    /// logs too.
+    /// Consumes a log entry's closing bracket, skipping any conflict or violation markers before it. The markers are not compared, because
+    /// they depend on the logs of other nodes as well.
     mutating func takeEnd(_ brackets: String...) -> Bool {
       while take("≠", "!=", "!!") {}
       return take(oneOf: brackets)

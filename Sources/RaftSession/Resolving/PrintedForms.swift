@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// Lets an expectation name a value or a log in any form that the program prints it in.
+/// Matches the values and logs in an expectation, accepting every notation that the program uses to print them.
 package enum PrintedForms {
   /// Returns whether `typed` is an accepted spelling of the value whose display label is `tag`.
   static func value(_ typed: String, is tag: String) -> Bool {
@@ -35,8 +35,8 @@ package enum PrintedForms {
       + (typed.unicodeScalars.contains("…") ? "; write shortened values in full" : "")
   }
 
-  /// Converts a log typed as `[·1]= [x1] (y1)` to the screen's notation. Values that contain digits are left unchanged, because they cannot
-  /// be told apart from the term.
+  /// Converts a log typed as `[·1]= [x1] (y1)` to the screen's notation. A value that contains digits is left unchanged, because its digits
+  /// cannot be distinguished from the term.
   package static func blocks(typed: String) -> String {
     blocks(typed.replacing(/([\[(])([^\d\])]+)(\d+)([\])])/) { "\($0.1)\($0.2 == "·" ? "no-op" : $0.2) t\($0.3)\($0.4)" })
   }

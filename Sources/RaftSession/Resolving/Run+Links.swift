@@ -37,7 +37,7 @@ extension Run {
     }
   }
 
-  /// Returns the links that are not already cut or healed as `isCut` requests. Throws if there are none.
+  /// Returns the links whose state would change if they were cut (`isCut` is true) or healed (`isCut` is false). Throws if there are none.
   func changed(_ links: [Link], isCut: Bool) throws(CommandFailure) -> [Link] {
     let changed = links.filter { cluster.network.isCut($0) != isCut }
     if changed.isEmpty { throw impossible(isCut ? "those links are already cut" : "those links are not cut") }

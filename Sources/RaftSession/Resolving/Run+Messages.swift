@@ -5,7 +5,7 @@ import RaftSimulation
 typealias MessageObstacle = @Sendable (Cluster, InFlightMessage) -> String?
 
 extension Run {
-  /// Resolves a selector to message numbers. A pattern skips the messages that `obstacle` says the command cannot be applied to.
+  /// Resolves a selector to message numbers. If the selector is a pattern, messages that `obstacle` rejects are skipped.
   func messages(_ selector: MessageSelector, _ obstacle: MessageObstacle) throws(CommandFailure) -> [MessageNumber] {
     switch selector {
     case .number(let number):

@@ -93,7 +93,8 @@ extension Run {
     }
   }
 
-  /// Throws unless the cluster has slow disks and the node's application is paused or running as `isHeld` specifies.
+  /// Throws unless the cluster has slow disks and the node's application is in the expected state: paused if `isHeld` is true, and running
+  /// otherwise.
   func requireApplication(at id: NodeID, isHeld: Bool) throws(CommandFailure) {
     if !settings.hasSlowDisks { throw impossible("apply needs slow-disks in the cluster line") }
     if cluster.node(id)?.isApplicationHeld != isHeld {

@@ -24,7 +24,8 @@ struct ClaimedValues {
     /// Returns a hint if `typed` looks like a mistake, or nil if it is a known value or nothing about it is suspicious.
     func doubt(about typed: String) -> String? {
       if exact.contains(typed) { return nil }
-      // Text pasted from the screen may have a term after the value, followed by `ok` (the ASCII check mark). Try without those too.
+      // In text pasted from the screen, the value may be followed by a term and by `ok` (the ASCII check mark), so also look up the text
+      // without those suffixes.
       let letters: String = ClaimedValues.letters(of: typed)
       let forms: [String] = [letters, letters.replacing(/\d+(ok)?$/, with: ""), letters.replacing(/(t\d+)?(ok)?$/, with: "")]
       if let meant: String = forms.lazy.compactMap({ byLetters[$0] }).first { return "did you mean \(SourceText.excerpt(meant))?" }

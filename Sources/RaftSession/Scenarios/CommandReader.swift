@@ -109,7 +109,7 @@ package struct CommandReader {
 }
 
 extension Command {
-  /// A lower bound on the number of events that the command produces, from its text alone.
+  /// A lower bound on the number of events that the command produces, computed without running the command.
   fileprivate var eventCountMin: Int {
     if let ticks = arguments as? (Int, NodeSelector?), [Self.tick.name, Self.step.name].contains(verb.name) { return ticks.0 }
     guard let played = Self.play.arguments(of: self) else { return 0 }

@@ -1,10 +1,8 @@
 import RaftSimulation
 
 extension Run {
-  /// Returns the whole current branch as the text of a scenario file.
-  ///
-  /// - Parameters:
-  ///   - opening: Commands that replace the first `eventCount` events.
+  /// Returns the whole current branch as the text of a scenario file. If `opening` and `eventCount` are given, the commands in `opening`
+  /// replace the branch's first `eventCount` events.
   public func journalText(title: String = "", opening: [Command] = [], eventCount: Int = 0) -> String {
     var replay = self
     replay.seek(to: eventCount)

@@ -176,7 +176,7 @@ extension TokenReader {
     let separateUnit: UInt64? = digits.count == word.count ? Self.microsecondsPerUnit[keyword(at: 1) ?? ""] : nil
     let scale: UInt64? = digits.count == word.count ? separateUnit ?? unit : Self.microsecondsPerUnit[String(word.dropFirst(digits.count))]
     let parts: [Substring] = digits.split(separator: ".", omittingEmptySubsequences: false)
-    // A fraction needs a unit: a bare 1.000 could mean one or one thousand.
+    // Accept a decimal point only if a unit is given, because a bare 1.000 could mean either one or one thousand.
     let partCountMax: Int = separateUnit == nil && digits.count == word.count ? 1 : 2
     guard let scale, parts.count <= partCountMax, digits.count <= 12, let mantissa: UInt64 = UInt64(parts.joined()) else {
       throw unexpected(expected)
@@ -235,7 +235,8 @@ extension TokenReader {
       guard take("to") else { throw unexpected("to and a node") }
       return [LinkSelector(from: from, to: try node(), isOneWay: true)]
     }
-    // Read `1>2,3` as a list of receivers only if no argument is missing after it. In `loss 1>2,30`, the 30 is the loss percentage.
+    // Treat `1>2,3` as a list of receivers only if that does not leave a later argument missing. For example, in `loss 1>2,30`, the 30 is
+    // the loss percentage.
     let isComplete: Bool = endsLine || keyword(at: 1).map { $0.first?.isNumber == true || MessageNames.kind($0) != nil } == true
     if isComplete, let routed: [LinkSelector] = keyword.flatMap(LinkSelector.links(ofRoute:)) {
       position += 1

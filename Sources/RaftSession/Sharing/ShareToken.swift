@@ -59,9 +59,9 @@ public struct ShareToken: Hashable, Sendable {
 
   /// Finds a token in surrounding text, and returns its bytes without the checksum.
   ///
-  /// Mail programs and terminals may wrap a token and insert quote marks or borders between its lines, and prose may follow it. So every
-  /// character that cannot be part of a token is dropped. Each place where one was dropped is then tried as the end of the token, until the
-  /// checksum matches.
+  /// Mail programs and terminals may wrap a token and insert quote marks or borders between its lines, so this method skips every character
+  /// that cannot be part of a token. Prose may also follow the token, so the position of each skipped character is tried as the end of the
+  /// token until the checksum matches.
   private static func payload(in text: String) throws(ShareTokenError) -> [UInt8] {
     var letters: [UInt8] = []
     var gaps: [Int] = []

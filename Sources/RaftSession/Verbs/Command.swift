@@ -62,7 +62,7 @@ extension Command {
 
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> Command? {
     do { return try parse(exactly: words) } catch {
-      // `//` is a valid value, so it starts a comment only where the line would otherwise be invalid.
+      // `//` is also a valid value, so treat it as the start of a comment only if the line does not parse otherwise.
       guard let start: Int = words.firstIndex(where: { !$0.isQuoted && $0.text.hasPrefix("//") }),
         let command: Command = try? parse(exactly: Array(words[..<start]))
       else { throw error }
@@ -125,7 +125,8 @@ extension Command {
   /// Creates the command that produces `input`. Messages are identified by number.
   public init(for input: Input) { self.init(for: input, stableIn: nil) }
 
-  /// Creates the command that produces `input`. If `run`, the state before the input, is given, messages are identified by pattern.
+  /// Creates the command that produces `input`. If `run` is given, it must be in the state before the input, and the command identifies
+  /// messages by pattern instead of by number.
   init(for input: Input, stableIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, stableIn: run) } }
 }
 

@@ -52,8 +52,8 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self(repeat try (each parameters).parse(&reader))
   }
 
-  /// Builds the command's inputs. An argument such as `all` can resolve to several values. The argument with the most values determines the
-  /// number of inputs, and the values of the other arguments are repeated.
+  /// Builds the command's inputs. An argument such as `all` can resolve to several values. One input is built for each value of the
+  /// argument that has the most values, and the other arguments' values are repeated as needed.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
     let resolved = (repeat try (each parameters).resolve(each arguments, in: run))
     var count = 1

@@ -28,8 +28,8 @@ package enum Verbs {
   /// Looks up a verb by its opcode in an encoded journal.
   static func coded(_ code: UInt8) -> (any RecordedVerb)? { byCode[code] }
 
-  /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if there is none, but a test checks
-  /// that every input has a verb.
+  /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if every call returns nil. A test
+  /// checks that every input has a verb, so this should not happen.
   package static func find<Result>(for input: Input, _ result: (any RecordedVerb) -> Result?) -> Result {
     for verb in recorded {
       if let found = result(verb) { return found }

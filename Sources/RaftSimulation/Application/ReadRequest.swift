@@ -12,7 +12,7 @@ public struct ReadRequest: Hashable, Sendable {
   /// The read index, once known.
   public var index: LogIndex?
   /// Whether the read index came from a leader that relied on its lease after a newer leader was elected. Such a read is not checked for
-  /// linearizability, because leases guarantee nothing once clock drift or message delay exceeds its assumed bound.
+  /// linearizability, because a lease is valid only while clock drift and message delay stay within their assumed bounds.
   public internal(set) var isBeyondLease = false
   /// The number of ticks since the client last sent the read. Read requests can be lost, so the client retries after a timeout.
   var ticksWaited = 0

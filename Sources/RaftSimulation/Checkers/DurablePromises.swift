@@ -82,8 +82,8 @@ struct DurablePromises: Checker {
 // MARK: - Elections
 
 extension DurablePromises {
-  /// Checks that the state behind a vote request is on disk (rule R18). If a later term is on disk, the node can never campaign in the
-  /// request's term again, so the request is harmless.
+  /// Checks that the state that a vote request depends on is on disk (rule R18). If a later term is on disk, the request is harmless,
+  /// because the node can never campaign in the request's term again.
   private func violation(toRequest message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
@@ -91,7 +91,8 @@ extension DurablePromises {
       return "asks for votes in term \(message.term) before its own vote for that term is on disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // If the request's last log index refers to a slot, the node breaks rule R8 (the `slotsCountAsLog` mutant) but not durability.
+    // Accept a last log index that refers to a slot on disk. Such a request breaks rule R8 (the `slotsCountAsLog` mutant), but it is not a
+    // durability violation.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log that ends at index \(message.index) (term \(message.logTerm)), but that entry is not on its disk"
     }
@@ -113,7 +114,7 @@ extension DurablePromises {
     return "reports \(EntryValue(entry).quoted) at index \(entry.index), but that entry is not on its disk"
   }
 
-  /// A leader's own vote must be on disk, so that it cannot win the same term again after a restart.
+  /// Checks that a leader's vote for itself is on disk, which prevents it from winning the same term again after a restart.
   private func violation(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term || (state.term == message.term && state.vote == message.from) { return nil }
@@ -163,7 +164,7 @@ extension DurablePromises {
 
   private static func lastTerm(on disk: MemoryStorage) -> Term { (try? disk.term(at: disk.lastIndex())) ?? 0 }
 
-  /// Returns whether the disk has the entry, or a replacement from a leader of `term` or later.
+  /// Returns whether the disk holds the entry, or holds another entry at that index from a leader of `term` or a later term.
   private static func holds(_ entry: Entry, on disk: MemoryStorage, since term: Term) -> Bool {
     if entry.index <= disk.lastIndex() && lastTerm(on: disk) >= term { return true }
     if disk.slots.contains(where: { $0.index == entry.index && $0.hasSameValue(as: entry) }) { return true }

@@ -30,8 +30,8 @@ struct LeaderAppendOnly: Checker {
 
   private mutating func note(_ node: NodeID, _ term: Term, firstIndex: LogIndex, _ entries: [Entry]) -> String? {
     guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
-      // Start tracking these entries. If they are from the same term but start at a lower index, check the earlier observation against
-      // them.
+      // Start tracking the leader's log from these entries. If entries from the same term were already tracked, starting at a higher index,
+      // check that they match the new entries.
       let before = leaderLogs[node]
       leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
       guard let before, before.term == term else { return nil }

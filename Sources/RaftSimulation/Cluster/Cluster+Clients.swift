@@ -66,7 +66,7 @@ extension Cluster {
     }
   }
 
-  /// Marks a pending read as unprotected by the lease if its read index response comes from a leader that has already been superseded.
+  /// If a read index response comes from a leader that has been superseded, sets `isBeyondLease` on the pending read that it answers.
   mutating func noteLease(_ answer: Message, at position: Int) {
     guard isDeposed(at: position), let reader = self.position(of: answer.to) else { return }
     for which in nodes[reader].reads.indices where nodes[reader].reads[which].context == answer.entries.first?.data {

@@ -48,7 +48,8 @@ extension Cluster {
     settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
   }
 
-  /// Records that a transfer request aborted the previous transfer. A request that names the leader itself also aborts it.
+  /// Records that a new transfer request aborted the leadership transfer to `former`, if it did. This also happens when the new request
+  /// names the leader itself as the transferee.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)

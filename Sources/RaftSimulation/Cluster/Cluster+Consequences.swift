@@ -60,8 +60,8 @@ extension Cluster {
     draft.facts[count...].contains { if case .denied = $0 { true } else { false } }
   }
 
-  /// Records how a node handled a request that it could not serve immediately. A leader confirms a read with a quorum, and any other node
-  /// forwards the request or drops it.
+  /// Records how a node handled a request that it could not serve immediately. A leader first confirms its leadership with a quorum before
+  /// it serves a read. A non-leader forwards the request to its leader, or drops the request if it has no leader.
   mutating func noteForwarding(of kind: MessageKind, at position: Int) {
     guard settings.recordsDecisions, nodes[position].isAlive, let replica = inspect(position, { $0.replica }) else { return }
     let id = nodes[position].id

@@ -48,7 +48,8 @@ extension Cluster {
     note(DiskFault(node: id, kind: kind, event: eventCount, before: former, after: nodes[position].copyOfDisk))
   }
 
-  /// Records the first event in which a node's disk acknowledged, without persisting, a write that other nodes rely on.
+  /// Saves the current event number the first time that a node's disk acknowledges a write without persisting it. Only writes that other
+  /// nodes rely on count.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].savedDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)

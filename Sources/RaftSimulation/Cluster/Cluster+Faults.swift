@@ -22,7 +22,7 @@ extension Cluster {
     draft.add(.crashed(nodes[position].id, point))
     if lostCount > 0 { draft.add(.writesLost(nodes[position].id, count: lostCount)) }
     if !reads.isEmpty { draft.add(.readsLost(nodes[position].id, reads)) }
-    // If the disk has been acknowledging writes without persisting them, lose those writes now, provided that any were made.
+    // If the disk has acknowledged any writes without persisting them, the crash loses those writes.
     let isLying = nodes[position].isDiskLying
     nodes[position].isDiskLying = false
     if isLying, let kept = nodes[position].savedDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {

@@ -1,8 +1,8 @@
 import Raft
 
 extension Cluster {
-  /// Calls `look` with a node's `RawNode`, or returns nil if the node is down. The access triggers copy-on-write, so use it only for nodes
-  /// that the current event modifies anyway.
+  /// Calls `look` with a node's `RawNode` and returns the result, or returns nil if the node is down. The access triggers copy-on-write, so
+  /// use this method only for nodes that the current event modifies anyway.
   @inline(__always)
   mutating func inspect<Value>(_ position: Int, _ look: (inout RawNode<MemoryStorage>) -> Value) -> Value? {
     nodes[position].isAlive ? look(&nodes[position].raft!.raw) : nil

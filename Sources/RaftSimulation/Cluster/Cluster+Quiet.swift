@@ -46,9 +46,9 @@ extension Cluster {
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
-    // Only the leader's slots and vote tallies matter here. A follower can hold a slot that the leader never heard of, if the proposer
-    // crashed and the vote was lost or came from a learner. That slot may stay filled until the log grows past it. A proposer that is still
-    // waiting for such a slot fails the check below.
+    // Check only the leader's slots and vote tallies. A follower can hold a slot that the leader does not know about, if the proposer
+    // crashed and the follower's vote was lost or the follower is a learner. That slot may stay filled until the log grows past it. If a
+    // proposer is still waiting for such a slot, the check below reports that the cluster is not settled.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in

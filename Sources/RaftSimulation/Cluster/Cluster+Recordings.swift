@@ -119,7 +119,8 @@ extension Cluster {
   private mutating func arrive(_ message: Message, at id: NodeID) {
     let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
-      // The sender may record that a write finished only after the response that waited for it has arrived. Complete that write now.
+      // In the recordings, a response can reach its receiver before the sender records the end of the write that the response depends on.
+      // Complete that write now, so that the response is sent.
       finishWrites(answeredBy: message, at: sender)
     }
     guard let item: InFlightMessage = network.messages.first(where: isSame) else { return draft.add(.recorded(id, .arrived(message))) }
@@ -186,12 +187,14 @@ extension Cluster {
   /// Completes the queued writes up to and including the one that produced this response.
   private mutating func finishWrites(answeredBy answer: Message, at position: Int) {
     guard let last = nodes[position].waitingWrites.firstIndex(where: { $0.responses.contains(answer) }) else { return }
-    // A write can produce several responses to the node itself, each recorded as a separate input. The first proves that the write is done.
+    // A write can produce several responses to the node itself, and each is recorded as a separate input. The first response already shows
+    // that the write has finished, so complete the write now.
     for _ in 0...last { finishWrite(at: position) }
     finishUnansweredWrites(at: position)
   }
 
-  /// Completes the writes at the front of the queue that produce no response to the node itself. No recorded input marks their completion.
+  /// Completes the writes at the front of the queue that produce no response to the node itself. The recording has no input that shows when
+  /// such a write finished.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }

@@ -42,7 +42,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Snapshots the application's state at its applied index. The snapshot is not stored until `publishSnapshot` is able to publish it.
+  /// Snapshots the application's state at its applied index. The snapshot stays in memory until `publishSnapshot` writes it to storage.
   mutating func takeSnapshot(at position: Int, _ cause: SnapshotCause) {
     let node = nodes[position]
     guard node.application.appliedIndex > node.disk.snapshot().index else { return }

@@ -1,8 +1,8 @@
 import Raft
 
 extension Cluster {
-  /// Tallies the votes for a candidate in a term, separately for each half of a joint configuration. A voter counts against the candidate
-  /// if it voted for another node or has moved to a higher term.
+  /// Tallies the votes for a candidate in a term, separately for each half of a joint configuration. A voter counts as a rejection if it
+  /// voted for another node or has moved to a higher term.
   package func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID] = []) -> QuorumCount? {
     votes(for: candidate, in: term, ignoring: fresh, hardStates)
   }
@@ -52,7 +52,7 @@ extension Cluster {
   private func isWinnable(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
     func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
-    // Try the first candidate first. It can usually still win, which avoids tallying the votes for every node.
+    // Check a node that voted for itself first. It can usually still win, which avoids tallying the votes for every node.
     let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
     return first.map(canWin) == true || nodes.indices.contains(where: canWin)
   }

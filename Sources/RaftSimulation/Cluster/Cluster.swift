@@ -132,7 +132,7 @@ extension Cluster {
     nodes.indices.first { nodes[$0].id == id }
   }
 
-  /// The highest term that has had a leader.
+  /// The highest term in which a leader has been elected, or 0 if there has been no leader.
   var leaderTermLast: Term { newestLeader?.term ?? 0 }
 
   /// The live leader with the highest term, if any.

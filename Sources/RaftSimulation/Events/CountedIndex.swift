@@ -2,7 +2,7 @@ import Raft
 
 /// A log index for which a leader counted fast votes during an event, and the state of that index at the end of the event.
 public struct CountedIndex: Hashable, Sendable {
-  /// Why a leader cannot act on the votes, regardless of how many it has.
+  /// A reason why the leader cannot decide an index or commit it on the fast track, no matter how many fast votes it has.
   public enum Blocker: Hashable, Sendable {
     /// The leader has not yet chosen a value for this earlier index.
     case undecided(LogIndex)
@@ -19,7 +19,7 @@ public struct CountedIndex: Hashable, Sendable {
   public var index: LogIndex
   /// The value that the leader chose for the index, or nil if it is undecided.
   public var placed: ContentID?
-  /// What prevents the leader from deciding the index or, once decided, from committing it on the fast track.
+  /// The reason why the leader cannot decide the index or, if the index is already decided, cannot commit it on the fast track.
   public var blocker: Blocker?
 }
 

@@ -27,11 +27,12 @@ public struct EventContext: Hashable, Sendable {
   public internal(set) var newestLeader: Leader?
   /// The nodes whose disks were acknowledging writes without persisting them when the event began.
   public internal(set) var lyingDisks: [NodeID] = []
-  /// The writes that the disks in `lyingDisks` have acknowledged but not persisted by the end of the event. The next crash loses them.
+  /// One fault for each disk in `lyingDisks` that has acknowledged writes without persisting them, as of the end of the event. Each fault
+  /// describes what the node's next crash would lose.
   public internal(set) var lies: [DiskFault] = []
   /// The messages sent during the event, in order.
   public internal(set) var sent: [Sending] = []
-  /// The subset of `sent` that was waiting for a disk write that completed during the event.
+  /// The messages in `sent` that had been waiting for a disk write, and were sent because that write completed during the event.
   public internal(set) var released: [Sending] = []
   /// The indexes at which leaders counted fast votes during the event, with their state at the end of it.
   public internal(set) var counted: [CountedIndex] = []

@@ -85,11 +85,12 @@ public enum Fact: Hashable, Sendable {
   case compacted(NodeID, LogIndex)
   /// The outcome of a snapshot transfer was reported to its sender.
   case snapshotReported(NodeID, to: NodeID, succeeded: Bool)
-  /// A node's state just before the decision in the next fact.
+  /// A node's state just before it made a decision. The decision itself is the next fact in the event.
   case was(NodeID, NodeStateSummary)
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
-  /// A leader's last log index. It precedes the decision in which that leader's entries truncate a follower's log.
+  /// A leader's last log index. This fact comes just before a decision in which a follower truncates its log to accept that leader's
+  /// entries.
   case leaderLastIndex(NodeID, LogIndex)
   /// A node's Raft core recorded a decision.
   case decision(NodeID, Decision)

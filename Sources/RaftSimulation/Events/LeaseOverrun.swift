@@ -17,7 +17,8 @@ public struct LeaseOverrun: Hashable, Sendable {
     case restarts([NodeID])
     /// The old leader transferred leadership, which bypasses the lease.
     case transfer
-    /// The lease had expired for the voters, because of clock skew or because they had not heard from the leader for long enough.
+    /// The voters no longer honored the lease, either because of clock skew or because too much time had passed since they last heard from
+    /// the leader.
     case time
   }
 

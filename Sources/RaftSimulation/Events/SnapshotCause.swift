@@ -6,6 +6,6 @@ public enum SnapshotCause: UInt8, Hashable, Sendable, CaseIterable {
   case compaction
   /// The membership changed after the log was compacted. A new member cannot start from a snapshot whose configuration excludes it.
   case members
-  /// A follower needs a snapshot but is not in the configuration of the latest one.
+  /// A follower needs a snapshot, but the latest snapshot's configuration does not include that follower.
   case newcomer
 }

@@ -95,7 +95,8 @@ public struct Election: Hashable, Sendable {
 
   public var isRunning: Bool { outcome == .running }
 
-  /// Returns the response that carried the voter's report for `index`, or the voter's first grant if it reported nothing there.
+  /// Returns the vote response in which the voter reported its entry at `index`. If the voter reported no entry there, returns the first
+  /// response that granted its vote.
   public func source(of voter: NodeID, at index: LogIndex) -> Answer? {
     let grants = answers.filter { $0.voter == voter && $0.isGrant && !$0.isLate }
     return grants.first { $0.indexes.contains(index) } ?? grants.first

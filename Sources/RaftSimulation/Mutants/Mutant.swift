@@ -6,7 +6,7 @@ public struct Mutant: Hashable, Sendable {
   public enum Verdict: Hashable, Sendable, CaseIterable {
     /// The mutant violates a safety property.
     case unsafe
-    /// No search has found a violation. The rule is kept for another reason, or because it costs nothing.
+    /// No search has found a violation with the rule disabled. The rule is kept because it serves another purpose or has no cost.
     case safeWhereSearched
     /// The mutant is safe, but progress may be very slow or stop entirely.
     case livenessOnly

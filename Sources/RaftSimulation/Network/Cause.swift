@@ -3,6 +3,6 @@ struct Cause: Hashable, Sendable {
   var request: RequestID?
   var delay: Int
 
-  /// The cause of an input that was not triggered by a message.
+  /// The cause to use for an input that no message triggered. It has no client request and a delay of zero.
   static let input = Cause(request: nil, delay: 0)
 }

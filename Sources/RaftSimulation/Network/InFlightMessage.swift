@@ -12,8 +12,8 @@ public struct InFlightMessage: Hashable, Sendable {
   /// The simulated time at which the message is scheduled to arrive, in microseconds.
   public var dueAt: UInt64
   public var sentByEvent: Int
-  /// The number of message delays since the input that led to this message. It is 1 if the input caused the message directly, and otherwise
-  /// one more than the `delay` of the message that triggered it.
+  /// The length of the message chain from the original input to this message. It is 1 if the input caused this message directly. Otherwise
+  /// it is one more than the `delay` of the message that triggered this one.
   public var delay: Int
   /// The client request that led to this message, if any.
   public var request: RequestID?

@@ -11,7 +11,8 @@ public struct Network: Hashable, Sendable {
   public private(set) var sentCount = 0
 
   private var latency: Latency
-  /// The number of messages sent on each link. It indexes the random numbers that determine the next message's latency and loss.
+  /// The number of messages sent on each link. The count is an input to the random number generator when it determines the next message's
+  /// latency and whether the message is lost.
   private var carried = LinkTable<UInt64>(repeating: 0)
   /// The scheduled arrival time of the last message sent on each link. It keeps links FIFO unless an input reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)

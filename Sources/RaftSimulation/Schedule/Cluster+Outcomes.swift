@@ -1,10 +1,10 @@
 import Raft
 
 extension Cluster {
-  /// Checks the outcomes that proposers reported in an event against what was really committed (rules L1, E3). With rule E3 a proposer
-  /// relies on another node's report, so checking its own log is not enough.
+  /// Checks the outcomes that proposers reported in an event against the commit history (rules L1, E3). Under rule E3, a proposer can learn
+  /// an outcome from another node, so comparing the outcome with the proposer's own log would not be enough.
   package func wrongOutcome(in record: EventRecord) -> ScheduleFailure? {
-    // A leader that crashed in this event may have committed an index without the simulation observing it.
+    // Skip nodes that are down. A leader that crashed in this event may have committed an index that is missing from the commit history.
     for case .decision(let node, .proposalSettled(let outcome)) in record.facts where running(node) != nil {
       switch outcome {
       case .committed(let content, let index):

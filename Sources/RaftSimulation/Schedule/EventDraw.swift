@@ -60,7 +60,7 @@ enum EventDraw: UInt64 {
   case promise = 38
   case isRestartedAfterPromise = 39
 
-  // Choices for electing a leader that is then isolated and replaced.
+  // Random choices for `isolatedLeader()`, which elects a leader, isolates it and then elects a replacement.
   case isolatedNode = 45
   case successor = 46
   case isolatedProposalCount = 47
@@ -69,7 +69,7 @@ enum EventDraw: UInt64 {
   case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
-  /// Whether the leader makes the proposal and, if it does not, which node does.
+  /// Chooses whether the leader makes the duel's proposal, and otherwise which node makes it.
   case proposer = 62
   case isDuellingLeaderCrashed = 63
   case isDuellingLeaderRestarted = 64

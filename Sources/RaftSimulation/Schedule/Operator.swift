@@ -35,7 +35,7 @@ package struct Operator: Sendable {
     return electionIntervention(cluster, settling) ?? termCatchUpIntervention(cluster, settling)
   }
 
-  /// Returns whether the cluster has been stalled for longer than bad luck can explain.
+  /// Returns whether the cluster has made no progress for so long that unlucky election timeouts are an unlikely cause.
   private func hasStalledTooLong(_ cluster: Cluster, _ settling: Settling) -> Bool {
     settling.ticksWithoutProgress > Self.timeoutsBeforeIntervention * cluster.settings.electionTicks
   }
@@ -68,7 +68,7 @@ extension Operator {
   private mutating func retirement(_ cluster: Cluster) -> Input? {
     guard mustCheckRemovedNodes else { return nil }
     let newest = cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }?.confState
-    // Nodes added by a pending change may be needed to commit it, so wait for it to finish.
+    // Wait for any pending membership change to finish, because committing it may require the nodes that it adds.
     let isChanging = cluster.nodes.contains { node in
       guard let log = node.raft?.replica.log else { return false }
       return log.allEntries.contains { $0.index > log.applied && $0.kind.isConfChange }
@@ -86,21 +86,24 @@ extension Operator {
 }
 
 extension Operator {
-  /// Forces an election when two nodes keep outbidding each other's terms.
+  /// Forces an election when two candidates keep raising their terms and neither is elected.
   ///
-  /// A voter that missed a membership change may request votes only from removed nodes. It then raises its term as fast as the node that
-  /// could win, and ignores that node's requests while their term is lower. Which node is ahead is a random walk that may take arbitrarily
-  /// long, so the operator makes the node with the most up-to-date log campaign until it wins. PreVote keeps terms from rising and makes
-  /// this unnecessary.
+  /// A voter that missed a membership change may send its vote requests only to removed nodes, so it can never win. It still increments its
+  /// term on every election timeout, and it ignores an electable candidate's requests whenever that candidate's term is lower. Both nodes
+  /// time out at the same average rate, so the electable candidate may take arbitrarily long to catch up. The operator therefore makes the
+  /// voter with the most up-to-date log campaign until it wins. With PreVote this is unnecessary, because failed campaigns do not raise the
+  /// term.
   private func electionIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard cluster.leader == nil, !cluster.settings.preVote, isForcingElections || hasStalledTooLong(cluster, settling) else { return nil }
     return Self.mostUpToDateVoter(of: cluster, besides: noNode).map { .campaign($0) }
   }
 
-  /// Forces elections when a member's term is higher than the leader's. Such a member silently ignores the leader, because etcd/raft
-  /// responds to a stale leader only with PreVote or CheckQuorum. It never campaigns if it does not know that it is a member, and it
-  /// campaigns in vain if its configuration is outdated. If it is needed for a quorum, nothing commits until an electable node campaigns
-  /// past its term. Enabling PreVote, as etcd does since 3.4, also avoids this.
+  /// Forces elections when a member's term is higher than the leader's.
+  ///
+  /// Such a member silently ignores the leader, because etcd/raft responds to a stale leader only if PreVote or CheckQuorum is enabled. The
+  /// member cannot fix this itself: it never campaigns if it does not know that it is a member, and it cannot win if its configuration is
+  /// outdated. If a quorum needs that member, nothing commits until an electable node's campaigns raise the term past the member's term.
+  /// Enabling PreVote, as etcd has done since 3.4, also avoids this problem.
   private mutating func termCatchUpIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard !cluster.settings.preVote, !cluster.settings.checkQuorum, let leader = cluster.leader,
       let leading = cluster.running(leader)?.replica
@@ -115,7 +118,7 @@ extension Operator {
     if let other = Self.mostUpToDateVoter(of: cluster, besides: leader), isAsUpToDate(other, as: leading.log.lastPosition, in: cluster) {
       return .campaign(other)
     }
-    // No other node can be elected. A leader does not campaign, so restart it.
+    // No other node can be elected. A leader never campaigns, so restart the leader to let it campaign again.
     restarting = leader
     return .crash(leader, .now)
   }

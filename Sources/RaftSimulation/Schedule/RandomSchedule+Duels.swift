@@ -1,11 +1,11 @@
 import Raft
 
-/// Tests quorum intersection with a pattern called a duel. A minimal quorum commits a value. Then another minimal quorum, chosen from nodes
-/// that lack the value where possible, elects a node that also lacks it. In the correct protocol the two quorums share a node that has the
-/// value. With a rule disabled they may not overlap, or that node's copy may be ignored.
+/// Tests quorum intersection with a sequence of inputs called a duel. First, a minimal quorum commits a value. Then a second minimal quorum
+/// elects a node that lacks the value, using voters that also lack it where possible. In the correct protocol, the two quorums share a node
+/// that has the value. With a rule disabled, the quorums may not overlap, or the shared node's copy may be ignored.
 extension RandomSchedule {
-  /// Commits a value with a minimal quorum, then tries to elect a rival that lacks it. Returns the next input, or nil if there is no
-  /// leader, there is no possible rival, or the schedule has failed.
+  /// Runs a duel: commits a value with a minimal quorum, then tries to elect a node that lacks the value. Returns the next input, or nil if
+  /// there is no leader, no node can run against the leader, or the schedule has failed.
   mutating func duel() -> Input? {
     guard let leader = cluster.leader, isAlive(leader) else { return nil }
     if swarm.member > 0 && happens(.isMemberChangedFirst, 300) {

@@ -40,7 +40,7 @@ extension RandomSchedule {
 
   private mutating func rareInput(_ draw: inout WeightedChoice) -> Input? {
     if draw.selects(swarm.skew), let node = anyLive() {
-      // Half the time, tick the one node whose clock is fast throughout the run.
+      // Half the time, tick the node that this seed gives a fast clock. It is the same node for the whole run.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
       return .tick(fastest.isAlive && happens(.isClockFastest, 500) ? fastest.id : node)
     }
@@ -249,11 +249,12 @@ extension RandomSchedule {
   }
 }
 
-/// Makes a weighted choice by testing a random number below 1000 against consecutive ranges.
+/// Chooses among weighted options. Each option covers a range of numbers below 1000, and the option whose range contains the random number
+/// is selected.
 private struct WeightedChoice {
   var rest: UInt64
 
-  /// Returns whether the random number selects the next option, which has a weight of `share`.
+  /// Returns whether the random number falls in the next range, whose width is `share`. Each call tests one option.
   mutating func selects(_ share: UInt64) -> Bool {
     if rest < share { return true }
     rest -= share

@@ -3,9 +3,9 @@ import Raft
 /// Crash and restart patterns. A crashed node forgets its unpersisted state, while the messages it sent earlier are still delivered and
 /// answered.
 extension RandomSchedule {
-  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. Sometimes an entry that
-  /// it holds only in memory is committed first, and sometimes it wins the first campaign. This exposes messages sent before their state is
-  /// durable (rule R18).
+  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. This exposes messages
+  /// that are sent before the state they depend on is durable (rule R18). In some runs, the leader first commits an entry that the node
+  /// holds only in memory, and in some runs the node wins its first campaign.
   mutating func campaignAcrossRestart() -> Input? {
     guard let node = forgetful() else { return nil }
     if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitWhileUnpersisted(node, leader) }
@@ -26,8 +26,9 @@ extension RandomSchedule {
     return failure == nil && isAlive(node) ? .tick(node) : nil
   }
 
-  /// Elects a follower whose own proposal reached no other node, isolates it while it accepts more proposals, then elects another leader.
-  /// As a result, another value takes the first proposal's index, and a long log suffix is truncated and moved to slots (rules R7, L1, L5).
+  /// Exercises rules R7, L1 and L5 with an isolated leader. A follower makes a proposal that reaches no other node, and is then elected. It
+  /// accepts more proposals while isolated, until another leader is elected. As a result, another value takes the first proposal's index,
+  /// and a long suffix of the old leader's log is truncated and moved to slots.
   mutating func isolatedLeader() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }
@@ -79,14 +80,15 @@ extension RandomSchedule {
     exchange(.appendResponse) { $0.to == leader && $0.from != node }
   }
 
-  /// If the node is the leader, proposes a value and replicates it to some followers.
+  /// If the node is the leader, proposes a value and delivers its append messages to a random subset of the followers.
   private mutating func leadBriefly(_ node: NodeID) {
     guard failure == nil, let replica = cluster.running(node)?.replica, replica.role == .leader else { return }
     add(.propose(node: node, value: nextValue()))
     exchange(.append) { $0.from == node }
   }
 
-  /// Crashes a node that sent a vote, vote request or acknowledgement in the last event, and usually restarts it immediately.
+  /// Crashes a node that sent a vote, vote request or acknowledgement in the last event. In most cases the node is then restarted
+  /// immediately.
   mutating func crashAfterPromise() -> Input? {
     let event = cluster.eventCount
     let promises = cluster.network.messages.filter { $0.sentByEvent == event && $0.message.kind.isPromise && isAlive($0.message.from) }

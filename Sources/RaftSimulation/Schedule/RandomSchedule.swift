@@ -17,7 +17,7 @@ public struct RandomSchedule: Sendable {
   /// The simulated human operator, who intervenes when the cluster cannot recover on its own.
   private var supervisor = Operator()
   private var deadlineChecker: SlotDeadlineChecker
-  /// Whether the last event was a fast commit, or a non-leader applying one.
+  /// Whether, in the last event, an entry was committed on the fast track or a non-leader applied a fast-committed entry.
   var justCommittedFast = false
   /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
   var sawNewGuardOutcome = false
@@ -99,7 +99,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Allow several interventions in a row, but at most one per node. More would mean that they are having no effect.
+      // Allow several interventions in a row, but no more than there are nodes. Needing more would mean that they have no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

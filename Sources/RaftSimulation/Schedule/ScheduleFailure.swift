@@ -11,9 +11,10 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
 
   /// A leader held a slot or a fast vote for an index for `ticks` ticks without choosing its value (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
-  /// A proposer reported that its proposal was or was not committed at an index, and the commit history disagrees (rules L1, E3).
+  /// A proposer reported an outcome for its proposal at this index that contradicts the commit history (rules L1, E3).
   case wrongOutcome(node: NodeID, index: LogIndex)
-  /// Classic Raft committed the value. Under the same faults, the fast proposal still had no outcome an election timeout later.
+  /// Fast Raft stalled where classic Raft did not: under the same faults, the fast proposal still had no outcome one election timeout after
+  /// classic Raft had committed the value.
   case stalled(value: String)
 
   public var description: String {

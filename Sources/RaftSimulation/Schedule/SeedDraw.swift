@@ -15,12 +15,14 @@ enum SeedDraw: UInt64 {
   case slowestDisk = 5
   /// The values of the nodes' size limits and timeouts.
   case limits = 6
-  /// Whether a message kind is delayed during a given phase of the schedule. The kind's raw value is added to this case's raw value.
+  /// Whether a message kind is delayed during a given phase of the schedule. Each kind gets a separate random number by adding its own raw
+  /// value to this one.
   case stalledKind = 1000
 }
 
 extension Randomness {
-  /// Returns a random number in `0..<bound` for a per-seed choice. `ordinal` is the number of the phase or of the setting being chosen.
+  /// Returns a random number in `0..<bound` for a choice that is made once per seed or once per phase. `ordinal` identifies the phase or
+  /// the setting.
   func draw(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }

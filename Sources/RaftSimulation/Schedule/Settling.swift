@@ -25,8 +25,9 @@ package struct Settling: Sendable {
 
   /// The number of deliveries between progress checks.
   private static let deliveriesBetweenChecks = 512
-  /// The number of deliveries without progress allowed between two ticks before a message loop is assumed. Four more are allowed for each
-  /// in-flight message, because retransmitting proposals on every tick can leave about 20,000 messages in flight when the faults end.
+  /// The number of deliveries without progress between two ticks after which the nodes are assumed to be exchanging messages forever. The
+  /// limit grows by four for each in-flight message, because retransmitting proposals on every tick can leave about 20,000 messages in
+  /// flight when fault injection ends.
   private static let idleDeliveriesMax = 2048
 
   /// The total number of election timeouts allowed, even with progress. Leaders that keep replacing each other commit but never settle.

@@ -3,7 +3,7 @@ import Raft
 /// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check would
 /// miss this, because a cluster that decides late still makes progress.
 package struct SlotDeadlineChecker: Sendable {
-  /// The number of ticks for which a leader has had a slot or a vote at each undecided index.
+  /// Tracks how many ticks a leader has held a slot or a fast vote for each undecided index.
   private struct Watch: Sendable {
     var term: Term
     var ticks: [LogIndex: Int] = [:]
@@ -34,8 +34,8 @@ package struct SlotDeadlineChecker: Sendable {
     return nil
   }
 
-  /// Advances the age of the node's undecided indexes by one tick. Returns the oldest one, or nil if there is none or the node is not the
-  /// leader.
+  /// Adds one tick to the age of each index that the node has not yet decided. Returns the oldest such index and its age, or nil if there
+  /// is none or the node is not the leader.
   private mutating func observe(_ id: NodeID, _ raft: RunningNode?) -> (index: LogIndex, ticks: Int)? {
     guard raft?.role == .leader, let replica = raft?.replica, replica.haltReason == nil, let leadership = replica.leadership else {
       watches[id] = nil

@@ -23,7 +23,8 @@ public struct ClusterSettings: Hashable, Sendable {
   public var tickMicroseconds: UInt64 = 100_000
   /// The minimum message latency.
   public var latencyMicroseconds: UInt64 = 10_000
-  /// The maximum random latency added to the minimum, per link and per message combined.
+  /// The maximum random delay added to ``latencyMicroseconds``. Up to half of it is a fixed offset for each link, and the rest varies from
+  /// message to message.
   public var jitterMicroseconds: UInt64 = 4_000
   /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
   /// `latencyMicroseconds`. Scenario files do not store it.
@@ -53,7 +54,8 @@ public struct ClusterSettings: Hashable, Sendable {
   /// default, but the simulation does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
   /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
-  /// proposal. A race between the two tracks uses this instead of a warm-up. Scenario files do not store it.
+  /// proposal. The side-by-side comparison of the two tracks sets this to avoid making warm-up proposals. Scenario files do not store this
+  /// setting.
   package var startsUncontended: Bool = false
   /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
   public var appendsEagerly = false

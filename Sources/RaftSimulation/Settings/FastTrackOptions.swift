@@ -22,7 +22,8 @@ public struct FastTrackOptions: Hashable, Sendable {
     self.mergesMessages = mergesMessages
   }
 
-  /// Returns these options with every extension enabled that a rule in `broken` belongs to. Disabling such a rule has no effect otherwise.
+  /// Returns a copy of these options that also enables the extension that each rule in `broken` belongs to. Disabling an extension's rule
+  /// has no effect unless the extension is enabled.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),

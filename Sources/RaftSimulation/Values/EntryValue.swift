@@ -102,8 +102,8 @@ extension EntryValue {
     return isText ? String(text.map { $0 == "\n" || $0 == "\t" ? " " : $0 }) : nil
   }
 
-  /// Decodes text proposed through RaftServer's `ReplicatedNode`, skipping its 16-byte request ID. The ID is a random number followed by a
-  /// counter, and is recognized by the counter's upper four bytes being zero.
+  /// Decodes text proposed through RaftServer's `ReplicatedNode`, skipping the 16-byte request ID at the start. The ID consists of a random
+  /// number and a counter. A payload is assumed to start with an ID if the counter's upper four bytes are zero.
   private static func text(afterRequestIDIn bytes: [UInt8]) -> String? {
     guard bytes.count > 16, bytes[12..<16].allSatisfy({ $0 == 0 }) else { return nil }
     return text(in: bytes[16...])

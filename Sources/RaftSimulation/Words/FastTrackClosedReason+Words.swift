@@ -1,7 +1,8 @@
 import Raft
 
 extension FastTrackClosedReason {
-  /// Why the fast track is closed, as a clause such as `its no-op at index 3 is not committed yet (commit index 2)`. The pronoun refers to the node.
+  /// Why the fast track is closed, as a clause such as `its no-op at index 3 is not committed yet (commit index 2)`. The caller must name
+  /// the node first, because the clause may refer to it as "it".
   package var words: String {
     switch self {
     case .notLeader: "it is not the leader"

@@ -1,7 +1,8 @@
 import Raft
 
 extension ClientHistory: StateEncodable {
-  /// Two histories encode equally if they have the same operations in the same real-time order, regardless of the exact event numbers.
+  /// Encodes the history. Two histories have the same encoding if they have the same operations in the same real-time order, even if their
+  /// event numbers differ.
   package func encode(into encoder: inout StateEncoder) {
     let moments = Set(operations.map(\.invoked) + operations.compactMap(\.answered)).sorted()
     let places = Dictionary(uniqueKeysWithValues: moments.enumerated().map { ($1, $0) })

@@ -24,9 +24,10 @@ public enum Linearizability {
     return isUndecided ? .undecided : .linearizable
   }
 
-  /// Simplifies a history to keep the search tractable, since an unanswered write is concurrent with every later operation. An unanswered
-  /// write is dropped if its value was never read. Otherwise it must have taken effect before the first read of that value completed, which
-  /// bounds its response time. Unanswered reads are dropped too.
+  /// Simplifies a history to keep the search tractable. Unanswered writes are expensive, because each is concurrent with every later
+  /// operation. If no read returned an unanswered write's value, the write is dropped. If a read did, and no other write has that value,
+  /// the write must have taken effect before the first such read completed, so that time becomes its response time. Unanswered reads are
+  /// always dropped.
   private static func relevant(_ operations: [ClientOperation]) -> [ClientOperation] {
     var firstReads: [String: Int] = [:]
     var writeCounts: [String: Int] = [:]
