@@ -72,8 +72,8 @@ public struct TraceExport {
   private mutating func addInput(_ fact: Fact) {
     switch fact {
     case .delivered(let item):
-      // Write the node's current snapshot index, in case it ignores this snapshot. Otherwise the trace reader has to assume that the node
-      // may have installed it.
+      // Before the node receives a snapshot, record that it has none yet. The node may ignore the snapshot, and without this event the
+      // trace reader would have to assume that it might have been installed.
       if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
         write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
       }

@@ -1,12 +1,13 @@
 import Raft
 import RaftSimulation
 
-/// What a general statement about Raft in an explanation depends on: that certain rules are enabled, and that certain disks are reliable.
+/// The conditions under which an explanation's general statement about Raft is true: which rules must be enabled, and which disks must be
+/// reliable.
 struct Assumptions: Hashable, Sendable {
   enum Disks: Hashable, Sendable {
     case none
     case of(NodeID)
-    /// Assumes that the vote cast in this term was not lost by the given node's disk or, if the node is nil, by any disk.
+    /// Assumes that the node's disk has not lost its vote for this term. If the node is nil, this applies to every node.
     case votes(NodeID?, Term)
     /// Assumes that every disk is reliable and every safety rule is enabled.
     case all

@@ -28,7 +28,8 @@ struct Explainer: Sendable {
 
   func name(of effect: Effect, at index: LogIndex) -> String {
     switch effect {
-    // With a safety rule switched off, the node may apply something other than what was committed first.
+    // The entry had no effect, so it is a no-op or a membership change. Don't assume that it is the entry that first committed at this
+    // index, because with a safety rule disabled the node may apply a different one.
     case .none: commits[index]?.entry.kind.isConfChange == true ? committedValue(at: index) : EntryValue.noop.phrase
     case .foreign: committedValue(at: index)
     case .recorded(let value): EntryValue.text(value).phrase
@@ -42,7 +43,7 @@ struct Explainer: Sendable {
   /// Returns the rule to cite in an explanation. Without the fast track, this is the equivalent rule of classic Raft, if there is one.
   func cited(_ rule: Rule?) -> Rule? { settings.fastPath ? rule : rule?.ofRaft }
 
-  /// What explanations call the log that voters compare in an election.
+  /// The phrase that explanations use for the log that voters compare in an election, such as `leader-approved log`.
   var log: String { !settings.fastPath ? "log" : isOff(.slotsCountAsLog) ? "log, including its slots," : "leader-approved log" }
 
   /// Returns a phrase such as ` on the fast track`, or an empty string if the cluster runs classic Raft only.

@@ -83,7 +83,7 @@ public struct RecoveryReport: Hashable, Sendable {
   public var refusals: [Refusal]
   /// How many votes are needed to win.
   public var quorum: Int
-  /// The number of matching reports that form a majority of the counted votes.
+  /// How many of the counted voters must report the same value for that value to have a majority.
   public var majority: Int
   /// The indexes at which at least one voter reported an entry, in ascending order.
   public var slots: [Slot]

@@ -20,7 +20,7 @@ public struct WhyNot: Hashable, Sendable {
     /// The message to deliver. Nil if the step completes writes.
     public var message: MessageNumber?
     public var kind: MessageKind?
-    /// For writes, the link from the writing node to the node that waits for it.
+    /// The link that the message travels on. For a write, the link from the writing node to the node that is waiting for the write.
     public var link: Link
     /// If set, the step also delivers the resulting reply to this node.
     public var answerTo: NodeID?
@@ -140,7 +140,8 @@ extension WhyNot {
   /// interchangeable steps.
   public var wayTexts: [String] { choice.map { $0.groups.map { $0.map(\.text).joined(separator: ", or ") } } ?? ways.map(\.text) }
 
-  /// The solutions summarized as "one step from each of any `count` groups". Nil if they don't fit that pattern or have different outcomes.
+  /// A compact form of the solutions: pick any `count` of the groups, and take one step from each. Nil if the solutions don't fit that
+  /// pattern or have different outcomes.
   private var choice: (count: Int, groups: [[Step]])? {
     guard ways.count > 2, let size = ways.first?.steps.count, size > 1,
       ways.allSatisfy({ $0.steps.count == size && $0.result == ways[0].result })
@@ -151,7 +152,7 @@ extension WhyNot {
       let partners: Set<Step> = Set(ways.filter { $0.steps.contains(step) }.flatMap(\.steps))
       if let position = groups.firstIndex(where: partners.isDisjoint) { groups[position].append(step) } else { groups.append([step]) }
     }
-    // The number of sets of each size that take at most one step from each group.
+    // `counts[k]` is the number of ways to pick k steps with at most one step from each group.
     var counts: [Int] = [1] + Array(repeating: 0, count: size)
     for group in groups {
       for size in (1...size).reversed() { counts[size] += counts[size - 1] * group.count }

@@ -41,11 +41,13 @@ public struct TimeDiagram: Hashable, Sendable {
     public var ink: SemanticColor
     public var text: String
     public var event: Int
-    /// For a group of messages, the number of message delays so far, such as `delay 2`. The next three fields hold the senders and
-    /// receivers, the message kind, and the event that sent the last message.
+    /// For a group of messages, the number of message delays so far, such as `delay 2`.
     public var delay: String = ""
+    /// For a group of messages, the senders and receivers.
     public var route: String = ""
+    /// For a group of messages, the message kind.
     public var kind: String = ""
+    /// For a group of messages, the event that sent the last message.
     public var lastEvent: Int = 0
     /// The symbol for a note about a node. It is drawn on that node's vertical line, at `markX`.
     public var mark: String = ""

@@ -9,8 +9,8 @@ import TextFormats
 struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// Building a view of the cluster gets slower with every message in flight. Above this many messages, only some events get a view. The
-  /// others show their text with the latest view, and the page says which event that view is from.
+  /// The number of messages in flight above which only some events get their own view of the cluster, because each message makes a view
+  /// slower to build. For the other events, the page shows the most recent view and says which event it belongs to.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
@@ -98,7 +98,7 @@ struct PageEvents {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
     guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
     let count: Int = rows.reduce(0) { $0 + ($1.group?.messages.count { $0.endedIn ?? 0 >= start } ?? 0) }
-    // Trimming drops the notes before the oldest message, so that message must precede the rows that are shown.
+    // Keep one extra message that is older than the visible rows, because trimming also drops every note before the oldest message.
     history.trim(toMessageCount: max(count + 1, Self.rowCount))
   }
 

@@ -12,7 +12,8 @@ struct ViewEncoder {
 
   private(set) var parts: [String] = []
   private let names: MessageNames
-  /// Keyed by bytes, because strings that differ only in normalization compare equal.
+  /// The position of each JSON value in ``parts``. The keys are UTF-8 bytes, because `String` treats canonically equivalent Unicode strings
+  /// as equal.
   private var positions: [[UInt8]: Int] = [:]
   private var previous: ClusterView?
   private var previousMembers: [String: String] = [:]

@@ -5,7 +5,7 @@ import RaftSimulation
 /// Heuristically checks the numbers and names in a lesson's prose that no `{TEXT|QUERY}` claim covers. It produces only warnings.
 ///
 /// It understands node names, indexes, terms, values at indexes, group sizes (`two of five`) and sums. Any other number must appear in a
-/// nearby command or claim. Text may describe the past, so every value that an index has held counts.
+/// nearby command or claim. The prose may describe the past, so any value that an index has ever held is accepted.
 struct LessonNumbers {
   /// The values that each index has held on any node so far.
   private var valuesSeen: [LogIndex: Set<String>] = [:]

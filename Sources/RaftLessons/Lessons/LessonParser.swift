@@ -47,7 +47,7 @@ struct LessonParser {
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
-    // Editors may replace the `-` that starts a wrong answer with a dash or a bullet, so accept those too. `*` counts as a bullet only
+    // A text editor may turn the `-` that marks a wrong answer into a dash or a bullet, so accept those too. `*` counts as a bullet only
     // after a question, because it can also precede a command.
     var isAfterQuestion: Bool { if case .question? = lesson.pages.last?.items.last { true } else { false } }
     let isBullet: Bool = line.first == "•" || line.first == "*" && isAfterQuestion && (try? Command.parse(rawLine)) == nil

@@ -10,7 +10,8 @@ import RaftSimulation
 public struct Race: Sendable {
   private var fastLane: RaceLane
   private var classicLane: RaceLane
-  /// The number of user actions so far. It identifies a proposal in both clusters, whose request IDs differ after a retry.
+  /// The number of user actions so far. The action number identifies a proposal in both clusters. Request IDs can't, because they differ
+  /// between the clusters after a retry.
   private var actionCount: Int = 0
   /// Descriptions of the events that could not be copied from the original run.
   public private(set) var omissions: [String] = []
@@ -21,8 +22,8 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    // Use the library's default behavior under contention. Scenarios default to the Fast Raft paper's rule, which backs off for much
-    // longer.
+    // Fall back to the classic track when proposals collide, as the library does by default. Scenarios instead follow the Fast Raft paper,
+    // which backs off for much longer.
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false

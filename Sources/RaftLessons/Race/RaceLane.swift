@@ -4,9 +4,9 @@ import RaftSimulation
 
 /// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
 ///
-/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The journal records only
-/// inputs, so a retry is a new request that nothing deduplicates. The client therefore doesn't retry while an earlier attempt is still
-/// making progress.
+/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. It never retries while an
+/// earlier attempt is still making progress, because the value could commit twice: the run's journal records only inputs, so a retry is a
+/// new request and is not deduplicated.
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {
@@ -169,10 +169,11 @@ extension RaceLane {
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
     if submission.sawElection { return .election }
     if submission.attempts.count > 1 { return .retry }
-    // Backing off and waiting for votes are inherent costs of the fast track, so don't excuse them as bad luck.
+    // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a wait, because that would exclude the
+    // proposal from the comparison.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
-    // Otherwise, if the commit took at least a tick and has no unbroken chain of messages, it must have needed a retransmission.
+    // A commit that took at least a tick, and was not the result of one unbroken chain of messages, must have needed a retransmission.
     guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
   }

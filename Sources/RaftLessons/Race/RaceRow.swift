@@ -37,7 +37,7 @@ public struct RaceRow: Hashable, Sendable {
   /// Nil if either cluster waited for an election or a retry, or has not committed.
   public var marginMilliseconds: Int? {
     guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
-    // Paths of equal length can differ by the jitter of every message on them.
+    // If both commits took the same number of message delays, the jitter of each of those messages can add to the difference in time.
     let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
     return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
   }

@@ -7,8 +7,8 @@ public struct RepeatableRace: Sendable {
     var command: Command
     /// The time since the previous command, in microseconds.
     var gap: UInt64
-    /// Whether both clusters were idle when the user gave the command. A replay waits for that again, because it may take longer on another
-    /// network.
+    /// Whether both clusters were idle when the user gave the command. If so, a replay also waits until they are idle, which may take
+    /// longer on a different network.
     var followedIdle: Bool
   }
 

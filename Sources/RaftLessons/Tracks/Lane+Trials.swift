@@ -38,8 +38,8 @@ extension Lane where Backend == Cluster {
     }
   }
 
-  /// Clients retry after an election timeout, since nothing else retransmits a lost classic proposal. The state machine removes duplicates
-  /// (rule L2).
+  /// Retries the proposals that are still uncommitted after an election timeout, because nothing else retransmits a lost classic proposal.
+  /// The state machine removes duplicates (rule L2).
   private mutating func retryOverdueRequests() {
     let patience = UInt64(cluster.settings.electionTicks) * cluster.settings.tickMicroseconds
     for (position, proposal) in meter.proposals.enumerated()

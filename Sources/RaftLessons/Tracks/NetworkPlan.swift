@@ -7,9 +7,10 @@ public struct NetworkPlan: Hashable, Sendable {
   public let name: String
   /// The heading used in reports.
   public let title: String
-  /// The one-way latency by sender and receiver, starting at S1.
+  /// The one-way latency between each pair of nodes, indexed by sender and then by receiver. Index 0 is S1.
   public let microseconds: [[UInt64]]
-  /// The maximum random latency added per link and message.
+  /// The maximum random latency that is added to a message's base latency. Half of this limit is for a fixed offset per link, and the other
+  /// half is for jitter per message.
   public var jitterMicroseconds: UInt64
   /// The length of a tick. It exceeds the longest round trip, as it would in production.
   public let tickMicroseconds: UInt64

@@ -83,8 +83,8 @@ public struct DegradedComparison: Hashable, Sendable {
     for mode in TrackMode.allCases {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
-        // Turn off yielding under contention. It sends a node's first proposals through the leader, and this measurement makes only one
-        // batch of proposals.
+        // With `yieldsUnderContention`, a node sends its first proposals through the leader. This measurement makes only one batch of
+        // proposals, so turn the setting off to exercise the fast track.
         settings.yieldsUnderContention = false
         var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })

@@ -36,8 +36,8 @@ struct Commits: Sendable {
     }
   }
 
-  /// Records the entries that a trace line commits, and returns the last index. Returns nil, recording nothing, if the node may still
-  /// replace those entries before it finishes handling its current input.
+  /// Records the entries that a trace line commits, and returns the highest recorded index. Records nothing and returns nil if the node
+  /// might still replace those entries before it finishes handling its current input.
   private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
     -> Int?
   {
@@ -73,7 +73,8 @@ struct Commits: Sendable {
   private func checkUnchanged(_ indexes: ClosedRange<Int>, _ node: Node, _ line: Int, _ replay: Replay, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let last: Int = logs.lastIndex(of: history[line].log) ?? 0
-    // In Fast Raft, a follower may briefly drop a committed value while its entry is replaced by one with a newer term.
+    // In Fast Raft, a missing entry does not count as a change, because a follower may briefly remove a committed entry while replacing it
+    // with the same value under a newer term.
     func isChanged(_ index: Int, in log: NodeLog) -> Bool {
       guard let known = byIndex[index], index > log.snapshotIndex else { return false }
       return logs.entry(at: index, in: log)?.differs(from: known.entry, comparingTerms: !replay.isFast)

@@ -45,7 +45,7 @@ extension Replay {
     return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.incarnation > 0 && line.state.log.tip == nil }
   }
 
-  /// Notes for the report about what limits the checks, such as nodes that omit events or receives that match no send.
+  /// Notes for the report that explain gaps in the checks' coverage, such as a node that omits events or a receive without a matching send.
   var coverageNotes: [String] {
     let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
     var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in

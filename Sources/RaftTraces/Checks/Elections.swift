@@ -62,8 +62,8 @@ struct Elections: Sendable {
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A node is assumed to have voted unless it reports the messages it sends and none of them
-  /// could be that vote.
+  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace lists all of the node's
+  /// sent messages and none of them could be that vote.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []

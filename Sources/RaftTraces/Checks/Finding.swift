@@ -4,7 +4,7 @@ public struct Finding: Hashable, Sendable {
     case violation
     /// The verdict depends on something that the run does not report, such as its membership.
     case warning
-    /// A correct implementation can do this too, so it is only reported if a violation follows.
+    /// A correct implementation can also behave this way, so the finding is reported only if a violation follows it.
     case suspicion
   }
 

@@ -5,7 +5,7 @@ struct FollowerCommitCheck {
     /// The term of the latest leader that the follower has heard from.
     var term: Int = 0
     var index: Int?
-    /// The match index established by the previous leader. It stays valid until the follower next sends a message.
+    /// How far the log was known to match the previous leader's. This bound still applies until the follower next sends a message.
     var earlierIndex: Int?
 
     var bound: Int? { index.map { max($0, earlierIndex ?? 0) } }

@@ -117,7 +117,8 @@ struct LogCheck {
 
   private func staysLeader(_ node: Node, _ line: Int, replacement: TraceEntry?) -> Bool {
     let term: Int? = replay[node][line].term
-    // The node was still the leader if the new entry has its term. Otherwise it may have stepped down, but only if a later term exists.
+    // If the replacement entry has the node's own term, the node was still the leader. Otherwise the node may have stepped down first,
+    // which is possible only if some node has reached a later term.
     if replacement?.term == term { return true }
     let isLatest: Bool = highestTerm == term && replay.nodes.allSatisfy { $0.reported.intersection([.term, .gap]) == .term }
     return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }
@@ -132,7 +133,7 @@ struct LogCheck {
     let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
     if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
     let appends: [TraceMessage] = received.compactMap(\.self).filter(\.isAppend)
-    // An append that covers the index either conflicts there or fails its consistency check. Either justifies deleting the entry.
+    // If an append covers the index, it may conflict with the entry or fail the consistency check. Both justify deleting the entry.
     let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
     if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
       return

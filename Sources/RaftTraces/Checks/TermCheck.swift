@@ -26,8 +26,8 @@ struct TermCheck {
       }
       if term > floor.term && (history.lines[line].isOutput || !history.reported.contains(.send)) { floor = (term, line) }
       guard history.lines[line].kind == .send, let message = replay.message(node, at: line) else { continue }
-      // Pre-votes do not reveal the sender's term. With asynchronous writes, a message can also carry an older term than the node's current
-      // one.
+      // A pre-vote message does not reveal the sender's term. Any other message reveals only the term that it carries, which can be older
+      // than the node's current term if writes are asynchronous.
       let isSilent: Bool =
         message.kind == .preVote || message.kind == .preVoteResponse || (message.kind == nil && message.details.term == nil)
       let shown: Int = isSilent ? 0 : min(term, message.details.term ?? term)
@@ -46,7 +46,8 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // Require the entry to be missing throughout, because the node may have restarted with it and then truncated it on a conflict.
+        // The entry must be missing at every line of the step. If it is present at first, it survived the restart and may have been
+        // truncated because of a conflict.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

@@ -77,8 +77,8 @@ struct VoteCheck {
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
     guard case .node(let candidate) = vote else {
       guard let former = ballots[term] else { return }
-      // A program may print that its vote is cleared before printing the new term, so look ahead for a term change. This is not needed for
-      // the state loaded at a restart.
+      // The traced program may print the cleared vote before it prints the new term, so look ahead for a term change. State that was just
+      // loaded at a restart needs no such look-ahead.
       let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
@@ -90,7 +90,8 @@ struct VoteCheck {
     }
     let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
     let later: ClosedRange<Int> = line...window.lines.upperBound
-    // Ignore the vote if it may belong to another term: it may be printed before its term, or be left over from the previous one.
+    // Ignore a vote that may belong to a different term. The program may have printed the vote before the new term, or may not have cleared
+    // the previous term's vote yet.
     let raise: Int? = later.first { history[$0].term != term }
     if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
     if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
@@ -150,7 +151,8 @@ struct VoteCheck {
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
-    // A restart may legally lose a vote that was never sent, and a trace need not report restarts, so the violation is not always certain.
+    // A node may legally lose a vote in a restart if it never sent that vote. Traces don't have to report restarts, so a lost vote is not
+    // always a certain violation.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
     findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {

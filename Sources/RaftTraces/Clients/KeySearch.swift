@@ -6,8 +6,8 @@ import RaftSimulation
 /// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
 /// 4).
 struct KeySearch {
-  /// A value of the key, stored as its length and the range of sorted get results that start with it. Values that no get could have
-  /// observed all share the empty range, which merges their states.
+  /// A value of the key, represented by its length and by the range of sorted get results that have the value as a prefix. All values that
+  /// no get could have observed share the empty range, so the search treats them as one state.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -105,7 +105,8 @@ struct KeySearch {
     while var state = stack.popLast() {
       cost += 1 + pending.count / 4
       if cost > budget || seen.count > Self.stateCountMax {
-        // Charge a fixed cost to the budget. The actual cost depends on set iteration order, which must not affect the result.
+        // Charge a fixed cost to the budget. The actual cost depends on the iteration order of a `Set`, and would make the result
+        // nondeterministic.
         budget -= Self.stateCountMax
         return nil
       }

@@ -31,7 +31,8 @@ enum EventDecoder {
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
     event.time = microseconds(fields, .time, unit: 1000)
-    // An incarnation that is not a number is replaced by its symbol number, which increases in order of first appearance.
+    // If the incarnation is not a number, use its symbol number instead. Symbols are numbered in order of first appearance, so later
+    // incarnations get higher numbers.
     if let span = fields[.incarnation] {
       event.incarnation = fields.scanner.integer(span) ?? Int(symbols.intern(span, in: fields.scanner).number)
     }

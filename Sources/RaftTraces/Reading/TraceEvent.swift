@@ -59,7 +59,7 @@ struct StateReport: Hashable, Sendable {
 struct TraceEntry: Hashable, Sendable {
   @Compact var term: Int? = nil
   var value: Symbol?
-  /// Distinguishes entries with equal values when their terms cannot, as in Fast Raft.
+  /// An ID that tells apart two entries with the same value. Fast Raft needs it, because terms don't identify entries there.
   var contentID: Symbol?
 
   /// Whether the known parts of two entries contradict each other.
@@ -83,7 +83,7 @@ final class SendReport: Sendable {
     var granted: Bool?
     var success: Bool?
     var isPreVote: Bool = false
-    /// Whether the ID is made of the message's contents, so that sends with the same ID are identical.
+    /// Whether the ID was derived from the message's contents, in which case two sends with the same ID are identical messages.
     var isIDContent: Bool = false
 
     /// The last index that an append covers.

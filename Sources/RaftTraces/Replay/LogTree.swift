@@ -86,7 +86,7 @@ struct LogTree: Sendable {
     let held: Cell? = cell(at: index, in: log)
     let tipIndex: Int = log.tip.map(self.index) ?? 0
     let heldTerm: Int? = held.flatMap { entry(of: $0).term }
-    // If the term at the snapshot's index is unknown, no conflict can be shown, so keep the later entries that the node has reported.
+    // If the log's term at the snapshot index is unknown, there is no evidence of a conflict, so keep the entries after the snapshot.
     if tipIndex > index && heldTerm == nil { return }
     if heldTerm != nil && heldTerm == last.term { return }
     if tipIndex > index && last.term == nil { log.hasKnownEnd = false }

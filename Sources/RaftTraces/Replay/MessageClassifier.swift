@@ -5,7 +5,8 @@ import Raft
 /// The name takes precedence, because a Go program may print every field on every message.
 struct MessageClassifier {
   private struct Name {
-    /// The kind of request that the name refers to, whether it names the request or its reply. Nil if the name is not recognized.
+    /// The kind of request that the type name refers to. For a reply, this is the kind of request that it answers. Nil if the name is not
+    /// recognized.
     var family: MessageKind?
     var isReply: Bool
   }

@@ -8,7 +8,7 @@ struct TraceMessage: Sendable {
   /// The kind of message, or nil if neither its type name nor its fields identify it.
   let kind: MessageKind?
   let isNamed: Bool
-  /// Whether some receive matches both this send and another one.
+  /// Whether a `receive` event matches this send as well as another, so that it is unclear which of them arrived.
   var isAmbiguous: Bool = false
   /// The trace position at which the message was first received, if it was.
   var receivedAt: Int32?

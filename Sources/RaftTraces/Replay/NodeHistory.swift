@@ -64,8 +64,8 @@ struct Reported: OptionSet, Sendable {
 
 /// The events of one node, each with the node's state after it.
 struct NodeHistory: Sendable {
-  /// The range of a node's lines at which one step (the handling of one input) may end. A trace does not mark this point, so a rule counts
-  /// as violated only if it is violated at every line in the range.
+  /// The trace lines at which a node's step may end. A step is the handling of one input. A trace does not mark the end of a step, so a
+  /// rule counts as violated only if it is violated at every line in this range.
   struct Window {
     var lines: ClosedRange<Int>
     /// Whether a crash or the end of the input may have interrupted the step.
@@ -93,7 +93,8 @@ struct NodeHistory: Sendable {
   /// sends, the step may end at any line before the first sign of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
-    // Counts progress through the sequence: log change, commit, log change. One step cannot do all three, so the third starts a new step.
+    // Tracks the sequence of a log change, a commit and another log change. A single step cannot contain all three, so the second log
+    // change starts a new step.
     var phase: Int = 0
     for line in first + 1..<lines.count {
       switch lines[line].kind {

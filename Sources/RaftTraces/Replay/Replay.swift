@@ -123,7 +123,8 @@ struct Replay: Sendable {
     nodes[node].lines.append(line)
   }
 
-  /// Whether the node has just reported the entries after a snapshot, before reporting the snapshot itself.
+  /// Whether the node's most recent `log` event starts at `index`. This detects a program that prints the entries that follow a snapshot
+  /// before it prints the snapshot.
   private func follows(logFrom index: Int, node: Int) -> Bool {
     guard let line = nodes[node].lines.suffix(TraceLimits.nodes).last(where: { $0.kind == .log }),
       case .log(let from, _) = events[Int(line.position)].body

@@ -26,7 +26,8 @@ extension RunEvents {
     var hasEvents: Bool = false
   }
 
-  /// Splits the files into runs. Files with different nodes are merged, and files that each hold a whole cluster are separate runs.
+  /// Splits the files into runs. Files that cover different nodes are merged into one run. If each file covers the whole cluster, the files
+  /// are treated as separate runs.
   static func runs(in source: TraceSource) -> [RunEvents] {
     var files: [[Segment]] = segments(in: source).filter { $0.contains(where: \.hasEvents) }
     let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
@@ -34,8 +35,8 @@ extension RunEvents {
     if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
       groups = files.joined().map { [$0] }
     } else {
-      // If all files have equally many segments, they line up, and an empty one is a node that sat out that run. Otherwise drop empty
-      // segments.
+      // If all files have the same number of segments, the nth segment of each belongs to the nth run, and an empty segment means that the
+      // node took no part in that run. If the numbers differ, drop the empty segments.
       if Set(files.map(\.count)).count > 1 { files = files.map { $0.filter(\.hasEvents) } }
       groups = (0..<(files.map(\.count).max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
     }
@@ -67,8 +68,8 @@ extension RunEvents {
     return zip(finished, open).map { $0 + [$1] }
   }
 
-  /// Interleaves several files, keeping each file's order and putting every receive after its send. Otherwise events are ordered by
-  /// timestamp or, without timestamps, by their relative position in their file.
+  /// Merges the events of several files, preserving each file's order and placing every receive after its send. Within those constraints,
+  /// events are ordered by timestamp or, if there are no timestamps, by their relative position in their file.
   private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
     // Concatenate files that come from the same node, in the order given. They are its output from successive restarts.
     var parts: [Segment] = []

@@ -89,7 +89,8 @@ struct UnifiedDiff {
   /// Formats a line range for a hunk header. An empty range is identified by the preceding line.
   private func range(_ first: Int, _ count: Int) -> String { "\(count == 0 ? first - 1 : first),\(count)" }
 
-  /// Returns the end of the hunk, which extends over all changes whose context lines touch.
+  /// Returns the end of the hunk that starts at `change`. Later changes join the hunk as long as their context lines overlap or are
+  /// adjacent.
   private func endOfHunk(from change: Int) -> Int {
     var last = change
     for position in steps.indices[change...] where steps[position].isChange && position - last <= 2 * Self.contextLines + 1 {

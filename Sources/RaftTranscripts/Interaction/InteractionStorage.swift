@@ -40,8 +40,8 @@ public struct InteractionStorage: Storage, Hashable {
 
   /// Applies an entry. `confState` is the resulting configuration if the entry is a configuration change.
   ///
-  /// The application tracks the configuration only through applied changes. A node that learned its configuration from another node's
-  /// snapshot therefore still sends its initial configuration in its own snapshots, as in etcd/raft's tests.
+  /// As in etcd/raft's tests, the application updates its configuration only when it applies a change, not when it receives a snapshot. A
+  /// node that got its configuration from a snapshot therefore still puts its initial configuration in the snapshots that it sends.
   mutating func apply(_ entry: Entry, payload: [UInt8], confState: ConfState?) {
     let last = history[history.count - 1]
     history.append(

@@ -4,8 +4,8 @@ import RaftSimulation
 
 /// The difference between a run that violates a safety property and a similar run that does not.
 enum Contrast: Hashable, Sendable {
-  /// The first event at which two runs differ. `here` is a line of that event that only the unsafe run has, and `there` is a line that only
-  /// the safe run has.
+  /// The first event at which the unsafe run and the safe run differ. `here` is an event-log line that only the unsafe run has at that
+  /// event, and `there` is one that only the safe run has.
   struct Divergence: Hashable, Sendable {
     var event: Int
     var here: String?

@@ -45,8 +45,8 @@ indirect enum EventClaim: Hashable, Sendable {
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
-  /// An earlier event that caused this one, with the fact that links them. If the earlier event sent the message that is delivered now,
-  /// `fact` comes from the current event.
+  /// An earlier event that is a cause of the current one, and the fact that connects the two. If the earlier event sent the message that
+  /// the current event delivers, `fact` describes the delivery or its effect.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
 
   // MARK: Whether general statements about Raft apply
@@ -75,8 +75,8 @@ struct LineClaims {
   var details: [EventClaim] = []
   /// Claims that appear only in the line's explanation, as one sentence each.
   var remarks: [EventClaim] = []
-  /// What the explanation's general statement about Raft assumes. If an assumption does not hold, this is the disabled rule or disk fault
-  /// that breaks it.
+  /// Whether the explanation's general statement about Raft applies to this run. The claim either confirms that the statement's assumptions
+  /// hold, or names the disabled rule or disk fault that breaks them.
   var premise: EventClaim?
   var causes: [EventClaim] = []
 

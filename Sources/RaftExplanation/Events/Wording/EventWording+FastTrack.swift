@@ -174,8 +174,8 @@ extension EventWording {
     let count: String =
       votes == holders.count
       ? "\(votes) of \(voters) voters voted for it" : "\(holders.count) of \(voters) voters have it, counting \(name), which chose it"
-    // Count how many voters of any later election must have the value. If a disabled rule has made the fast quorum too small, they are not
-    // a majority, and the explanation says so.
+    // `witnesses` is the minimum overlap between this fast quorum and the quorum of any later election. If a disabled rule has made the
+    // fast quorum too small, the overlap is not a majority of the election's quorum, and the explanation points that out.
     let witnesses: Int = classic + quorum - voters
     let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
     let argument: String =

@@ -101,7 +101,7 @@ extension Cluster {
     var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
       node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
     }
-    // Elections are listed in the order in which they began, and a late winner may have a lower term.
+    // Elections are listed by when they began, which need not be the order of their terms, so compare the most recent winners.
     for election in elections.elections.reversed().lazy.filter(\.isWon).prefix(nodes.count) {
       leaders.append((election.candidate, election.term))
     }

@@ -12,7 +12,7 @@ public struct MessageHistory: Hashable, Sendable {
     var changedNothing: Bool = false
   }
 
-  /// A note in the sequence diagram, with its value still in full. How the value is abbreviated depends on the other values on the screen.
+  /// A note in the sequence diagram. Its value is stored unabbreviated, because the abbreviation depends on the other values on the screen.
   struct Note: Hashable, Sendable {
     var kind: SequenceNote.Kind
     var event: Int = 0

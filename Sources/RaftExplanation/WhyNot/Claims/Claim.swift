@@ -15,10 +15,10 @@ indirect enum Claim: Hashable, Sendable {
   case ruleOff(mutant: Mutant)
   case inFlight(message: InFlightMessage)
   case undeliverable(message: InFlightMessage)
-  /// No deliverable request or reply for the quorum is in flight between the two nodes.
+  /// Between the two nodes, no deliverable message is in flight that requests or carries a reply for `quorum`.
   case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has stored the entry that the quorum is for, but its reply was lost: it has not been counted, and is neither in flight nor
-  /// waiting for a write.
+  /// The node has stored the entry that needs the quorum, but its reply was lost. The reply has not been counted, is not in flight, and is
+  /// not waiting for a disk write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
   /// The node has `count` writes queued for its disk. `first` is the oldest of them that changes the stored state.
   case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
@@ -148,8 +148,8 @@ enum Verdict: Hashable, Sendable {
     }
   }
 
-  /// Returns the claim that the node would give this response if messages arrived in order. Which claim applies depends on whether the
-  /// reason for the response already holds in `cluster`.
+  /// Returns the claim that the node would give this response if messages arrived in order. The claim is `wouldRespond` if the reason for
+  /// the response already holds in `cluster`, and `wouldRespondLater` otherwise.
   func claim(about id: NodeID, in cluster: Cluster) -> Claim {
     let voter: Replica? = cluster.replica(of: id)
     let isCurrent: Bool =

@@ -55,8 +55,8 @@ enum Quorum: Hashable, Sendable {
 
   func isReply(_ message: Message) -> Bool { replies.contains(message.kind) && concerns(message) }
 
-  /// Returns whether a message in flight is a request to the voter, or the voter's reply, for this quorum. A fast proposal counts whichever
-  /// node sent it. A heartbeat response doesn't count if it confirms only an earlier read.
+  /// Returns whether a message in flight is a request to the voter, or the voter's reply, for this quorum. A fast proposal counts as a
+  /// request no matter which node sent it. A heartbeat response doesn't count if it confirms only an earlier read.
   func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
     guard concerns(item.message), item.link.joins(voter, receiver) || item.message.kind == .fastProposal && item.link.to == voter else {
       return false

@@ -4,7 +4,8 @@ import RaftSimulation
 
 /// Renders the claims of a "why not" answer as English text. It never reads the cluster's state.
 struct Wording {
-  /// A clause whose subject, if it is a node, is stored separately. A row that is already labeled with that node can then omit the name.
+  /// A clause, split into the node that is its subject (if any) and the remaining text. The split lets a row that is already labeled with
+  /// the node omit the node's name.
   typealias Phrase = (node: NodeID?, text: String)
 
   /// Provides the cluster's settings and the names of its values.

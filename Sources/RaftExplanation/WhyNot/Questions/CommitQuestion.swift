@@ -42,8 +42,8 @@ struct CommitQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
 
-  /// The entry that is expected to commit. This is the leader's entry at the index. Without a leader, it is the value that the nodes have
-  /// there if they all agree, or else a forwarded proposal that can't be delivered.
+  /// The entry that is expected to commit, which is normally the leader's entry at the index. If there is no leader, it is the entry that
+  /// the nodes have at the index, provided that they agree. If no node has one, it comes from a forwarded proposal that can't be delivered.
   private var expected: Entry? {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
@@ -131,7 +131,8 @@ struct CommitQuestion: Question {
         })
     else { return false }
     findings.rule = .r5
-    // Skip the count if the leader has appended a value but has no tally yet, because the count would omit the leader itself.
+    // Omit the vote count if the leader has appended a value but has not tallied any votes yet, because the count would wrongly exclude the
+    // leader's own vote.
     if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }
@@ -162,8 +163,8 @@ struct CommitQuestion: Question {
     return [.proposalLost(request: request)]
   }
 
-  /// Returns the deliveries and writes that would add a vote or an acknowledgement, up to the index, at any leader. Deposed leaders are
-  /// included, because they can still commit.
+  /// Returns the deliveries and writes that would give a leader another vote or acknowledgement for an entry up to the index. Deposed
+  /// leaders are included, because they can still commit.
   private func steps(in state: Cluster) -> [WhyNot.Step] {
     let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
     let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in

@@ -159,8 +159,8 @@ struct ElectQuestion: Question {
     }
   }
 
-  /// Predicts the voter's response to the vote request if messages arrive in order. Adds a second prediction if the voter would grant the
-  /// request only when it is delivered first.
+  /// Predicts the voter's response to the vote request if messages arrive in order. Adds a second prediction if the voter would grant its
+  /// vote only when the request overtakes the other messages.
   private func verdicts(of voter: NodeID, term: Term, in state: Cluster, _ forecast: Forecast, request: InFlightMessage?) -> [Claim] {
     func responses(_ forecast: Forecast) -> [Verdict] {
       forecast.verdicts(of: voter).filter {
@@ -294,8 +294,8 @@ extension ElectQuestion {
     return script
   }
 
-  /// Keeps only the solutions that are least likely to lose entries, and drops those that differ from another only by using a retransmitted
-  /// message.
+  /// Keeps only the solutions that are least likely to lose entries. If several solutions just deliver one message of the same kind on the
+  /// same link, as happens after a retransmission, only the first is kept.
   private func leastHarmful(_ result: SearchResult) -> SearchResult {
     var kept: SearchResult = result
     kept.ways = []

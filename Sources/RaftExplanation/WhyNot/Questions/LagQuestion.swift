@@ -63,7 +63,8 @@ struct LagQuestion: Question {
     return findings
   }
 
-  /// A node that has lost acknowledged entries has to leave and rejoin, because the leader never sends them again.
+  /// Returns the next membership change that removes and re-adds a node that has lost acknowledged entries. The node can't catch up
+  /// otherwise, because the leader never resends entries that were acknowledged.
   func action(in state: Cluster) -> Input? {
     guard let leader = state.leader, let node = state.node(id), node.isAlive else { return nil }
     let match: LogIndex? = state.progress(of: id, at: leader)?.match

@@ -27,8 +27,8 @@ extension Question {
     }
   }
 
-  /// Explains why a voter has not been counted yet. Messages that the search's solutions use are preferred, so that the explanation can't
-  /// contradict those solutions.
+  /// Explains why a voter has not been counted yet. Where possible, the explanation cites the messages that the search's solutions deliver,
+  /// so that it does not contradict those solutions.
   private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
     let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }

@@ -50,7 +50,8 @@ extension Question {
   /// Finds the faults that block the goal by undoing them on a copy of the cluster, and adds any that the findings don't mention yet.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
-    // Timeouts can keep electing the wrong candidates, so as a last resort the node with the newest log is told to campaign.
+    // Election timeouts may repeatedly pick candidates that don't help. As a last resort, start a campaign at the node with the most
+    // up-to-date log.
     for mayCampaign in [false, true] where findings.search.remedy == nil && !(mayCampaign && findings.search.wait != nil) {
       findings.search.remedy = Remedy.find(in: cluster, goal: findings.goal, suspects: named, isStrict: findings.search.wait != nil) {
         mayCampaign && $0.leader == nil ? $0.referenceNode.map(Input.campaign) : action(in: $0)

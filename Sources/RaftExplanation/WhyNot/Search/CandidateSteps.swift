@@ -18,7 +18,8 @@ struct CandidateSteps {
   /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     if cluster.isTooBusyToSearch { return [] }
-    // For each peer, track the state after all earlier steps that involve it. An append may help only once the previous one has arrived.
+    // For each peer, track the cluster's state after all earlier steps that involve the peer, because an append may make progress only
+    // after the previous append has arrived.
     var later: [NodeID: Cluster] = [:]
     return writeSteps(effect)
       + cluster.network.messages.compactMap(step).compactMap { step in
@@ -52,7 +53,8 @@ struct CandidateSteps {
     return step
   }
 
-  /// Returns steps that complete a node's first n queued writes, for each n at which the last of those writes changes `effect`.
+  /// Returns the disk-write steps that make progress toward the goal. A step completes a prefix of one node's write queue, and is included
+  /// only if the last write of that prefix changes the result of `effect`.
   private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     cluster.nodes.filter(\.isWriting).flatMap { node -> [WhyNot.Step] in
       let link: Link = Link(from: node.id, to: receiver)
@@ -110,8 +112,8 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Returns whether `other` is in this node's configuration or in one of its unapplied membership changes. Always false if this node is
-  /// down, or is a non-member without a leader, because it then sends nothing.
+  /// Returns whether `other` is in this node's configuration or in one of its unapplied membership changes. Returns false if this node
+  /// sends no messages at all, because it is down, or because it is not a member and knows of no leader.
   fileprivate func mayKnow(_ other: NodeID) -> Bool {
     guard let replica = raft?.replica, replica.leader != noNode || replica.tracker.progress[id] != nil else { return false }
     return replica.tracker.progress[other] != nil || logEntries(from: replica.log.applied + 1).contains { $0.changesMembership(of: other) }

@@ -22,9 +22,10 @@ struct DeliverySearch {
   var isComplete: Bool = true
   var isDeliveryInsufficient: Bool = false
 
-  /// Returns the sets of steps that reach the goal, smallest first. Individual deliveries are tried first, because they make the clearest
-  /// explanation. If they are not enough, deliveries also include all the messages that they trigger. The search then tries each message
-  /// alone, then all messages, and finally combinations.
+  /// Returns the sets of steps that reach the goal, smallest first.
+  ///
+  /// The search starts with individual deliveries, because they give the clearest explanation. If those fail, it tries cascading steps,
+  /// which also deliver every message that they trigger: first each step alone, then all of them together, and finally combinations.
   mutating func run() -> [[WhyNot.Step]] {
     isComplete = !start.isTooBusyToSearch
     guard isComplete else { return [] }
@@ -115,8 +116,9 @@ extension StepTarget {
     return false
   }
 
-  /// Delivers a message and completes the writes that it causes. If the node already had writes queued, they are left for separate steps.
-  /// Vote requests are the exception, because an earlier write can't decide an election by itself.
+  /// Delivers a message and completes the disk writes that it causes. If the node already had writes queued, no writes are completed, so
+  /// that the search can try them as separate steps. A vote request always flushes the queue, because an earlier write can't decide an
+  /// election by itself.
   private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
     let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
     take(.deliver(message))

@@ -7,8 +7,7 @@ struct Forecast {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
   private var sent: [(kind: MessageKind, link: Link)] = []
-  /// For each voter whose reply ends up being counted, the pending delivery or write that starts the chain of messages leading to that
-  /// reply.
+  /// Maps each voter that is counted during the forecast to the pending delivery or write that ultimately causes its reply.
   private(set) var origins: [NodeID: Input] = [:]
   /// Whether the forecast ran until no messages were left. False if there were too many.
   private(set) var isComplete: Bool = false
@@ -121,7 +120,7 @@ extension Cluster {
     }
   }
 
-  /// Ticks all clocks, delivering everything between two ticks, until the condition holds.
+  /// Ticks all clocks repeatedly until the condition holds, delivering all messages before each tick.
   ///
   /// - Parameter idleTicksMax: How many more ticks to run once the cluster is idle or has lost its quorum.
   mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> (ticks: Int, isMet: Bool) {

@@ -44,8 +44,8 @@ struct MinimalSets {
     }
   }
 
-  /// Returns the positions of the steps that may extend the set. Steps are normally tried in delivery order. A pair of steps that also
-  /// deliver the messages that they trigger is tried in both orders, because the later message may have to depose a leader first.
+  /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. A pair of cascading
+  /// steps (`includesCascade`) is tried in both orders, because the later message may have to depose a leader first.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))

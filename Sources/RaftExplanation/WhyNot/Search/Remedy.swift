@@ -21,7 +21,8 @@ struct Remedy: Hashable, Sendable {
   ///   - action: the next command for a cluster that has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // Avoid undoing scheduled crashes at first. That takes a restart, which costs the node its pending reads and its leadership.
+    // Try without undoing scheduled crashes first, because undoing one requires a restart, and a restarted node loses its pending reads and
+    // its leadership.
     let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
     var tried: [[Fault]] = []
     var cost: Int = 0
@@ -29,7 +30,7 @@ struct Remedy: Hashable, Sendable {
       if tried.contains(faults) { return nil }
       tried.append(faults)
       let remedy: Remedy? = run(faults, on: cluster, goal: goal, cost: &cost) { state, done in
-        // Only proposals are worth repeating.
+        // Never run the same action twice in a row, unless it is a proposal.
         guard let next = action(state) else { return nil }
         if case .propose = next { return state.isSettled ? next : nil }
         return done.last == next ? nil : next
