@@ -4,7 +4,8 @@ import RaftSimulation
 /// Adds the built-in scenarios to ArgumentParser's completion scripts. `fastraft NAME` opens one, but the generator doesn't complete the
 /// arguments of a default subcommand.
 enum CompletionScript {
-  /// Offers scenarios and files wherever the script offers subcommands. Other text is returned unchanged.
+  /// Edits a shell completion script so that it also offers scenario names and files wherever it offers subcommands. Text that is not a
+  /// completion script is returned unchanged.
   static func withScenarios(_ script: String) -> String {
     script.split(separator: "\n", omittingEmptySubsequences: false).map(String.init).flatMap(lines).joined(separator: "\n")
   }

@@ -89,8 +89,8 @@ struct RunScenario: ParsableCommand {
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
-  /// Returns the run's trace in etcd/raft's format, which requires a bootstrapped cluster. If the run's inputs behave differently on such a
-  /// cluster, traces a new run of the scenario's commands instead.
+  /// Returns the run's trace in etcd/raft's format, which requires a bootstrapped cluster. If replaying the run's inputs on such a cluster
+  /// gives different results, runs the scenario's commands again and traces that run instead.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .diverged = error else { throw error }

@@ -113,8 +113,8 @@ struct FrameBenchmark: ParsableCommand {
     return run
   }
 
-  /// Checks the limits for a large cluster. Scrolling must be smooth, and a jump must paint as fast as any other key, apart from the time
-  /// that the journal needs to recompute the state.
+  /// Checks the frame time limits for a large cluster. Scrolling must be smooth. Jumping to another event must be as fast as any other key
+  /// press, plus the time that the journal needs to recompute the state.
   private func checkLongRunLimits(_ results: [FrameResult]) -> Bool {
     let scrolling = sum("scrolling", of: results, FrameScript.scrollingNames)
     let jumps = sum("jumps", of: results, FrameScript.jumpNames)

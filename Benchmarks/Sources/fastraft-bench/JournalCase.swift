@@ -36,7 +36,7 @@ struct JournalCase {
   /// node, and otherwise plays the next scheduled event.
   mutating func play(jumpCount: Int) throws {
     let randomness = Randomness(seed: 5)
-    // Sample the seek targets as the run proceeds, because it may end up longer than requested.
+    // Choose the seek targets while the run is generated, because it may end up with more events than requested.
     let permille = UInt64(min(1000, max(1, jumpCount * 1000 / eventCount)))
     digests = [(0, run.stateDigest())]
     var clock = 0.0

@@ -15,7 +15,7 @@ struct TraceBenchmark: ParsableCommand {
     case filePerNode = "file-per-node"
     /// A new leader for every entry.
     case elections
-    /// One node, and a new entry on every line.
+    /// A single node that appends a new entry on every line of the trace.
     case longLog = "long-log"
     /// Eight concurrent clients on one key, and a stale read at the end.
     case clients

@@ -34,7 +34,7 @@ extension FaultCommand: LosslessStringConvertible {
   }
 
   private static func ofLinks(_ verb: String, _ words: ArraySlice<String>) -> FaultCommand? {
-    // Skip a leading `all`. The simulator's commands use that keyword to hold every message currently on a link.
+    // Accept and skip a leading `all`, which in the simulator's commands means every message currently on a link.
     let words = words.drop { $0 == "all" }
     let links = words.map(directions).prefix { !$0.isEmpty }
     var changes: [LinkChange] = [true, false].flatMap { isOn in [.cut(isOn), .hold(isOn)] + MessageKind.allCases.map { .block($0, isOn) } }

@@ -119,7 +119,8 @@ struct RecordReader: StateArchive {
     if max(position.index, position.term.value) >= numberMax { refuse("index \(position.index) of term \(position.term) is out of range") }
   }
 
-  /// Reads the original lengths of the next value's hashed payloads, reversed so that they can be popped in order.
+  /// Reads the original length of each hashed payload in the next value. Returns the lengths in reverse order, so that the caller can pop
+  /// them one by one.
   private mutating func lengths() -> [UInt64] {
     guard hashesPayloads else { return [] }
     var lengths: [UInt64] = []

@@ -17,7 +17,7 @@ struct InFlightMessages: Sendable {
   /// Whether to bound memory use, as live streams require. If so, duplicates are reported as unknown and very old sends are forgotten.
   private let isBounded: Bool
   private var sentCounts: [UInt64: UInt32] = [:]
-  /// When memory is bounded, the previous contents of `sentCounts`. They are discarded the next time `sentCounts` fills up.
+  /// The previous generation of `sentCounts`, used only when memory is bounded. It is discarded the next time `sentCounts` fills up.
   private var older: [UInt64: UInt32] = [:]
   private var arrived: Set<UInt64> = []
 

@@ -19,8 +19,8 @@ package struct RecordingMerge: Sendable {
   private var inFlight: InFlightMessages
   private var time: UInt64 = 0
   private var counts = MergeReport()
-  /// The (sender, receiver) pairs that have had a matched message while both were being recorded. Every later message between such a pair
-  /// must have a matching send.
+  /// The (sender, receiver) pairs for which a received message has matched a send while both nodes were being recorded. From then on, every
+  /// message between the pair must match a recorded send.
   private var connectedPairs: Set<[NodeID]> = []
   /// Live nodes whose streams have been idle for so long that the merge no longer waits for them.
   package var silent: Set<NodeID> = []
@@ -67,7 +67,7 @@ package struct RecordingMerge: Sendable {
     return MergedStep(node: timelines[position].id, time: time, event: next.event)
   }
 
-  /// The index of the timeline with the earliest event that isn't waiting for a message to be sent.
+  /// The index of the timeline whose next event is earliest, skipping any event that receives a message that hasn't been sent yet.
   private var nextPosition: Int? {
     let isWaiting = timelines.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
@@ -80,17 +80,18 @@ package struct RecordingMerge: Sendable {
       }
     }
     guard isWaiting else { return (best ?? waiting)?.position }
-    // A live node that has no buffered records may still deliver an earlier event, so don't get ahead of it.
+    // A live node with no buffered records may still report an earlier event, so return no event later than that node's last record.
     return best.flatMap { best in
       timelines.indices.contains { isQuiet($0) && timelines[$0].report.times.upperBound < best.time } ? nil : best.position
     }
   }
 
-  /// Returns whether a live node has no buffered records but is expected to send more soon. Takes an index because a timeline holds entire
-  /// nodes and is expensive to copy.
+  /// Returns whether a live node has no buffered records but is expected to send more soon. The parameter is an index into `timelines`,
+  /// because a timeline contains whole nodes and is expensive to copy.
   private func isQuiet(_ position: Int) -> Bool { timelines[position].isDrained && !silent.contains(timelines[position].id) }
 
-  /// Returns whether the timeline's next event receives a message that the sender hasn't sent yet but still might.
+  /// Returns whether the timeline's next event must wait, because it receives a message whose send hasn't been merged yet but may still
+  /// appear in the sender's recording.
   private func waits(_ position: Int, _ time: UInt64) -> Bool {
     guard let (sender, key) = timelines[position].nextArrival, !inFlight.holds(key) else { return false }
     guard let source = timelines.indices.first(where: { timelines[$0].id == sender }) else { return false }
@@ -113,7 +114,8 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// Stops requiring matching sends from this node, since messages that it sent during a recording gap may arrive later.
+  /// Stops requiring that messages received from this node match a recorded send. Messages that the node sent during a gap in its recording
+  /// may still arrive.
   private mutating func forget(_ id: NodeID) { connectedPairs = connectedPairs.filter { $0[0] != id } }
 }
 

@@ -15,7 +15,8 @@ struct RecordEncoder {
   private var asked: (forFile: Bool, forNewObservers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false
-  /// Whether the last `Ready` may not have been persisted yet. Cleared by `advance()` or, with asynchronous writes, by the next input.
+  /// Whether the node has returned a `Ready` that might not be persisted yet. Cleared by `advance()` or, with asynchronous writes, by the
+  /// next input.
   private var isReadyOutstanding: Bool = false
 
   private var rate: PayloadRate?
@@ -45,7 +46,7 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // If the state wasn't requested, it comes from a different or restarted node, so the existing streams can't continue.
+    // A state that the encoder didn't request comes from a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
@@ -81,7 +82,7 @@ struct RecordEncoder {
     return asked != nil
   }
 
-  /// Pauses the file while the payload rate is too high, and starts a new file afterwards.
+  /// Pauses recording to the file while the payload rate is too high, and starts a new file once the rate has dropped.
   private mutating func limitRate(_ input: NodeInput) {
     guard var rate else { return }
     let wasExceeded: Bool = rate.isExceeded
@@ -100,7 +101,7 @@ struct RecordEncoder {
     append(input)
     if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateSummary(of: &replica)) }
     switch input {
-    // A `Ready` lets the effects of earlier inputs leave the node, so those inputs must be written first.
+    // The application sends messages after a `Ready`, so the inputs that caused them must be written to the file first.
     case .ready, .tick: flush()
     default: break
     }

@@ -14,8 +14,8 @@ public struct RecorderOptions: Sendable {
   /// The maximum total size of a node's files, in bytes. The oldest files are deleted first. Each file starts with the node's complete
   /// state, including the contents of its storage, so set this to several times that size.
   public var bytesMax = 256 << 20
-  /// Pauses the files while payloads arrive faster than this many bytes per second, because recording would slow the node down and fill
-  /// ``bytesMax`` within seconds. Bursts of up to three seconds' worth are recorded. Nil means no limit.
+  /// The payload rate, in bytes per second, above which recording to files pauses, or nil for no limit. At high rates, recording would slow
+  /// the node down and reach ``bytesMax`` within seconds. A burst of up to three seconds' worth of payloads at this rate is still recorded.
   public var payloadBytesPerSecondMax: Int?
   /// How to record the application payloads in proposals, entries and snapshots.
   public var payloads = Payloads.kept

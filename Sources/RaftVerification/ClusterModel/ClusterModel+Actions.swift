@@ -38,9 +38,10 @@ extension ClusterModel {
     }
   }
 
-  /// Returns how many of the competing values to propose at `index`. Values not yet proposed are interchangeable, so only one is tried.
+  /// Returns how many of the competing values to propose at `index`: those already proposed there, plus one new value. One is enough,
+  /// because values that have not been proposed yet are interchangeable.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
-    // If ties are only broken the way the core breaks them, the values are not interchangeable, so try them all.
+    // The core's own tie-break depends on the order of the values, so without the other tie-breaks every value must be tried.
     if !triesBothTies { return bounds.valuesPerIndex }
     return min(bounds.valuesPerIndex, state.introducedCount(at: index) + 1)
   }

@@ -153,7 +153,7 @@ extension ClusterModel {
     }
   }
 
-  /// Checks that a node that leads the same term again after a restart still has the log it had before.
+  /// Checks that a node that restarts and leads the same term again still has the entries that it sent before the restart.
   mutating func checkLogAcrossRestarts(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
     let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))

@@ -34,7 +34,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
     self.prefix = prefix
     broken = mutants.broken
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
-    // Merging states that differ only in the names of their values is implemented only for two competing values per index.
+    // Symmetry reduction over values is only implemented for exactly two competing values per index.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
     let isSwapping = swapsValues && triesBothTies && areAlike && Steps.granularity == .macroSteps
     table = NodeTable(

@@ -83,7 +83,8 @@ extension SystemState {
     if message.to != message.from && !grants.contains(where: { $0.term == grant.term && $0.voter == grant.voter }) { grants.append(grant) }
   }
 
-  /// Like `addGrant`, but keeps several grants per voter, which may have answered the candidate both before and after a restart.
+  /// Records a granted vote. Unlike `addGrant`, keeps several per voter, because a voter may answer a candidate both before and after a
+  /// restart.
   mutating func addAnotherGrant(_ message: Envelope, _ id: MessageID) {
     let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(grant) { grants.append(grant) }

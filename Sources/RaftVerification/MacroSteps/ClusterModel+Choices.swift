@@ -9,7 +9,7 @@ extension ClusterModel where Steps == MacroSteps {
     case .voteResponse: if bounds.keepsRequests { state.addAnotherGrant(message, id) } else { state.addGrant(message, id) }
     case .vote:
       if bounds.keepsRequests { return storeVoteRequest(table.message(id), &state) }
-      // A node campaigns repeatedly to reach an unused term. Ignore its requests for the terms it passes through.
+      // A node campaigns repeatedly until it reaches an unused term. Ignore the vote requests that it sends for the intermediate terms.
       if message.term == Term(state.termLast) { state.requests[Int(message.term.value)] = id + 1 }
     case .appendResponse:
       checkAcknowledgement(message, state)

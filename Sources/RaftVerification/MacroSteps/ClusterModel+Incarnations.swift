@@ -18,7 +18,8 @@ extension ClusterModel where Steps == MacroSteps {
       for column in 0..<bounds.nodeCount where NodeID(column + 1) != node && summary.isVoter(NodeID(column + 1)) {
         let voter = table[state.nodes[column]]
         let term = Int(request.term.value)
-        // A voter that has already voted for this candidate also answers requests that the candidate sent before or after a restart.
+        // A voter that has already voted for this candidate answers it again, whether the request was sent before or after the candidate
+        // restarted.
         if voter.term < term || (voter.term == term && (voter.vote == noNode || voter.vote == node)) {
           steps.add(.answer(NodeID(column + 1), candidate: node, ago: ago))
         }
@@ -26,8 +27,9 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds a `win` step for every minimal quorum of voters and every choice among the votes they granted. On the fast track, a candidate
-  /// must wait until its own vote is durable (rule R10), so until then it can collect more votes than a quorum.
+  /// Adds a `win` step for every minimal quorum of voters and, if a voter has granted its vote several times, for each of those responses.
+  /// On the fast track, a candidate must wait until its own vote is durable (rule R10), so it can collect more votes than a quorum in the
+  /// meantime.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
@@ -48,7 +50,7 @@ extension ClusterModel where Steps == MacroSteps {
 
 /// Handles nodes that lose unpersisted writes in a crash and so forget that they campaigned.
 extension ClusterModel where Steps == MacroSteps {
-  /// Makes a node campaign again in a term in which it campaigned before it crashed.
+  /// Makes a restarted node campaign in the same term as before its crash.
   mutating func campaignAgain(_ node: NodeID, _ term: Int, _ state: inout SystemState) {
     guard term <= Int(state.termLast), Int(state.owners[term]) == Int(node) - 1 else { return }
     state.origins[term] = UInt8(summary(state, Int(node) - 1).lastIndex)
@@ -84,7 +86,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Returns a bitmask of the terms that their candidate has not persisted yet. After a crash, it could campaign in such a term again.
+  /// Returns a bitmask of the terms in which a node has campaigned without having persisted the term yet. After a crash, the node could
+  /// campaign in the same term again.
   func forgettableTerms(_ state: SystemState) -> UInt8 {
     guard bounds.hasSlowDisks, state.termLast > 1 else { return 0 }
     return (2...Int(state.termLast)).reduce(0) { terms, term in
@@ -92,7 +95,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds to each node's fingerprint its outstanding vote requests, identified by term, and the terms in which it could campaign again.
+  /// Adds two things to each node's fingerprint: its outstanding vote requests, identified by term, and the terms in which it could
+  /// campaign again after a crash.
   func addIncarnations(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState) {
     for id in state.inFlight {
       let message = table.message(id)

@@ -55,8 +55,8 @@ extension ClusterModel where Steps == MacroSteps {
     return false
   }
 
-  /// Rounds the term in which a value was committed down to the nearest term whose election can still be won, or to 0. The commit term is
-  /// only ever compared with the terms of future leaders, so rounding it merges equivalent states.
+  /// Rounds `committedTerm` down to the nearest term whose election can still be won, or to 0 if there is none. The term in which a value
+  /// was committed is only ever compared with the terms of future leaders, so states that round to the same term are equivalent.
   private static func relevant(_ committedTerm: UInt8, _ electing: UInt8) -> UInt8 {
     var term = committedTerm
     while term > 0 && electing >> term & 1 == 0 { term -= 1 }

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Mutant {
-  /// Describes what a search lacks to expose this mutant, or returns nil if a search within `bounds` can expose it.
+  /// Names the feature that a search needs in order to expose this mutant, or returns nil if a search within `bounds` can expose it.
   ///
   /// - Parameter bounds: The features that the search covers: membership changes, reads, slow disks and the fast track.
   public func missingSearchFeature(bounds: ExplorationBounds = ExplorationBounds()) -> String? {

@@ -7,8 +7,9 @@ import RaftSimulation
 /// Each method returns a short description of the first failure, or nil if there was none. Results are deterministic for a given mutant and
 /// limits. A mutant can make a node trap, so run each trial in its own process when testing many.
 public enum MutantTrial {
-  /// Runs the built-in scenarios with the mutant. Ordinary scenarios catch it if an expectation or safety property fails. Scenarios written
-  /// for another mutant are run with this one instead, and catch it if a safety property fails.
+  /// Runs the built-in scenarios with the mutant enabled. An ordinary scenario catches the mutant if an expectation or a safety property
+  /// fails. A scenario that demonstrates a disabled rule has its own mutant replaced by this one, and catches it only if a safety property
+  /// fails.
   public static func scenarios(_ mutant: Mutant) -> String? {
     for builtIn in BuiltInScenario.all {
       guard var scenario = try? builtIn.scenario() else { continue }

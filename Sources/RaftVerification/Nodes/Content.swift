@@ -46,14 +46,14 @@ enum Content {
   /// Whether `code` denotes a client value.
   static func isValue(code: UInt32) -> Bool { code != 0 && code < changeCode }
 
-  /// Returns the display name of a code, such as `2x` for value x at index 2, or `N3` for the no-op of term 3.
+  /// Returns the display name for a content code, such as `2x` for value x at index 2, or `N3` for the no-op of term 3.
   static func name(ofCode code: UInt32) -> String {
     if code == 0 || code == changeCode { return "the conf change" }
     if code >> 31 == 1 { return "N\(UInt64(code & 0x7FFF_FFFF) / termStride)" }
     return "\(code & 0xFFFF)\(MacroStep.name(ofValue: Int(code >> 16) - 1))"
   }
 
-  /// Returns the name of a code for use in a sentence, such as `‘2x’` or `the no-op of term 3`.
+  /// Describes the entry with this content code for use in a sentence, such as `‘2x’` or `the no-op of term 3`.
   static func phrase(ofCode code: UInt32) -> String {
     if code == 0 || code == changeCode { return "the configuration change" }
     if code >> 31 == 1 { return "the no-op of term \(UInt64(code & 0x7FFF_FFFF) / termStride)" }

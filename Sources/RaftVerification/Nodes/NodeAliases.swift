@@ -19,13 +19,14 @@ final class NodeAliases: StateAliases {
 
   func alias(of node: NodeID) -> UInt64 { node == noNode ? 0 : node == own ? 1 : 2 }
 
-  /// Numbers the node's incarnations (one per restart) backwards, with the current one as 1. Zero, which means no incarnation, stays 0.
+  /// Returns an incarnation number relative to the node's current incarnation: 1 for the current one, 2 for the one before the last
+  /// restart, and so on. Zero means no incarnation and stays 0.
   func alias(ofIncarnation other: UInt64) -> UInt64 { other == 0 ? 0 : 1 &+ incarnation &- other }
 
   func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }
 
-  /// Returns the entry's content code, or 0 for the dummy entry at index 0. A value gets a different alias if its payload is missing (rule
-  /// E2).
+  /// Returns the entry's content code, or 0 for the dummy entry at index 0. An entry without its payload (rule E2) sets an extra bit, so
+  /// that its fingerprint differs from that of the same entry with the payload.
   func alias(ofValueIn entry: Entry) -> UInt64 {
     entry.index == 0 ? 0 : UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange)) | (entry.data.isEmpty ? 1 << 32 : 0)
   }

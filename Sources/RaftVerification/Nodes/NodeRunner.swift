@@ -3,7 +3,8 @@ import Raft
 /// Applies an input to one node and runs the node until it is idle. Writes are durable immediately unless its disk is slow.
 struct NodeRunner {
   var node: NodeState
-  /// The sent messages that the search needs: votes, grants and acknowledgements, or all of them in a single-message search.
+  /// The messages that the node has sent and the search needs to track. A macro-step search tracks vote requests, granted votes, fast votes
+  /// and append acknowledgements. A search that delivers one message per step tracks every message to another node.
   var sent: [Message] = []
 
   let nodeCount: Int

@@ -15,7 +15,7 @@ struct NodeSummarizer {
     return LogView(previous: previous, entries: LogView.normalized(replica.log.allEntries))
   }
 
-  /// Whether the node is a candidate that has received responses from others before its own vote is durable.
+  /// Whether the node is a candidate that has received vote responses from other nodes before its own vote is durable.
   var isElectedByOthers: Bool {
     guard node.isDiskSlow, replica.role == .candidate, replica.campaignVote(of: replica.id) != true else { return false }
     return (1...NodeID(nodeCount)).contains { replica.campaignVote(of: $0) != nil }

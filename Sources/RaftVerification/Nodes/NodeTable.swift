@@ -21,7 +21,8 @@ struct NodeTable: Sendable {
   private(set) var exactFingerprints: [Fingerprint] = []
   /// The node fingerprints without node IDs.
   private(set) var ownFingerprints: [Fingerprint] = []
-  /// Like `ownFingerprints`, for when the election in the node's term can no longer be won.
+  /// The node fingerprints without node IDs and without election state. They replace `ownFingerprints` once the election in the node's term
+  /// can no longer be won.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
   /// Fingerprints of what each leader knows about each of its peers, in order of the peer's node ID.
   private(set) var peerFingerprints: [Fingerprint] = []
@@ -95,8 +96,8 @@ extension NodeTable {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
-  /// Computes the outcome under every non-default way of breaking ties between values. Ties at different log indexes are independent, so
-  /// they can be detected by changing the tie-break at one index at a time.
+  /// Computes the outcome for every tie-break other than the default. Ties at different log indexes are independent, so this finds the
+  /// indexes that have a tie by changing the tie-break at one index at a time.
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }

@@ -1,10 +1,11 @@
 import Raft
 
-/// What proposers would conclude if a node rejected their retransmitted proposals now (rule E3).
+/// The outcomes that proposers would report if a node rejected their retransmitted proposals in its current state (rule E3).
 ///
-/// A search has no proposer nodes. Instead, each node state is probed: a copy of the node rejects a proposal for each value and index, and a
-/// new node that has this proposal in flight receives the rejection. Both run the real core. A true conclusion stays true, because committed
-/// values never change, so checking it when the rejection is sent covers every delay of that message.
+/// A search does not model proposers as nodes, so it tests each node state separately. For every value and index, a copy of the node
+/// rejects a proposal, and the rejection is delivered to a temporary proposer that is waiting for that proposal. Both run the real core. It
+/// is enough to check the outcome when the rejection is sent: committed values never change, so a correct outcome stays correct however
+/// long the message is delayed.
 struct RejectionEffects: Sendable {
   struct Effect: Sendable {
     let index: Int
@@ -43,7 +44,10 @@ struct RejectionEffects: Sendable {
     return node.ready().messages.flatMap { [$0] + $0.responses }.first { $0.kind == .fastVote && $0.reject }
   }
 
-  /// Returns ``Effect/isCommitted``, or nil if the proposer keeps waiting or reports the outcome as unknown.
+  /// Delivers a rejection to a temporary proposer that is waiting for `entry`.
+  ///
+  /// - Returns: True if the proposer reports a commit, false if it retries at another index, and nil if it keeps waiting or reports the
+  ///   outcome as unknown.
   private static func conclusion(from rejection: Message, about entry: Entry, config: Config, broken: BrokenRules) -> Bool? {
     var config: Config = config
     (config.id, config.applied) = (rejection.to, 0)

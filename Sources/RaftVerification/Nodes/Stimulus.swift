@@ -14,7 +14,7 @@ enum Stimulus: Hashable, Sendable {
   case campaign(term: Int)
   /// An interned message arrives.
   case message(MessageID)
-  /// The granted votes arrive in order.
+  /// The candidate receives these granted votes, in order.
   case grants([MessageID])
   /// An append arrives from the leader of `term`, carrying the entries of its log after index `behind` up to index `through`.
   case entries(LogID, term: Int, from: NodeID, behind: Int, through: Int, commit: Int, fast: Int)
@@ -65,7 +65,7 @@ typealias NodeStateID = UInt32
 struct Outcome: Sendable {
   /// The node's new state.
   var node: NodeStateID
-  /// The range in ``NodeTable/sent`` of the votes, grants and acknowledgements that the node sent, in order.
+  /// The messages that the node sent and the search tracks, in order, as a range of ``NodeTable/sent``.
   var messages: Range<Int32>
   /// The log indexes at which a tie between competing values could have been broken differently.
   var ties: TieWinners = []

@@ -43,7 +43,7 @@ struct SimulationModel: SearchModel {
     return next
   }
 
-  /// An election timeout can raise the term beyond the bound, so check it here.
+  /// Whether every node's term is within the bound. With ticks enabled, an election timeout can raise a term beyond it.
   func isWithinBoundary(_ state: SimulationState) -> Bool {
     bounds.ticksMax == 0 || state.cluster.nodes.allSatisfy { $0.disk.hardState.term <= termMax }
   }

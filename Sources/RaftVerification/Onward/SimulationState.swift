@@ -72,8 +72,9 @@ struct SimulationState: Sendable {
 }
 
 extension Cluster {
-  /// Returns the next response, read request or pre-vote sent after message `number`. These messages are delivered within the step that
-  /// caused them, because they only carry information that the receiver would get anyway.
+  /// Returns the next in-flight message sent after message `number` that is an acknowledgement, a fast vote, or part of a read or a
+  /// pre-vote. The search delivers such a message within the step that caused it, because the receiver would get the same information
+  /// anyway.
   fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }

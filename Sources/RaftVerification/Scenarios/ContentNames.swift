@@ -36,7 +36,8 @@ struct ContentNames {
 
   static func isNoop(_ entry: Entry) -> Bool { entry.kind == .normal && entry.data.isEmpty }
 
-  /// The entry's rank among the values competing for its index, or nil if its value was first proposed at another index.
+  /// Returns the position of the entry's value among the values that compete for its index, or nil if the value was first proposed at
+  /// another index.
   func value(of entry: Entry) -> Int? {
     guard indexes[entry.content] == Int(entry.index) else { return nil }
     return contents[Int(entry.index)].firstIndex(of: entry.content)

@@ -18,7 +18,8 @@ extension ExplorationReport.Counterexample {
       ?? nearbyScenario(bounds: bounds, mutants: mutants, title: title)
   }
 
-  /// Replays as much of the schedule as the simulation can, then runs an ``OnwardSearch`` from there.
+  /// Returns a scenario for a counterexample that the simulation cannot reproduce exactly. Replays as much of the schedule as possible, and
+  /// then runs an ``OnwardSearch`` from that state to find a violation.
   private func nearbyScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
     guard let replay = ScheduleReplay(schedule, breaking: violation.property, bounds: bounds, mutants: mutants) else { return nil }
     var near = OnwardBounds()

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Reproduces slow disks. In the simulation all disks are slow, so those that are fast in the search are flushed after every input.
 extension ScenarioWriter {
-  /// Whether the node has a `persist` or `restart` step in the rest of the schedule.
+  /// Whether the node's disk must stay slow, because the rest of the schedule has a `persist` or `restart` step for the node.
   private func isDiskSlow(_ id: NodeID) -> Bool {
     schedule[position...].contains { $0.step == .persist(id) || $0.step == .restart(id) }
   }
@@ -20,7 +20,7 @@ extension ScenarioWriter {
     return next.storageWrite.isEmpty || !isDiskSlow(node.id)
   }
 
-  /// Persists writes until the node's disk matches its disk in the search.
+  /// Persists the node's pending writes until its disk in the simulation matches its disk after this step of the search.
   mutating func persist(_ id: NodeID) -> Bool {
     guard let target = replay.details[position].disk else { return false }
     while let node = run.cluster.node(id), !node.waitingWrites.isEmpty, !Self.isSame(node.disk, target.raft.storage) {
@@ -46,7 +46,10 @@ extension ScenarioWriter {
     }
   }
 
-  /// Delivers the simulation's copies of the vote requests or granted votes that the current step delivered in the search.
+  /// Finds the vote requests or granted votes that the current step delivered in the search, and delivers the matching messages in the
+  /// simulation.
+  ///
+  /// - Returns: False if a message has no match.
   mutating func deliverDetails(to id: NodeID) -> Bool {
     for message in replay.details[position].messages {
       let found = run.cluster.network.messages.first {

@@ -53,8 +53,8 @@ struct ScenarioWriter {
     return true
   }
 
-  /// Whether the simulation has found a violation. With slow disks, only the property that the search reported counts. The simulation also
-  /// flags any message sent before its write is durable, which happens before any harm is done.
+  /// Whether the simulation has reproduced a violation. With slow disks, only a violation of the property that the search reported counts,
+  /// because the simulation also flags a message sent before its write is durable, and does so before that message has caused any harm.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty
@@ -83,7 +83,7 @@ struct ScenarioWriter {
     }
   }
 
-  /// Proposes a value. Reads need a key, so this uses a put when reproducing a stale read.
+  /// Proposes a value. When reproducing a stale read, proposes it as a put, so that there is a key to read.
   private mutating func propose(_ index: Int, _ value: Int, at id: NodeID) {
     let name = "\(index)\(MacroStep.name(ofValue: value))"
     apply(replay.property == .linearizable ? .put(node: id, key: Self.key(index), value: name) : .propose(node: id, value: name))
@@ -192,7 +192,9 @@ extension ScenarioWriter {
     if replay.property == .linearizable { replicateToClients(above: NodeID(nodeCount)) }
   }
 
-  /// Delivers the appends of `term` to a follower, up to index `through` or as far as the leader's messages go.
+  /// Delivers the appends from the leader of `term` to a follower, until the follower has the entries up to index `through`.
+  ///
+  /// - Returns: False if the simulation cannot reproduce the step.
   private mutating func replicate(_ term: Term, behind: Int, _ through: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term] else { return false }
     for _ in 0..<Self.exchangesMax {
@@ -223,8 +225,11 @@ extension ScenarioWriter {
       && log.frontier >= wanted.frontier
   }
 
-  /// Delivers a non-empty append where the schedule has an empty one. The effect is the same if the follower responds before it looks at
-  /// the entries.
+  /// Reproduces a final step in which the search delivered an empty append. The follower is already up to date, so this delivers a pending
+  /// append with the same previous index, even if it carries entries. That causes the same violation if the follower responds before it
+  /// looks at the entries.
+  ///
+  /// - Returns: Whether the delivery reproduced the violation.
   private mutating func triggersEarlyResponse(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term],
       let append = messages(.append, from: leader, to: id).first(where: {
@@ -248,8 +253,8 @@ extension ScenarioWriter {
     deliverImmediateMessages()
   }
 
-  /// Delivers the appends that the follower will reject, so that the leader learns how far behind it is. Drops the others, which would make
-  /// the snapshot unnecessary.
+  /// Prepares for sending a snapshot. Delivers the appends that the follower will reject, so that the leader learns how far the follower
+  /// lags. Drops all other appends, because they would make the snapshot unnecessary.
   private mutating func refuseAppends(_ leader: NodeID, _ id: NodeID) {
     for append in messages(.append, from: leader, to: id) {
       let isBeyond = append.message.index > node(id)?.replica.log.lastIndex ?? 0

@@ -1,5 +1,5 @@
-/// The number of crashes and compactions that a schedule has used. If two states are otherwise equal and one has used no more of either, it
-/// can reach every state that the other can.
+/// The number of crashes and compactions that a schedule has used. If two states differ only in these counts, and neither count is higher
+/// in the first, then every state reachable from the second is also reachable from the first.
 struct BudgetUsed: Hashable, Sendable {
   var crashes: UInt8
   var compactions: UInt8

@@ -10,7 +10,7 @@ struct Expander<Model: SearchModel>: Sendable {
     var fingerprint: Fingerprint
     var budgetUsed: BudgetUsed
     var step: Model.Step
-    /// The number of the parent's transitions that had been tried when this state was found.
+    /// How many of the parent state's transitions had been tried when this state was found.
     var triedCount: Int32
   }
 

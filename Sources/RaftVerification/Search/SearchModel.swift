@@ -38,8 +38,8 @@ protocol SearchModel: Sendable {
   func step(to state: State, by action: Action) -> Step
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
-  /// Returns the number of crashes and compactions used to reach the state. Of two otherwise equal states, the one that has used fewer must
-  /// allow every behavior of the other.
+  /// Returns the number of crashes and compactions used to reach the state. If two states differ only in these counts, everything that is
+  /// possible from the state with the higher counts must also be possible from the state with the lower counts.
   func budgetUsed(in state: State) -> BudgetUsed
 
   /// Converts a state to the form in which it is queued for expansion.

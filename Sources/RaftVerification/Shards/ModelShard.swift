@@ -114,7 +114,7 @@ extension ModelShard {
     var found = (1...place.shard.count).map {
       FrontierFile(ShardFile(ShardContext.foundName(by: place.shard.number, for: $0, depth, piece)))
     }
-    // Most duplicate states are found close together, so a small cache of recent hashes avoids writing them twice.
+    // A state's duplicates are usually found soon after it, so a small cache of recent hashes avoids writing most of them.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while checkpoint.breaking.isEmpty, try states.advance() {
       guard let state = walker.walk(states.path), Self.locate(state, walker.model, shardCount: 1).hash == states.hash else {

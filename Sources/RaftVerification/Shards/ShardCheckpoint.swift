@@ -13,7 +13,7 @@ struct ShardCheckpoint: Sendable {
   }
 
   var levels: [Level] = []
-  /// The first path found at the deepest level that violates a safety property, or empty if there is none.
+  /// The first path that this shard found to violate a safety property at its deepest search level. Empty if it found no violation.
   var breaking: ChoicePath = []
 
   /// Whether the shard has no work left at `depth`.
@@ -25,8 +25,8 @@ struct ShardCheckpoint: Sendable {
 }
 
 extension ShardCheckpoint {
-  /// Reads a shard's checkpoint, which is empty if the shard has not started. The checkpoint stores the search's full title, so that a
-  /// mismatch can be reported by name.
+  /// Reads a shard's checkpoint, which is empty if the shard has not started. The checkpoint stores the search's full title, so that the
+  /// error for a checkpoint from another search can name that search.
   init(of shard: Int, at place: ShardContext) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []

@@ -6,7 +6,8 @@ extension SingleMessages {
     var termMin = UInt8.max
     for column in 0..<model.bounds.nodeCount { termMin = min(termMin, UInt8(model.table[nodes[column]].termAfterCrash)) }
     for term in 1...Int(state.termLast) where term < Int(termMin) { state.logs[term] = 0 }
-    // Forget commit terms below the lowest term of any node. They are only compared with the terms of future leaders, which are higher.
+    // Reset the term in which an index was committed to 0 if it is below every node's term. It is only ever compared with the terms of
+    // future leaders, which are all higher.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
       let message = model.table.envelope($0)

@@ -27,7 +27,7 @@ public struct DifferentialTrial: Sendable {
   public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .all, mutants: [Mutant] = []) {
     randomness = Randomness(seed: seed)
     var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
-    // Pre-vote and CheckQuorum stop a partitioned node from deposing the leader, which would make most trials incomparable.
+    // Without pre-vote and CheckQuorum, a partitioned node would depose the leader, and most trials could not be compared.
     (settings.preVote, settings.checkQuorum) = (true, true)
     classic = TimedCluster(settings)
     (settings.fastPath, settings.options, settings.mutants) = (true, options, mutants)
@@ -64,7 +64,7 @@ public struct DifferentialTrial: Sendable {
     let values: [String] = compared
     classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
     let deadlines: [(value: String, time: UInt64)] = values.compactMap { value in classic.resolvedAt[value].map { (value, $0 + timeout) } }
-    // Keep going until the proposers know their outcomes, so that those are checked too.
+    // Keep running until the proposers know the outcomes of their proposals, so that the outcomes are checked too.
     fast.play(for: 2 * timeout) { run in !run.hasPendingProposals && deadlines.allSatisfy { run.resolvedAt[$0.value] != nil } }
     failure = fast.failure ?? classic.failure
     guard failure == nil, terms == [classic.leaderTerm, fast.leaderTerm] else { return }

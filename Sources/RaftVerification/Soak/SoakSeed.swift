@@ -21,7 +21,7 @@ public struct SoakSeed: Sendable {
   /// The cluster sizes that consecutive seeds cycle through.
   public static let nodeCounts = [3, 4, 5, 7]
 
-  /// Runs the schedule for a seed. Violations reported by the checkers in `passingOver` do not stop the run.
+  /// Runs the schedule for a seed. `passingOver` names the checkers whose violations do not stop the run.
   public init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(),
     mutants: [Mutant] = [], passingOver: [String] = []

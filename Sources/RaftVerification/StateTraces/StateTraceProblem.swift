@@ -6,7 +6,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   case learners
   /// The nodes use asynchronous storage writes, but the specification assumes that a `Ready` is durable immediately.
   case slowDisks
-  /// The run was loaded from recordings, which may start at any point.
+  /// The run was loaded from recordings, which do not necessarily start at the cluster's initial state.
   case recorded
   /// The run diverges at this event when the cluster is bootstrapped.
   case diverged(event: Int, command: String)

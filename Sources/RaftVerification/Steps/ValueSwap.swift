@@ -62,8 +62,9 @@ struct ValueSet: Hashable, Sendable {
   @inline(__always)
   mutating func formUnion(_ other: ValueSet) { bits |= other.bits }
 
-  /// Returns the swaps (``ValueSwap/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`. An
-  /// index at which only y occurs is always swapped. An index at which both x and y occur is tried both ways.
+  /// Returns the value swaps to try when computing the canonical fingerprint, as two bitmasks of indexes (see ``ValueSwap/init(number:)``).
+  /// `forced` has the indexes at which only y occurs, which are always swapped. `open` has the indexes at which both x and y occur, which
+  /// are tried both swapped and unswapped.
   @inline(__always)
   func exchanges(count: Int) -> (forced: Int, open: Int) {
     let second = Int(bits >> 5)

@@ -103,7 +103,7 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkFinalState(_ chaos: ChaosRun) throws {
-    // Compare up to 11 times, because a write that timed out may still take effect between reading one node and the next.
+    // Compare the nodes up to 11 times, because a write that timed out may still take effect while they are being read one by one.
     guard try (0...10).contains(where: { _ in Set(try chaos.states()).count == 1 }) else {
       throw Failure.failed("the nodes hold different values; see fastraft open \(data)")
     }

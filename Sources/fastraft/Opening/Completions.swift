@@ -10,7 +10,7 @@ enum Completions {
   static let lessons = CompletionKind.custom { _, _, typed in BuiltInLesson.all.map(\.name).beginning(with: typed) + files(typed) }
 
   private static func files(_ typed: String) -> [String] {
-    // Leave file names to bash, which would split our suggestions at spaces and expand special characters in them.
+    // Let bash complete file names itself. It would split our suggestions at spaces and expand the special characters in them.
     if ProcessInfo.processInfo.environment["SAP_SHELL"] == "bash" { return [] }
     let slash = typed.lastIndex(of: "/")
     let directory = slash.map { String(typed[...$0]) } ?? ""

@@ -42,7 +42,8 @@ private struct BuiltInText {
   let listedBy: String
   let texts: [(name: String, text: String)]
 
-  /// Returns the text for `name`. An exact built-in name takes precedence, then a file, then a built-in name spelled differently.
+  /// Returns the text of the scenario or lesson called `name`. Looks for a built-in with exactly this name, then for a file, and then for a
+  /// built-in whose name matches loosely.
   func load(_ name: String) throws -> String {
     let names: [String] = texts.map(\.name)
     let isFile: Bool = !names.contains(name) && TextFile.exists(name)

@@ -114,7 +114,8 @@ extension TraceInput {
     return fstat(STDIN_FILENO, &entry) == 0 && entry.st_mode & S_IFMT != S_IFCHR && size(of: STDIN_FILENO) != 0
   }
 
-  /// Returns the trace files at the given paths. Returns nil if a path is a recording or is invalid, leaving it to the recording loader.
+  /// Returns the trace files at the given paths. Returns nil if any path is a recording or is invalid, so that the caller can pass the
+  /// paths to the recording loader instead.
   static func files(in paths: [String]) -> [String]? {
     var files: [String] = paths.isEmpty ? [standardInput] : []
     for path in paths {

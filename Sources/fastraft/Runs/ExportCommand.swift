@@ -124,7 +124,7 @@ struct ExportCommand: ParsableCommand {
     if let problem = start.problem { throw Failure.failed(problem) }
     var run: Run = start.run
     let event: Int = try lastEvent(default: run.eventCount, count: run.eventCount)
-    // Leave the cursor at event 0 for a web page without `--at`, which makes the page open at the first election.
+    // When exporting a web page without `--at`, leave the cursor at event 0. The page then opens at the first election.
     run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
     try write(try export(run, title: start.title ?? file))
   }

@@ -63,8 +63,8 @@ struct ScreenLoop<Model: ScreenModel> {
     return session.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
   }
 
-  /// How long to delay the first frame while waiting for the terminal to report its background colour. The delay is too short to notice,
-  /// and most terminals reply in a tenth of it.
+  /// The longest time to delay the first frame while waiting for the terminal to report its background colour. It is too short to notice,
+  /// and about ten times as long as most terminals need.
   private static var answerMilliseconds: Int { 150 }
 
   /// Offers to resume a session that ended without a chance to save.

@@ -5,7 +5,7 @@ import RaftVerification
 /// Reports the progress and the result of a search.
 struct ExploreProgress {
   let isQuiet: Bool
-  /// Whether the whole search runs in this process's memory. Rates and coverage are only known in that case.
+  /// Whether the whole search runs in this process's memory. Otherwise its speed and coverage are unknown.
   let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds

@@ -11,7 +11,7 @@ struct ExploreStart {
   var bounds: ExplorationBounds
   /// The mutants given on the command line, plus those that the scenario enables.
   var mutants: [Mutant]
-  /// A violation in the scenario itself that macro steps can't reproduce.
+  /// Describes a violation that the starting scenario already causes and that macro steps can't reproduce, if there is one.
   var violation: String?
 
   /// Loads the scenario, if one is given, and converts it to macro steps.

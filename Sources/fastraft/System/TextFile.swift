@@ -60,13 +60,13 @@ enum TextFile {
     try replace(name, text)
   }
 
-  /// Throws if the file could not be created. Call this before a long search, so that its result is not lost.
+  /// Throws if creating a file with this name would fail. Call this before a long search, so that the search's result is not lost.
   static func checkNew(_ name: String?) throws {
     guard let name, let obstacle = try output(name).obstacle else { return }
     throw failure(name, obstacle)
   }
 
-  /// Writes a search result. If the name is taken by a file with other contents, a number is added to it.
+  /// Writes a search result to a file. If a file with this name already has different contents, adds a number to the name.
   ///
   /// - Returns: The name that was used.
   static func writeSearchResult(_ name: String, _ text: String) throws -> String {

@@ -16,8 +16,8 @@ extension FullTrace {
         throw Failure.unusable("\(error)")
       }
       if case .failed(let failure) = runner.runToEnd() {
-        // A scenario that stopped early would give a misleading verdict, so fail. The exception is a safety violation, which TLC can
-        // explain.
+        // Fail if the scenario stopped early, because a partial trace would give a misleading verdict. Continue if it stopped at a safety
+        // violation, because TLC can explain that.
         if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
       }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }

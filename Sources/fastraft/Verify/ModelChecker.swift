@@ -5,7 +5,8 @@ import RaftVerification
 struct ModelChecker {
   enum Verdict: Equatable {
     case accepted
-    /// The specification doesn't allow the event on this line. If `line` is past the end, the trace as a whole breaks the rule.
+    /// The specification doesn't allow the event at `line`. If `line` is past the end of the trace, no single event is at fault, and the
+    /// trace as a whole violates `rule`.
     case refused(line: Int, rule: String)
     /// A field is missing or has the wrong type.
     case unreadable(line: Int)
