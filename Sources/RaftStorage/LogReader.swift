@@ -62,8 +62,8 @@ struct LogReader {
     return true
   }
 
-  /// Whether the broken first record could be an interrupted append to an empty log: its header is unwritten or matches such an append.
-  /// This extra check is needed because truncating the first record empties the log.
+  /// Whether the broken first record could be an interrupted append to an empty log. In that case its `synced` field is missing, zero or
+  /// equal to `offset`. The first record needs this extra check because truncating it would empty the log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
     let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))

@@ -8,9 +8,11 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
-  /// Marks the start and the end of the initial records in the second file of a split log. The start marker has a byte count of 0, and the
-  /// end marker has the length of ``PreviousLog``. The records between them lack the snapshot's data, so the previous file is read instead
-  /// of them until a snapshot record is appended.
+  /// Marks the start and the end of the initial records in the second file of a split log. `previousByteCount` is 0 in the start marker,
+  /// and is the length of ``PreviousLog`` in the end marker.
+  ///
+  /// The records between the markers lack the snapshot's data. Until a snapshot record is appended, recovery therefore skips them and reads
+  /// the previous file instead.
   case split(previousByteCount: Int)
 
   /// The first byte of an encoded ``split(previousByteCount:)``.

@@ -10,7 +10,7 @@ final class SuccessorLog: @unchecked Sendable {
     var isReady: Bool = false
   }
 
-  /// Catching up ends after this many rounds, or after a round that copies less than ``remainderByteCountMax``.
+  /// The backlog is copied in at most this many rounds. Copying stops earlier if a round copies less than ``remainderByteCountMax``.
   private static let roundCountMax: Int = 8
   private static let remainderByteCountMax: Int = 1 << 20
 

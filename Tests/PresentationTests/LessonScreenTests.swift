@@ -186,7 +186,7 @@ import Testing
         #expect(isWhole || saysMore, "\(width)×\(height): …\(last.suffix(40))")
       }
       application.handle(.enter)
-      // If the text did not fit in the pane, the first key press only scrolled it, so press Enter again.
+      // If the text did not fit in the pane, the first Enter only scrolled the text, so press Enter again.
       if application.lesson.pane?.position == position { application.handle(.enter) }
     }
     #expect(application.run.branch == 0)

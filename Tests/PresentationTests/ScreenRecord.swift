@@ -1,6 +1,7 @@
 import TerminalUI
 
-/// A compact record of a screen: its Unicode text, its styles in the dark and monochrome themes, and its differences in ASCII.
+/// A compact text representation of a screen for golden files. It contains the screen's Unicode text, its styles in the dark and monochrome
+/// themes, and the rows that look different in ASCII mode.
 ///
 /// The first and last rows are nearly the same on all screens, so ``SharedRows`` records them instead.
 ///

@@ -98,8 +98,8 @@ struct AnswerWitness {
     return nil
   }
 
-  /// The entry that a question about an index refers to. This is the leader's entry or, with no leader, the only value stored at that
-  /// index.
+  /// Returns the entry that a "why is this index not committed" question is about: the leader's entry at that index. If there is no leader,
+  /// it returns the value that the nodes store at that index, provided that they all agree.
   private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
     guard case .commit(let index, nil) = subject else { return nil }
     if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }

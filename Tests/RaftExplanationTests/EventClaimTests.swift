@@ -13,7 +13,7 @@ import Testing
     let transition = Transition(run: run, record: record, before: before, after: run.cluster)
     return run.lines(of: record).flatMap { line -> [String] in
       guard let why = run.explainWhy(event: line.event, part: line.part) else { return ["\(line.plainText) has no explanation"] }
-      // Finding the kind of a claim is slow, so seeds above 20 count all claims as "other".
+      // Classifying claims by kind is slow, so do it only for seeds up to 20. For higher seeds, count every claim as "other".
       for kind in run.settings.seed <= 20 ? why.statements.map(\.kind) : why.claims.map({ _ in "other" }) { kinds[kind, default: 0] += 1 }
       return why.claims.filter { !transition.holds($0) }.map {
         "\(line.plainText) [\("\($0)".replacing(/Raft\w*\.(\w+\.)?/, with: "").prefix(150))]"

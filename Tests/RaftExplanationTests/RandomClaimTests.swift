@@ -85,7 +85,7 @@ struct RandomRun {
         }
       }
     }
-    // Only low seeds record which kinds of claim occur, so skip this check if they did not run.
+    // Claims are classified by kind only for seeds up to 20, so skip this check unless the seeds start at 1.
     if Seeds.range(usual: 6).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
     print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }

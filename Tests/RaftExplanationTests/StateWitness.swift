@@ -172,7 +172,8 @@ extension StateWitness {
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
-      // A rejection may have told the proposer that more indexes are taken, up to the end of the fast-track window (L5).
+      // A rejection may have told the proposer that higher indexes are already taken. The proposer clamps that hint to the end of the
+      // fast-track window (L5).
       let taken = min(before.proposer.taken, before.log.lastIndex + before.config.fastWindow)
       return hold(
         "aimed", (index == max(held, taken) + 1, "it holds or has in flight all up to \(held), and heard that \(taken) is taken (L6)"))
@@ -188,8 +189,8 @@ extension StateWitness {
     }
   }
 
-  /// Whether `count` has the right voters, quorum size and supporters for each half of a joint configuration. If `isSame` is false, a
-  /// subset of the supporters is enough.
+  /// Whether `count` lists the right voters, quorum size and agreeing voters for each half of a joint configuration. If `isSame` is false,
+  /// `count` may list only some of the voters that agree.
   private func halves(
     _ count: QuorumCount, of before: Replica, isSame: Bool = true, _ agrees: (NodeID) -> Bool?
   ) -> Bool {

@@ -65,7 +65,7 @@ private struct VoteWitness {
     }
     for candidate in tally.candidates {
       let own = known.filter { $0.value == candidate.content }.map(\.key).filter { $0 != leader }.sorted()
-      // Exclude the leader, which is counted for the value that it has chosen even if it did not vote for it.
+      // Exclude the leader from the comparison, because the tally lists it under the chosen value even if it did not vote for that value.
       if candidate.voters.filter({ $0 != leader }) != own {
         return "\(candidate.tag) is shown with \(candidate.voters), counted were \(own)"
       }

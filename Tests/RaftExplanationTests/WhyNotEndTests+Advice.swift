@@ -93,7 +93,7 @@ extension WhyNotEndTests {
   ]
 
   private static let others = [
-    // A node that is behind in applying entries has an outdated view of the membership.
+    // A node that has not applied a membership change yet has an outdated view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
       present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "too many"]),

@@ -52,8 +52,8 @@ import Testing
     #expect(why.causes.filter { $0.text.contains("reported ‘x’ at index 2") }.count == 3)
     for cause in why.causes where cause.text.contains("reported") && !cause.text.hasPrefix("S5") {
       let number = try #require(cause.message)
-      // Each cause must precede the explained event, so a voter's report that arrives in this event is attributed to the event that sent
-      // it.
+      // A cause must precede the event that it explains. If a voter's report arrives in the explained event itself, the cause is the
+      // earlier event that sent the report.
       #expect(cause.event < why.event)
       #expect(run.input(of: cause.event) == .deliver(number) || run.input(of: why.event) == .deliver(number))
     }

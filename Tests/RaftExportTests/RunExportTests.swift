@@ -67,7 +67,7 @@ import Testing
       #expect(clock[host] == (last[host]?[host] ?? 0) + 1, "\(host) \(clock)")
       for (other, count) in clock {
         #expect(count >= last[host]?[other] ?? 0, "a clock went back")
-        // No vector clock is ahead of the clock of the host that it refers to.
+        // A host's vector clock cannot count more events of another host than that host has logged so far.
         if other != host { #expect(count <= seen[other] ?? 0, "\(host) knows the future of \(other)") }
       }
       last[host] = clock

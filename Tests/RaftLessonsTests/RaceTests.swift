@@ -183,7 +183,7 @@ import Testing
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 33_000
     #expect(row.verdict == "The fast track wins by 7 ms.")
-    // With two message delays on each track, jitter alone can cause a difference of up to twice the jitter.
+    // If both tracks take two message delays, jitter alone can explain a difference of up to twice the jitter, so the race is a tie.
     row.classic.delaysToCommit = 2
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 17_000

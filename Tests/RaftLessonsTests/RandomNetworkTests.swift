@@ -18,8 +18,8 @@ import Testing
       }
     }
     for mode in [TrackMode.eager, .tuned] { #expect(ratios[mode]?.max() ?? .infinity <= 1, "\(mode)") }
-    // The fast track must win on some of the networks, and Fast Raft as published must lose on some. It cannot lose with three nodes, where
-    // the votes of the proposer and the leader already form a classic quorum.
+    // The published Fast Raft protocol must be slower than classic Raft on some network, except with three nodes, where the votes of the
+    // proposer and the leader already form a classic quorum. The tuned fast track must be faster on some network.
     #expect((ratios[.fast]?.max() ?? 0 > 1.05) == (nodeCount > 3))
     #expect(ratios[.tuned]?.min() ?? 1 < 1)
   }

@@ -59,7 +59,7 @@ private struct Respeller {
       } else if ["cut", "mend"].contains(verb) {
         words.append(word.replacing("-", with: one(of: ["-", "–", "↔"])))
       } else {
-        // Leave the other words of `expect`, `play` and `contend` unchanged, because they may be values.
+        // Don't change the case of the arguments of `expect`, `play` and `contend`, because they may be values.
         words.append(["expect", "play", "contend"].contains(verb) && position > 0 ? word : cased(word))
       }
     }

@@ -124,7 +124,7 @@ import Testing
     #expect(broken(by: [vote(held, 3), vote(entry(1, 1, "n", 9), 3)]) == [])
     #expect(broken(by: [vote(entry(2, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [vote(entry(3, 1, "b", 2), 3)]) == ["durable-promises"])
-    // The entry from the leader of term 1 may supersede a vote of that term in the same write, but not a vote of term 3.
+    // An entry from the leader of term 1 may overwrite the slot of a term 1 vote in the same write, but not the slot of a term 3 vote.
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 1)]) == [])
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [.promised(Message(kind: .voteResponse, to: 4, from: 2, term: 2), disk: disk)]) == [])

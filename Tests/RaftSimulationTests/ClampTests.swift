@@ -2,8 +2,8 @@ import Raft
 import RaftSimulation
 import Testing
 
-/// A follower clamps the classic and fast commit indexes in an append. These tests show why it makes no difference whether the limit is the
-/// append's last index or the end of the follower's log.
+/// A follower clamps the classic and fast commit indexes that it receives in an append. These tests show that clamping them to the append's
+/// last index is equivalent to clamping them to the end of the follower's log.
 @Suite("The end of an accepted append") struct ClampTests {
   @Test("Any entries after it came from the same term's leader", arguments: 1...UInt64(8))
   func endsWithLog(seed: UInt64) {

@@ -55,7 +55,8 @@ import Testing
       print(
         "four different logs, \(fast ? "fast" : "classic"): median \(waits[waits.count / 2]), p99 \(waits[waits.count * 99 / 100]), "
           + "most \(waits.last ?? 0), mean \(mean) ticks; longer than 120: \(share)")
-      // A round takes 11.4 ticks, so the mean reflects the failure rate of just over 50%. A rate of 70% would give a mean of 38.
+      // An election round takes 11.4 ticks and fails just over 50% of the time, which determines the mean. If 70% of the rounds failed, the
+      // mean would be 38 ticks.
       #expect(mean > 17 && mean < 33)
       #expect(waits.last ?? 0 < bound)
     }

@@ -27,8 +27,8 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     // Guard against a vacuous pass. Situations that are too rare to occur in so few seeds are left to `fastraft soak`.
     let rare: Set<Sometimes> = [.leaderRemoved, .snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
     #expect(coverage.missing().filter { !rare.contains($0) } == [])
-    // `voteBelowCompacted` is defense in depth: among correct nodes, a candidate's log never ends before a voter's compaction point (rule
-    // R12).
+    // Exempt `voteBelowCompacted`, which is only defense in depth. Among correct nodes, a candidate's log never ends before a voter's
+    // compaction point (rule R12).
     let unmet = GuardOutcome.allCases.filter { coverage[$0] == 0 && $0 != .voteBelowCompacted }
     #expect(unmet == [], "a guard outcome was never reached")
   }

@@ -78,7 +78,7 @@ import Testing
     }
     #expect(run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.map(\.index) == [2])
-    // The orphaned slot does not block the next proposal, whose entry covers it.
+    // The orphaned slot does not block the next proposal, and is discarded once the log reaches its index.
     for line in ["propose 3 y", "settle"] { try run.perform(line: line) }
     #expect(run.cluster.commits.records.contains { $0.tag == "y" } && run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.isEmpty == true)

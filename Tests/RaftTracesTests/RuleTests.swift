@@ -56,7 +56,7 @@ struct RuleTests {
     // The program prints its whole state after every assignment.
     #"0 state role:"leader" term:1 vote:0; 1 state role:"leader" term:2; 0 state role:"leader" term:2 vote:0; "#
       + #"0 state role:"follower" term:2 vote:0; 0 state role:"follower" term:2 vote:-1; 0 state role:"follower" term:2 vote:1; 0 send id:1 to:1"#,
-    // A restart loses a term, a vote and an entry that no message has revealed.
+    // A restart loses a term, a vote and an entry. This is safe because the node has not sent any message that depends on them.
     "0 state term:1; 0 send id:1 to:1 term:1; 0 state term:2 vote:1; 0 log from:1 entries:[{term:2}]; 0 crash; 0 restart; "
       + "0 state term:1 vote:null; 0 log from:1 entries:[]; 0 state term:2 vote:2; 0 send id:2 to:2 term:2 granted:true",
     // The node's constructor prints its state before reading the disk.
@@ -69,7 +69,7 @@ struct RuleTests {
     // Pre-votes are not votes.
     #"0 send id:1 to:1 type:"PreVoteReply" term:2 granted:true; 0 send id:2 to:2 type:"PreVoteReply" term:2 granted:true"#,
     #"0 state term:1; 0 send id:1 to:1 type:"VoteReply" term:2 granted:true; 0 send id:2 to:2 type:"VoteReply" term:2 granted:true"#,
-    // A candidate that lost stores the leader as its vote.
+    // A candidate that lost the election records the winner as its vote.
     #"0 state term:1 vote:0; 0 send id:1 to:1 type:"RequestVote" term:1; 1 state role:"leader" term:1; 0 state vote:1"#,
     // Log values and applied values are compared separately, only when both sides are known, and regardless of JSON formatting.
     #"0 log from:1 entries:[{term:1,value:"put"}]; 1 log from:1 entries:[{term:1}]; 0 apply index:1 value:{a:1,b:2.0}; "#

@@ -99,7 +99,7 @@ struct OnwardTests {
   func deliveryOrdersConverge() throws {
     var search = OnwardSearch(from: try heartbeatsInFlight(), bounds: waiting())
     while search.search(transitions: 1_000) {}
-    // Each of the two heartbeats is either delivered, along with its response, or not.
+    // Each of the two heartbeats is either still in flight or delivered along with its response, which gives four states.
     #expect(search.report.isExhausted)
     #expect(search.report.states == 4 && search.report.transitions == 4)
     #expect(search.report.coverage == "deliver 3")
@@ -180,8 +180,8 @@ struct OnwardTests {
     bounds.termsMax = 0
     var search = OnwardSearch(from: run, bounds: bounds)
     while search.search(transitions: 1_000) {}
-    // The first step delivers a or b, or persists a write on S2. After a delivery, the second step delivers the other or persists a write
-    // on S2 or S3. After a write, it can also persist S2's second write.
+    // There are three possible first steps: deliver a, deliver b, or persist a write on S2. A delivery can be followed by the other
+    // delivery, or by persisting a write on S2 or S3. A write can also be followed by S2's second write.
     #expect(search.report.isExhausted)
     #expect(search.report.states == 1 + 3 + 7)
   }

@@ -46,7 +46,8 @@ struct SeveralCoresTests {
     #expect(explorer.report.depth > explore(bounds, [], coreCount: 1, statesMax: explorer.report.states).depth)
     explorer.explore(states: .max)
     #expect(explorer.report.isExhausted && explorer.report.counterexample == nil)
-    // The counts do not depend on the path to a state, so the fields that the fingerprint omits have no effect.
+    // Both search orders must find the same numbers of states and transitions, although they reach states by different paths. This shows
+    // that the fields that the fingerprint omits have no effect.
     #expect(explorer.report.states == nearest.states && explorer.report.transitions == nearest.transitions)
   }
 }

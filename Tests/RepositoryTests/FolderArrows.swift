@@ -40,8 +40,8 @@ struct FolderArrows {
     arrows = found.mapValues { $0.sorted() }
   }
 
-  /// The top level of a module counts as a folder. The core's `FastTrack` extends `Replica`, so the two count as one. The parts
-  /// of its `Instrumentation` sit at different layers, so they count separately.
+  /// Returns the folder that a file counts towards. The top level of a module counts as a folder. In the core, `FastTrack` counts as part
+  /// of `Replica`, which it extends. Each part of `Instrumentation` counts separately, because the parts belong to different layers.
   private static func folder(of path: String) -> String {
     if path.hasPrefix("Instrumentation/") { return path.split(separator: "/").prefix(2).joined(separator: "/") }
     let folder = path.contains("/") ? String(path.prefix { $0 != "/" }) : "."

@@ -7,7 +7,7 @@ import Testing
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
   private func run(_ arguments: [String], in directory: URL, status: Int32 = 0) throws -> String {
-    // The tests' own variables must not affect this build, or redirect git.
+    // Remove the `FASTRAFT_` and `GIT_` environment variables, which could affect this build or point git at another repository.
     let environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("FASTRAFT_") && !$0.key.hasPrefix("GIT_") }
     let result = try Invocation(program: "/usr/bin/env", arguments: arguments, environment: environment, directory: directory).run()
     let text = result.output + result.errors
@@ -15,7 +15,7 @@ import Testing
     return text
   }
 
-  /// Commits the working tree to a new repository, and returns the documented dependency on it.
+  /// Commits a copy of the working tree to a new repository. Returns the documented package dependency, pointed at that repository.
   private func dependency(in directory: URL) throws -> String {
     let repository = directory.appending(path: "remote/fastraft")
     try FileManager.default.createDirectory(at: repository, withIntermediateDirectories: true)

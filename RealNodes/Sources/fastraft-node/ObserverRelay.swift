@@ -6,7 +6,8 @@ struct ObserverRelay {
   var address: String
   var security: (any ConnectionSecurity)?
 
-  /// Writes to standard output until the node or the reader disconnects. If nothing was received, it writes the error instead.
+  /// Copies the recording to standard output until the node or the parent process disconnects. If the connection fails before any data has
+  /// arrived, it writes the error message instead.
   func run() async throws {
     var hasBegun = false
     do {

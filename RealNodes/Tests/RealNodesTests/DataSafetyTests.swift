@@ -147,7 +147,7 @@ import Testing
       for number in 1...20 { try await servers.retryUntilOK(1, "keys/\(number)", put: "value") }
       for node in 1...2 { await servers.kill(node) }
       try files.removeItem(at: servers.data(of: 2))
-      // Node 3 has never met node 2, so the data loss cannot be detected until node 1 returns.
+      // Node 3 has never connected to node 2, so node 2's data loss cannot be detected until node 1 restarts.
       try await servers.start(2...3)
       try await servers.retryUntilOK(3, "keys/other", put: "value")
       try await servers.retryUntilOK(3, "leader/3", put: "")

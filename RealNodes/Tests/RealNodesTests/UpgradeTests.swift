@@ -47,8 +47,8 @@ import Testing
       let oldLog = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
       for node in 1...2 {
         try await servers.stop(node)
-        // Write enough that the node needs a snapshot when it restarts. This covers both directions: an old leader sends one to an upgraded
-        // node, and later an upgraded leader sends one to the old node.
+        // Write enough that the stopped node needs a snapshot when it restarts. The loop tests snapshot transfer in both directions: first
+        // from an old leader to an upgraded node, and later from an upgraded leader to the old node.
         for number in 1...30 { try await servers.retryUntilOK(3, "keys/\(node)-\(number)", put: "value") }
         try await servers.start(node)
         try await expectEqualStates()

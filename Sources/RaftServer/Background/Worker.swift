@@ -20,7 +20,7 @@
     /// Blocks the caller until `body` has run.
     func wait(for body: () -> Void) { queue.sync(execute: body) }
 
-    /// Holds the last reference to a large value, so that the value is freed on another thread.
+    /// Keeps a large value alive briefly on a background queue, so that it is freed there rather than on the caller's thread.
     static func release(_ value: some Sendable) {
       releasing.asyncAfter(deadline: .now() + .milliseconds(50)) { withExtendedLifetime(value) {} }
     }

@@ -36,10 +36,12 @@
       for response in responses where response.to == config.raft.id { try? node.step(response) }
     }
 
-    /// Delays a message that this node must not act on before one of its writes is durable. Returns false for any other message.
+    /// Delays an append response that acknowledges entries that this leader has not written yet, and any message from a peer whose identity
+    /// has not been saved yet. Returns whether the message was delayed.
     ///
-    /// A leader could commit with its followers' acknowledgements alone. But the followers treat the leader's commit index as proof of what
-    /// is on its disk (see ``Watermark``), so after a crash they would conclude that it has lost data.
+    /// Raft allows a leader to commit with only its followers' acknowledgements. However, followers treat the leader's commit index as
+    /// proof that the entries are on the leader's disk (see ``Watermark``). If the leader crashed before writing them, the followers would
+    /// conclude that it had lost data.
     func delayUntilWritten(_ message: Message) -> Bool {
       let isEarly: Bool = message.kind == .appendResponse && !message.reject && writes.isBusy && message.index > disk.summary.lastIndex
       guard isEarly || unsavedPeers.contains(message.from) else { return false }

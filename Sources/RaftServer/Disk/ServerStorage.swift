@@ -24,18 +24,19 @@
     /// Saves a snapshot and compacts the log, retaining `leadingEntries` entries before the snapshot.
     mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError)
 
-    /// Returns the slow part of ``keep(_:leadingEntries:)``, which the node runs on another thread while writes continue. It then calls
-    /// ``keep(_:leadingEntries:)`` with the same arguments.
+    /// Returns a closure that does the slow part of ``keep(_:leadingEntries:)``. The node runs the closure on another thread while writes
+    /// continue, and then calls ``keep(_:leadingEntries:)`` with the same arguments.
     func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
 
-    /// Announces a large snapshot before its data is written, so that the storage can start a new log file at its index. Returns the slow
-    /// part of ``split(at:)``, which the node runs on another thread. The snapshot may never be saved.
+    /// Called before the data of a large snapshot is written, so that the storage can start a new log file at the snapshot's index. Returns
+    /// a closure that does the slow part of ``split(at:)``, which the node runs on another thread. The node may later abandon the snapshot.
     func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
 
     /// Switches to the log file that ``prepareToSplit(at:trailingEntries:)`` started. The log's contents must not change.
     mutating func split(at index: LogIndex) throws(StorageError)
 
-    /// A directory in which the node may store large snapshots as files. The storage then gets only a short reference as a snapshot's data.
+    /// A directory in which the node may store large snapshots as files. The `data` of such a snapshot is only a short reference to its
+    /// file.
     var snapshotDirectory: String? { get }
 
     /// Releases the storage.

@@ -1,7 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// The writes that wait for the disk, and the messages that wait for them. Consecutive writes are merged into one record and one sync.
+  /// Queues disk writes, along with the messages that may be sent only after those writes complete. Consecutive writes are merged into one
+  /// record and one sync.
   struct WriteQueue {
     struct Batch {
       var write: StorageWrite
@@ -12,7 +13,7 @@
 
     /// The queued batches, oldest first.
     private(set) var batches: [Batch] = []
-    /// Why the disk has rejected the first batch, until a retry succeeds.
+    /// The error from the last attempt to write the first batch. It is cleared when a retry succeeds.
     private(set) var rejection: StorageError?
     /// The tick at which the first batch was handed to the disk, or nil if it is not being written.
     private var startedAt: Int?

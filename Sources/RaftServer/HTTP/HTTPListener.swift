@@ -78,10 +78,10 @@
       public var security: (any ConnectionSecurity)?
       /// Additional names that are accepted in the `Host` header without TLS, such as the name of a reverse proxy.
       public var allowedHosts: [String] = []
-      /// A larger request body is answered with 413.
+      /// The maximum size of a request body. Larger requests are rejected with status 413.
       public var bodyByteCountMax: Int = 16 << 20
-      /// Beyond this many connections, the one that has been idle longest is closed. The default is half of the file descriptor limit, which
-      /// leaves the rest to peers and snapshots.
+      /// The maximum number of open connections. At the limit, a new connection evicts the one that has been idle longest. The default is
+      /// half of the file descriptor limit, which leaves the rest for peers and snapshots.
       public var connectionsMax: Int = min(SocketLimits.descriptorCountMax / 2, 16_384)
       /// How long a new connection may take for the TLS handshake and the headers of its first request.
       public var handshakeTimeout: Duration = .seconds(10)

@@ -22,8 +22,8 @@
       var watermark: Watermark = Watermark()
     }
 
-    /// The level of protocol extensions that this release supports beyond Raft's messages. Level 1 adds snapshot files and
-    /// ``SnapshotSignal``.
+    /// The version of the server-to-server protocol that this release supports in addition to Raft's messages. Level 1 adds snapshot files
+    /// and ``SnapshotSignal``.
     static let currentLevel: UInt64 = 1
 
     var sender: Identity

@@ -23,7 +23,7 @@
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
-      // Peers may already have upgraded because of the version that this node advertised.
+      // Refuse a downgrade, because the cluster may already have upgraded to the version that this node advertised earlier.
       if config.stateMachineVersion < identity.stateMachineVersion {
         throw StartupError(
           "node \(config.raft.id) has run with state machine version \(identity.stateMachineVersion) and cannot go back to "
@@ -105,18 +105,19 @@
     func checkForDataLoss(_ message: Message) {
       guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
       if message.kind == .heartbeat {
-        // A heartbeat never commits beyond what the receiver has acknowledged.
+        // The commit index in a heartbeat never exceeds the index that the receiver has acknowledged.
         let (acknowledged, last): (LogIndex, LogIndex) = (max(message.commit, message.fastCommit), node.storage.lastIndex())
         if acknowledged <= last { return }
         stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
       } else if message.index <= storedCommit {
-        // By Log Matching, comparing the last committed position is enough.
+        // By the Log Matching Property, it is enough to compare the last entry of the append that this node knows to be committed.
         let last: Entry? = message.entries.last { $0.index <= storedCommit }
         let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
         let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)
         guard let ownTerm: Term = try? node.storage.term(at: comparable) else { return }
         var conflicts: Bool = comparable == index ? term != ownTerm : term > ownTerm
-        // Nodes that lost their state may have elected a leader for a term that was already used.
+        // Compare the data too. Nodes that lost their state may have elected a second leader for the same term, so equal terms do not prove
+        // that the entries are equal.
         if let last, let own: Entry = try? node.storage.entries(from: index, to: index + 1, sizeInBytesMax: .max).first,
           own.data != last.data
         {
@@ -129,7 +130,7 @@
     @discardableResult
     private func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
-      // If this write fails, the peers still refuse the node after a restart.
+      // Ignore a failure of this write, because the peers will reject this node after a restart anyway.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
       let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
       fail(error)

@@ -10,7 +10,7 @@
   struct StorageIdentity {
     private struct Run {
       var id: UInt64
-      /// The state of the storage when the run began, which is where the previous one ended.
+      /// The storage's watermark when this run began, which is also its watermark at the end of the previous run.
       var start: Watermark
     }
 
@@ -41,13 +41,14 @@
         receiver: peers[peer])
     }
 
-    /// Why `identity` cannot be the peer that this node knows, or nil.
+    /// Returns the reason for rejecting `peer` if its storage ID differs from the one that this node remembers, and otherwise nil.
     func objection(to identity: Credentials.Identity, of peer: NodeID) -> String? {
       guard let known: Credentials.Identity = peers[peer]?.identity, known.storageID != identity.storageID else { return nil }
       return "node \(peer) has a different data directory than before; an id cannot be reused, so add it with a new one"
     }
 
-    /// Why this storage is not the one that `peer` remembers, or nil.
+    /// Compares this storage with what `peer` remembers of it. Returns the evidence that the storage was replaced or rolled back, or nil if
+    /// there is none.
     func loss(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
       if memory.identity.storageID != storageID { return "node \(peer) remembers this node with a different data directory" }
       let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)

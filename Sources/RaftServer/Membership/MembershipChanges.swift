@@ -1,7 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// The membership changes that local callers are waiting for. A leader may drop one silently, so each is resubmitted until it is applied.
+  /// The membership changes that local callers are waiting for. A leader may drop a change silently, so each change is resubmitted until it
+  /// is applied.
   struct MembershipChanges {
     typealias Waiter = CheckedContinuation<Void, any Error>
 

@@ -40,8 +40,8 @@
 
     private let electionTicks: Int
     private var requests: [Request] = []
-    /// Used to ignore retries that were sent while the response was in flight. Such a retry must not apply a change that was refused, or
-    /// one that the caller has since reverted.
+    /// The requests that were decided recently. A retry that was sent while the response was in flight is ignored, because it could
+    /// otherwise apply a change that was refused, or that the caller has since reverted.
     private var recentlyDecided: [RequestID] = []
     private var lastHeard: [NodeID: Int] = [:]
     /// The commit index at each tick of the last election timeout. A learner has caught up when its log reaches the oldest of these
@@ -159,7 +159,8 @@
 
     private static func addingLearners(_ nodes: [NodeID], for request: Request) -> ConfChangeV2 {
       var cluster: ClusterInfo = ClusterInfo(request.note.cluster.addresses.filter { nodes.contains($0.key) })
-      // Promote automatically only if the change has a single step. Otherwise the change would no longer be atomic.
+      // Promote the learners automatically only if the requested change has a single step. Promoting them separately from the other steps
+      // would break the change's atomicity.
       if request.change.changes.count == 1 { cluster.awaitingPromotion = Set(nodes) }
       return ConfChangeV2(
         changes: nodes.map { ConfChangeSingle(kind: .addLearnerNode, node: $0) }, context: MembershipNote(cluster: cluster).encoded)

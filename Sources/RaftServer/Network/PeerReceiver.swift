@@ -80,7 +80,8 @@
 
     private func message(decoding frame: ByteBuffer) throws -> Message {
       let message: Message = try frame.withUnsafeReadableBytes { try Message(decodingBuffer: $0) }
-      // A forwarded request keeps its original sender, and a leadership transfer names its target as its sender.
+      // These messages may name a sender other than the peer: a forwarded request keeps its original sender, and a leadership transfer
+      // stores its target in `from`.
       let isForwarded: Bool = message.kind == .propose || message.kind == .readIndex || message.kind == .transferLeader
       let isSenderValid: Bool = message.from == peer || (isForwarded && !message.from.isLocalThread)
       guard message.to == shared.node, isSenderValid, !message.kind.isLocal, message.kind != .forgetLeader else {

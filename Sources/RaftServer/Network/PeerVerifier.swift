@@ -1,16 +1,17 @@
 #if RealNodes
   import Raft
 
-  /// Decides whether two nodes may exchange messages. ``ReplicatedNode`` gives one to its transport, which calls it on its executor.
+  /// Decides whether two nodes may exchange messages. ``ReplicatedNode`` passes a verifier to its transport, which must call the verifier
+  /// on the transport's executor.
   ///
-  /// Each side of a new connection sends its credentials and checks the other's. A side accepts the credentials only after the other side's
-  /// check has passed too, and sends or delivers messages only after that.
+  /// On a new connection, each side sends its own credentials and passes the other side's to ``check(_:of:)``. Once both checks have
+  /// passed, each side calls ``accept(_:of:)``. Only then may it send or deliver messages.
   public protocol PeerVerifier: Sendable {
     /// What this node presents to `peer`: at most 200 ASCII characters, without spaces.
     func credentials(for peer: NodeID) -> String
 
-    /// Throws if the connection must be closed. For a peer that is too old to have credentials, pass nil, and repeat the check before each
-    /// batch of messages.
+    /// Checks a peer's credentials, and throws if the connection must be closed. If the peer runs an older release that sends no
+    /// credentials, pass nil and repeat the check before each batch of messages.
     func check(_ credentials: String?, of peer: NodeID) throws
 
     /// Records the credentials of `peer`, or throws if the connection must be closed.

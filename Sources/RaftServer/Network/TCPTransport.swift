@@ -80,10 +80,10 @@
       try channel.pipeline.syncOperations.addHandler(receiver)
     }
 
-    /// Registers a peer's connection and closes its previous one, which may be left over from before a power failure.
+    /// Registers a peer's connection and closes the peer's previous connection, which may still be open if the peer lost power.
     ///
-    /// A joining node learns its peers' addresses from their handshakes. Peers that are known only in this way are forgotten when they
-    /// disconnect, which bounds their number.
+    /// A joining node learns its peers' addresses from their handshakes. To bound the number of such peers, a peer that is known only from
+    /// its handshake is forgotten when it disconnects.
     private func register(_ handshake: Handshake, on channel: any Channel) {
       let peer: NodeID = handshake.from
       incomingByPeer.updateValue(channel, forKey: peer)?.close(promise: nil)

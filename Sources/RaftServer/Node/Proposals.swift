@@ -19,12 +19,12 @@
     /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
     private var tracker: ProposalTracker = ProposalTracker()
-    /// Maps the tracker's numbers to request numbers.
+    /// Maps the number that `tracker` assigned to each proposal to the proposal's request number.
     private var tracked: [UInt64: UInt64] = [:]
     private var inFlightCount: Int = 0
     /// Why the queued proposals have not been submitted.
     var lastRefusal: String = "there is no leader"
-    /// When to give up on the proposals that were handed to the leaders before `term`.
+    /// At `tick`, pending proposals that were sent to a leader of a term before `term` fail with an unknown outcome.
     private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
@@ -69,7 +69,7 @@
       tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
     }
 
-    /// Requeues the proposals that `ready` shows to be lost. They can never be applied, so retrying is safe.
+    /// Requeues the proposals that were lost according to `ready`. A lost proposal can never be applied, so retrying it is safe.
     mutating func update(from ready: Ready) {
       if tracked.isEmpty { return }
       for (key, outcome) in tracker.outcomes(in: ready) {

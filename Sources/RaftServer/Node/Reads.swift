@@ -40,7 +40,7 @@
       }
     }
 
-    /// Repeats the unanswered requests that were made at or before `tick`.
+    /// Requeues the reads whose ReadIndex request was sent at or before `tick` and has not been answered.
     mutating func retry(requestedBy tick: Int) {
       for (number, batch) in batches where batch.index == nil && batch.requestedAt <= tick {
         batches[number] = nil
@@ -48,7 +48,8 @@
       }
     }
 
-    /// Fails the reads whose deadline has passed, including confirmed ones: their entries may never arrive.
+    /// Fails the reads whose deadline has passed. This includes reads that the leader has confirmed, because this node may never receive
+    /// the entries up to their read index.
     mutating func expire(at tick: Int) { fail(with: .readUnconfirmed) { $0.deadline <= tick } }
 
     mutating func failAll() { fail(with: .notRunning) { _ in true } }

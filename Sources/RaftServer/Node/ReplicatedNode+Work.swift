@@ -33,8 +33,8 @@
       }
       if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }
       if writes.isSyncing {
-        // Proposals that arrive during a sync form the next batch. They must not wait for an idle disk, because other nodes' proposals can
-        // keep it busy indefinitely.
+        // Hold proposals only while a sync is in progress, so that they form the next batch. Waiting for an idle disk could starve them,
+        // because other nodes' proposals can keep the disk busy indefinitely.
         proposals.lastRefusal = "the disk is busy"
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"

@@ -39,7 +39,8 @@
     var writes: WriteQueue = WriteQueue()
     var state: ReplicatedState<Machine>
     var proposals: Proposals<Machine.Answer> = Proposals()
-    /// Forwarded proposals that wait for throttling or a leader change to end. During a leader change, Raft would drop them silently.
+    /// Proposals from other nodes, held while writes are throttled or the leader is changing. Raft would silently drop them during a leader
+    /// change.
     var heldProposals: HeldMessages = HeldMessages()
     /// Incoming messages that wait for a disk write. See ``delayUntilWritten(_:)``.
     var delayedMessages: HeldMessages = HeldMessages()
@@ -53,8 +54,8 @@
     var latencySamples: [LatencySample] = []
     var metrics: NodeMetrics
     var identity: StorageIdentity
-    /// Initially true, so that the identity is soon written a second time. The record of this start is then no longer the last in the log,
-    /// where corruption would look like a torn write and be truncated.
+    /// Initially true, so that the identity is written a second time soon after startup. Otherwise the identity could be the last record in
+    /// the log, and a corrupt last record is mistaken for a torn write and truncated.
     var hasUnsavedIdentity: Bool = true
     var isSavingIdentity: Bool = false
     /// The peers whose identity has changed since the last synced write, for example because they have restarted.
@@ -115,7 +116,8 @@
       let state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
-      // A node that crashed before its first entry was written has promised nothing, and bootstraps again.
+      // An empty log is always bootstrapped. This is safe even after a crash, because a node promises nothing before it writes its first
+      // entry.
       let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
       let founders: String = members.isEmpty ? try storage.founders(state.cluster) : ClusterInfo.founders(members)
       transport.setFounders(founders)
@@ -149,7 +151,8 @@
       guard phase == .new else { throw ServerError.notRunning }
       phase = .running
       if hasIdentity { transport.setVerifier(Verifier(node: self)) }
-      // Applying the stored entries first gives the current addresses and state machine version before any peer connects.
+      // Apply the stored entries before starting the transport, so that the addresses and the state machine version are current when the
+      // first peer connects.
       for (node, address) in state.members.voters.isEmpty ? config.members : state.cluster.addresses {
         transport.setAddress(address, of: node)
       }

@@ -13,8 +13,10 @@
     /// The length of a tick. The election timeout is 10 to 20 ticks. A node pauses while a disk write takes longer than 100 ticks.
     public var tick: Duration = .milliseconds(50)
     /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not
-    /// rewritten constantly. The snapshot is postponed while another node takes one, up to 1.5 times the triggering size, and while a
-    /// follower catches up, up to three times that size.
+    /// rewritten constantly.
+    ///
+    /// While another node is taking a snapshot, this node postpones its own until the log reaches 1.5 times the triggering size. While a
+    /// follower is catching up, the leader postpones its snapshot until the log reaches three times that size.
     public var snapshotThresholdBytes: Int = 64 << 20
     /// How many entries are retained before a snapshot, for followers that lag slightly. Their total size is also limited to a quarter of
     /// ``snapshotThresholdBytes``.

@@ -36,7 +36,8 @@
       throttle.tick(bytesPerTick: hasLaggingFollower ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil)
     }
 
-    /// Whether proposals must wait. Throttling is lifted when the queue of forwarded proposals is half full, so that they are not dropped.
+    /// Whether proposals must wait for the write throttle. Throttling stops once the queue of forwarded proposals is half full, so that the
+    /// queue does not overflow and drop them.
     var isThrottled: Bool { throttle.isExhausted && !heldProposals.isHalfFull }
 
     private var hasLaggingFollower: Bool {
@@ -49,11 +50,11 @@
     private func save(_ draft: Snapshot, from source: ByteSource) async throws {
       if node.storage.snapshot().file != nil { try await splitLog(at: draft) }
       guard draft.index > node.storage.snapshot().index else { return }
-      // Peers on an older release cannot fetch snapshot files, so keep larger snapshots inline while there are such peers.
+      // Peers on an older release cannot fetch snapshot files. While there are such peers, raise the size limit for inline snapshots.
       let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
       var snapshot: Snapshot = draft
       snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
-      // A snapshot from the leader may overtake this one.
+      // Stop trying if a newer snapshot from the leader is installed in the meantime.
       while phase != .ended && failure == nil && snapshot.index > node.storage.snapshot().index {
         // Rule R12: the index must be committed on the classic track, and only then is its term final.
         guard storedCommit >= snapshot.index, schedule.backoff.allowsAttempt(at: now) else {

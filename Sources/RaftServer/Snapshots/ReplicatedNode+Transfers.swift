@@ -96,7 +96,7 @@
         guard message.kind == .snapshot, let snapshot: Snapshot = message.snapshot, let file: SnapshotFile = snapshot.file else {
           return false
         }
-        // Raft answers an outdated snapshot without installing it.
+        // Don't download an outdated snapshot. Pass the message on to Raft, which responds without installing it.
         let known: HardState = node.basicStatus.hardState
         if (message.term > 0 && message.term < known.term) || snapshot.index <= known.commit { return false }
         if file.index == snapshot.index { fetch(file, offeredIn: message) }

@@ -12,7 +12,8 @@
     /// How many ticks a peer counts as busy after it announces that it is taking a snapshot. The peer repeats the announcement every tick.
     private static let busyTicks: Int = 4
 
-    /// Set when a new member needs a snapshot, which Raft requests only once, and after a failure.
+    /// Whether to take a snapshot regardless of the log's size. It is set when a new member needs a snapshot, because Raft asks only once,
+    /// and after a failed attempt.
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?
@@ -38,7 +39,8 @@
 
     var isRunning: Bool { runningMembers != nil }
 
-    /// Requests a snapshot that includes a new member, unless one is already being taken. A second one would restart the member's download.
+    /// Requests a snapshot whose membership includes `member`, unless such a snapshot is already being taken. A second snapshot would force
+    /// the member to restart its download.
     mutating func request(for member: NodeID) { if runningMembers?.names(member) != true { isRequested = true } }
 
     /// How fast the log may grow while a follower catches up, or nil if the log is still small. At this rate, the follower has up to 800

@@ -3,11 +3,12 @@
   import RaftStorage
   import Synchronization
 
-  /// Converts between serialized states and the data of snapshots. A large state goes into a file, and the data is a reference to that.
+  /// Stores and loads the serialized state of snapshots. A small state is stored in the snapshot's `data`. A large state is written to a
+  /// file, and `data` holds a reference to that file.
   ///
-  /// Its methods block.
+  /// Its methods block the calling thread.
   final class SnapshotStore: Sendable {
-    /// Larger states are stored in files.
+    /// The maximum size of a state that is stored inline. Larger states are stored in files.
     static let inlineByteCountMax: Int = 1 << 20
 
     /// The directory for snapshot files, or nil if the storage has none.

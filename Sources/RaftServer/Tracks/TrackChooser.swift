@@ -23,7 +23,7 @@
     private var queueEndsAt: Int = 0
     private var basis: Basis = .warmingUp
 
-    /// Whether the latency of the latest proposal is comparable with the other samples.
+    /// Whether to measure the latest proposal's latency. It is false if the proposal would not be comparable with the other samples.
     var wantsSample: Bool { basis == .warmingUp || basis == .measured }
 
     /// Returns whether the next batch should use the fast track.

@@ -123,7 +123,8 @@ import Testing
     var answer = Message(kind: .storageAppendResponse, to: 3, from: .localAppendThread, term: 2, logTerm: 2, index: 6)
     try cluster[3].step(answer)
     #expect(cluster[3].replica.log.lastIndex == 5 && cluster[3].replica.log.lastPosition.term == 2)
-    // A heartbeat may repeat the known commit index even though it is beyond the last index, but a higher one is rejected.
+    // A heartbeat may repeat the commit index that the node already knows, even though that index is beyond the end of its log. A heartbeat
+    // with a higher commit index is rejected.
     try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 6 }
     #expect(throws: RaftError.self) { try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 7 } }
     // The node recovers once the snapshot is persisted.

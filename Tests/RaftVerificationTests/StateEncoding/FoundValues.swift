@@ -19,8 +19,8 @@ struct FoundValues {
   private static let countMax = 32
 
   private(set) var byType: [ObjectIdentifier: [Found]] = [:]
-  /// Empty and one-element arrays and optionals of the collected values. Many such fields are always empty between events, so runs provide
-  /// no samples.
+  /// Samples for array and optional types: an empty value, and values that wrap one collected sample. Runs provide no samples for many such
+  /// fields, because they are always empty between events.
   private var wrapped: [ObjectIdentifier: [Any]] = [:]
   /// The fields to skip, by type and field name.
   private let skipped: Set<String>

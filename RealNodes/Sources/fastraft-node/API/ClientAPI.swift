@@ -58,7 +58,7 @@ struct ClientAPI {
 
   /// Splits a path into its first segment and the remainder. Both are percent-decoded, and the query string is dropped.
   static func segments(of path: String) throws -> [[UInt8]] {
-    // The HTTP parser has replaced bytes that are not UTF-8, so different paths would name the same key.
+    // The HTTP parser replaces invalid UTF-8 with U+FFFD. Reject such paths, because different paths would otherwise name the same key.
     if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
     return try Array(path.utf8).prefix { $0 != UInt8(ascii: "?") }.split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
       // A stray percent sign, as in `50%`, is taken literally, for compatibility with earlier releases.

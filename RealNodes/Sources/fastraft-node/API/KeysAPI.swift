@@ -44,7 +44,7 @@ struct KeysAPI {
     guard let (value, revision) = try await node.read({ $0.lookUp(query.key) }) else {
       return Response(status: 404, text: "there is no value under \"\(String(decoding: query.key, as: UTF8.self))\"")
     }
-    // State machine version 0 has no revisions. Use 0 in that case, which matches no specific ETag.
+    // State machine version 0 has no revisions, so fall back to revision 0, which matches only `*`.
     if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the ETag does not match") }
     var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
     response.body = Array(value) + [UInt8(ascii: "\n")]
@@ -72,7 +72,8 @@ struct KeysAPI {
   /// Rejects a command that state machine version 0 would misinterpret. Waits up to one second for a new cluster to upgrade.
   private func requireSupport(for command: KeyValueCommand) async throws {
     let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
-    // Only an ASCII key can be checked locally. Any other may collide with an equivalent Unicode spelling in the latest state.
+    // A possibly stale local read is enough for an ASCII key. Any other key needs a linearizable read, because version 0 could confuse it
+    // with a canonically equivalent key that was just written.
     if await node.readLocally({ $0.version > 0 || (isPlainKey && $0.supports(command)) }) { return }
     for _ in 0..<20 {
       if try await node.read({ $0.supports(command) }) { return }

@@ -45,7 +45,8 @@ struct LegacyStore {
     return true
   }
 
-  /// Whether this version would do exactly what `command` says, byte for byte.
+  /// Whether state machine version 0 would apply `command` without altering any byte of its key or value, and without confusing the key
+  /// with a canonically equivalent one.
   func appliesExactly(to command: KeyValueCommand) -> Bool {
     let key: String
     switch Command(command.bytes) {
@@ -57,7 +58,8 @@ struct LegacyStore {
       return false
     }
     if let stored: Dictionary<String, String>.Index = values.index(forKey: key) { return values[stored].key.utf8.elementsEqual(key.utf8) }
-    // A new key must be in Unicode normalization form C, so that concurrent writes of two equivalent spellings cannot collide.
+    // Version 0 treats canonically equivalent keys as equal. Require Unicode normalization form C for a new key, so that concurrent writes
+    // cannot create two such keys with different bytes.
     return key.utf8.allSatisfy { $0 < 0x80 } || key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8)
   }
 
