@@ -92,7 +92,7 @@ extension EventContextTests {
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues the no-op at index 1",
-      present: ["The following normally holds, but is not guaranteed here: a crash would lose this write"],
+      present: ["With the rule on, this reasoning would apply: a crash would lose this write"],
       absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(

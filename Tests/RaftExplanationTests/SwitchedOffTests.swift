@@ -20,20 +20,20 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
         "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "The following normally holds, but is not guaranteed here: a node votes once per term, "
+        "With the rule on, this reasoning would apply: a node votes once per term, "
           + "and never for a candidate whose log is behind its own.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
         "The rule “one vote a term” is switched off here: a restart forgets the vote. "
-          + "The following normally holds, but is not guaranteed here: a node votes "
+          + "With the rule on, this reasoning would apply: a node votes "
           + "once per term"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "The rule “read index” is switched off here: ", "The following normally holds, but is not guaranteed here: a quorum confirmed",
+        "The rule “read index” is switched off here: ", "With the rule on, this reasoning would apply: a quorum confirmed",
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
@@ -44,24 +44,24 @@ import Testing
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
         "The rule “commit rule” is switched off here: ",
-        "The following normally holds, but is not guaranteed here: entry 2 is from the leader's own term",
+        "With the rule on, this reasoning would apply: entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
         "R10 is switched off here: ",
-        "The following normally holds, but is not guaranteed here: a value that was committed on the fast track",
+        "With the rule on, this reasoning would apply: a value that was committed on the fast track",
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
         "R9 is switched off here: voters do not report their entries to the candidate. "
-          + "The following normally holds, but is not guaranteed here: none of its voters (S2, S3 and S4)"
+          + "With the rule on, this reasoning would apply: none of its voters (S2, S3 and S4)"
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
-        "The following normally holds, but is not guaranteed here: if no value has a majority, none was committed",
+        "With the rule on, this reasoning would apply: if no value has a majority, none was committed",
         "recovered entries keep their old term",
       ]),
     Case(

@@ -67,7 +67,7 @@ struct EventWording {
     switch claims.premise {
     case .afterwards(let rule)? where line.principle.isEmpty: premise = "\(sentence(.afterwards(rule)))."
     case .afterwards(let rule)?:
-      premise = "\(sentence(.afterwards(rule))). The following normally holds, but is not guaranteed here: \(line.principle.afterColon)"
+      premise = "\(sentence(.afterwards(rule))). With the rule on, this reasoning would apply: \(line.principle.afterColon)"
     case .diskFault(let fault)? where !line.principle.isEmpty:
       premise =
         "The following would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) "
