@@ -30,7 +30,7 @@ struct RunScenario: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Write one scenario's state trace to this file. If the path is -, print the trace to standard output instead of anything else.",
+      "Write one scenario's state trace to this file. If the path is -, print only the trace, to standard output.",
       valueName: "path"),
     completion: .file())
   var trace: String?

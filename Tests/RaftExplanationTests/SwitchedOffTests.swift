@@ -96,7 +96,7 @@ import Testing
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     #expect(why.paragraph.contains("R1 is switched off here: half of the voters count as a classic quorum."))
-    #expect(why.paragraph.contains("not guaranteed here: any two quorums share a voter"))
+    #expect(why.paragraph.contains("this reasoning would apply: any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 

@@ -2,11 +2,11 @@
 struct KeyHintSpec: Sendable {
   /// Where the hint is shown.
   enum Place: Hashable, Sendable {
-    /// On the component's frame and in the footer.
+    /// The hint is shown on the component's border and in the footer.
     case everywhere
-    /// Only on the component's frame.
+    /// The hint is shown only on the component's border.
     case frame
-    /// Only in the footer.
+    /// The hint is shown only in the footer.
     case bar
     /// Only in the help dialog.
     case help

@@ -202,7 +202,7 @@ extension ClusterModel {
     .init(schedule: prefix + resolved(steps.map(ScheduleStep.init(packed:)), from: start), violation: violation)
   }
 
-  /// Replays a schedule to fill in the delivered messages, which packed steps identify only by fingerprint.
+  /// Replays a schedule to fill in the delivered messages, because a stored step has only the fingerprint of its message.
   private mutating func resolved(_ schedule: [ScheduleStep], from start: SystemState) -> [ScheduleStep] {
     var state = start
     return schedule.map { step in

@@ -7,7 +7,7 @@ import RaftSimulation
 /// ``Transition`` and ``EventWording`` switch over all claims, facts and decisions without a default, so a new kind does not compile until
 /// it has both a check and a wording. Case names and labels appear in the output of `why --json`.
 indirect enum EventClaim: Hashable, Sendable {
-  // MARK: What a line is about
+  // MARK: The subject of an event line
 
   case fact(Fact)
   /// An input that had no recorded effect.
