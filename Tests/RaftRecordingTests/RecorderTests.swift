@@ -5,9 +5,11 @@ import Synchronization
 import Testing
 
 @Suite("The flight recorder") struct RecorderTests {
-  private func node() throws -> RawNode<MemoryStorage> {
+  private func node(recordsDecisions: Bool = false) throws -> RawNode<MemoryStorage> {
+    var config = Config(id: 1)
+    config.recordsDecisions = recordsDecisions
     var node = try RawNode(
-      config: Config(id: 1),
+      config: config,
       storage: MemoryStorage(
         snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1)))
     try node.campaign()
@@ -72,6 +74,22 @@ import Testing
     recorder.flush()
     let report = try MergeReport(checking: [directory.path])
     #expect(recorder.problem == nil && report.agrees && report.nodes[0].gaps.count == 1, "\(report.lines) \(report.problems)")
+  }
+
+  @Test("A replay does not accumulate decisions") func replayDecisions() throws {
+    let directory = try TemporaryDirectory()
+    let recorder = FlightRecorder(directory: directory.path)
+    var node = try node(recordsDecisions: true)
+    node.record(to: recorder)
+    for number in 0..<5 { try work(&node, "\(number)") }
+    recorder.flush()
+    let name = try #require(try FileManager.default.contentsOfDirectory(atPath: directory.path).first)
+    var recording = try Recording(path: "\(directory.path)/\(name)")
+    var replay = NodeReplay(recording.header)
+    while let item = try recording.next() { if case .input(let input) = item { _ = try replay.take(input) } }
+    var replayed = replay.node
+    #expect(replayed.replica.config.recordsDecisions && replayed.storage.lastIndex() == node.storage.lastIndex())
+    #expect(replayed.takeDecisions().isEmpty)
   }
 
   @Test("A write failure is reported without stopping the node, and recording resumes")

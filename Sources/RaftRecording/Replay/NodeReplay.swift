@@ -21,6 +21,8 @@ package struct NodeReplay: Sendable {
   package mutating func take(_ input: NodeInput) throws(RecordingError) -> Ready? {
     let ready: Ready?
     do throws(BrokenInvariant) { ready = try node.follow(input) } catch { throw impossible(error.description) }
+    // Nothing reads the decisions of a replay, and they would accumulate for as long as a live node is watched.
+    _ = node.takeDecisions()
     if !input.isReading { inputCount += 1 }
     guard let ready else { return nil }
     do throws(StorageError) { try node.storage.write(ready.storageWrite) } catch {
