@@ -14,7 +14,7 @@ extension Explainer {
     case .fastProposal: valuesAt(message.entries)
     case .fastVote: fastVote(message)
     case .vote, .preVote:
-      "term \(message.term), log \(logEnd(EntryPosition(term: message.logTerm, index: message.index)))"
+      "term \(message.term), the candidate's log \(logEnd(EntryPosition(term: message.logTerm, index: message.index)))"
     case .voteResponse, .preVoteResponse: grant(message)
     case .snapshot: message.snapshot.map { "snapshot at index \($0.index) (term \($0.term))" } ?? "no snapshot"
     case .heartbeat: "term \(message.term), \(frontiers(message))"
@@ -26,9 +26,9 @@ extension Explainer {
     }
   }
 
-  /// Formats the message's commit indexes, as in `commit 6` or, if the fast track is ahead, `commit 6, fast commit 7`.
+  /// Formats the message's commit indexes, as in `commit index 6` or `commit index 6 (7 on the fast track)`.
   private func frontiers(_ message: Message) -> String {
-    "commit \(message.commit)" + (message.fastCommit > message.commit ? ", fast commit \(message.fastCommit)" : "")
+    "commit index \(message.commit)" + (message.fastCommit > message.commit ? " (\(message.fastCommit) on the fast track)" : "")
   }
 
   private func fastVote(_ message: Message) -> String {
@@ -48,5 +48,4 @@ extension Explainer {
     let hints = message.entries.isEmpty ? "" : ", reporting \(valuesAt(message.entries))"
     return "\(message.kind == .preVoteResponse ? "pre-vote" : "vote") granted for term \(message.term)\(hints)\(part)"
   }
-
 }

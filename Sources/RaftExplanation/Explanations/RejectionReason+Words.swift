@@ -32,7 +32,8 @@ extension RejectionReason {
       let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
       return (text, .oneChange, unapplied)
     case .unappliedChange(let applied, let commit):
-      let text: String = "cannot campaign: it has not applied a committed membership change yet (applied \(applied), commit \(commit))"
+      let text: String =
+        "cannot campaign: it has not applied a committed membership change yet (applied index \(applied), commit index \(commit))"
       return (text, .oneChange, unapplied)
     case .learner(node): return ("cannot campaign: it is a learner", .learners, learners)
     case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, learners)

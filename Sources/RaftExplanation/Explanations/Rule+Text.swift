@@ -20,28 +20,28 @@ extension Rule {
         "a classic quorum is a majority and a fast quorum is three quarters, so a fast quorum includes over half of any classic quorum.")
     case .r2:
       Text(
-        "R2", "the voter's gate",
+        "R2", "who may vote",
         "a node votes only for the value in its slot, and only if its last leader-approved entry is from the current term.")
-    case .r3: Text("R3", "the leader's gate", "a leader counts fast votes only after its own no-op is committed on the classic track.")
+    case .r3: Text("R3", "no-op first", "a leader counts fast votes only after its own no-op is committed on the classic track.")
     case .r4:
       Text(
-        "R4", "deciding",
+        "R4", "choosing a value",
         "once a classic quorum has voted, the leader appends the value with the most votes. It does so once per index and term.")
     case .r5:
       Text(
-        "R5", "the fast commit",
+        "R5", "fast commit",
         "an index commits once a fast quorum has voted for the leader's value in this term and all earlier indexes are committed.")
     case .r6:
       Text(
-        "R6", "the classic commit",
-        "an entry from the leader's term commits once a classic quorum has it in its log. The faster of the two tracks commits it.")
+        "R6", "classic commit",
+        "an entry from the leader's term commits once a majority of the voters has it, unless the fast track has committed it first.")
     case .r7:
       Text(
         "R7", "appending",
         "logs are matched by index and term. A follower that truncates conflicting entries moves them into slots and keeps its later slots."
       )
-    case .r8: Text("R8", "up-to-date", "candidates are compared by their last leader-approved entry only; slots do not count.")
-    case .r9: Text("R9", "hints", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
+    case .r8: Text("R8", "comparing logs", "candidates are compared by their last leader-approved entry only; slots do not count.")
+    case .r9: Text("R9", "voters' reports", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
     case .r10:
       Text(
         "R10", "recovery",
@@ -60,13 +60,13 @@ extension Rule {
         "the leader makes one change at a time. The fast track stays closed until the change and the no-op after it are committed.")
     case .r15:
       Text(
-        "R15", "two frontiers",
-        "a fast commit fixes an entry's value but not its term, so it advances a separate index, the fast frontier, not the commit index.")
+        "R15", "two commit indexes",
+        "a recovered entry may get a new term, so fast commits are tracked apart from the commit index, by the fast frontier.")
     case .r16:
       Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
     case .r17:
       Text(
-        "R17", "one setting",
+        "R17", "same setting everywhere",
         "all nodes must enable the fast track, or none, for the life of the cluster. Switching it off at run time only "
           + "stops new fast proposals.")
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
@@ -78,7 +78,7 @@ extension Rule {
       Text("L2", "one track at a time", "a proposal is never sent on both tracks with the same ID; the state machine removes duplicates.")
     case .l3:
       Text(
-        "L3", "no waiting forever",
+        "L3", "decision timeout",
         "the leader decides an index without a quorum if it has waited too long or a classic entry has to follow it.")
     case .l4:
       Text(
@@ -87,12 +87,12 @@ extension Rule {
           + "and votes again on a duplicate proposal.")
     case .l5:
       Text(
-        "L5", "the window",
-        "a node fills slots only within a fixed window past the end of its log, and tells other proposers which indexes are taken.")
+        "L5", "proposal window",
+        "a node fills slots only within a fixed window past the end of its log, and tells proposers which indexes are taken.")
     case .l6:
       Text(
         "L6", "pipelining",
-        "a proposer targets the first index after all those that it knows to be in use; proposals that arrive early wait in their slots.")
+        "a proposer picks the index after the last one that it knows to be in use, without waiting for earlier ones to commit.")
     case .l7:
       Text("L7", "lagging nodes", "a node whose log does not match the leader's does not vote until the classic track has caught it up.")
     case .e1:
@@ -101,77 +101,77 @@ extension Rule {
         "an eager leader appends a proposal as soon as it arrives. Votes still count, so whichever track finishes first commits it.")
     case .majority:
       Text(
-        "majority", "paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",
+        "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",
         "Raft paper §5.2; thesis 3.4; etcd/raft quorum/majority.go")
     case .terms:
       Text(
-        "terms", "paper §5.1", "a node that sees a higher term adopts it and becomes a follower; messages from older terms are ignored.",
+        "terms", "Raft paper §5.1", "a node that sees a higher term adopts it and becomes a follower; messages from older terms are ignored.",
         "Raft paper §5.1; thesis 3.3; etcd/raft raft.go, Step")
     case .oneVote:
       Text(
-        "one vote a term", "paper §5.2",
+        "one vote a term", "Raft paper §5.2",
         "a node votes for at most one candidate per term, first come, first served, so each term has at most one leader.",
         "Raft paper §5.2; thesis 3.4; etcd/raft raft.go, Step")
     case .electionTimeout:
       Text(
-        "election timeout", "paper §5.2",
+        "election timeout", "Raft paper §5.2",
         "a node that does not hear from a leader starts an election; the timeout is randomized to avoid split votes.",
         "Raft paper §5.2; thesis 3.4; etcd/raft raft.go, tickElection")
     case .electionRestriction:
       Text(
-        "election restriction", "paper §5.4.1", "a node votes only for a candidate whose log is at least as up to date as its own.",
+        "election restriction", "Raft paper §5.4.1", "a node votes only for a candidate whose log is at least as up to date as its own.",
         "Raft paper §5.4.1; thesis 3.6.1; etcd/raft log.go, isUpToDate")
     case .preVote:
       Text(
-        "pre-vote", "thesis 9.6",
+        "pre-vote", "Raft thesis §9.6",
         "a node checks that it could win before raising its term, so a rejoining node does not disrupt the leader.",
         "Raft thesis 9.6; etcd/raft raft.go, campaign")
     case .checkQuorum:
       Text(
-        "check-quorum", "thesis 6.2", "a leader steps down if it does not hear from a quorum within an election timeout.",
+        "check-quorum", "Raft thesis §6.2", "a leader steps down if it does not hear from a quorum within an election timeout.",
         "Raft thesis 6.2; etcd/raft raft.go, MsgCheckQuorum")
     case .leaderLease:
       Text(
-        "leader lease", "thesis 4.2.3", "a node ignores vote requests if it has heard from its leader within an election timeout.",
+        "leader lease", "Raft thesis §4.2.3", "a node ignores vote requests if it has heard from its leader within an election timeout.",
         "Raft thesis 4.2.3; etcd/raft raft.go, Step")
     case .leadershipTransfer:
       Text(
-        "leadership transfer", "thesis 3.10",
+        "leadership transfer", "Raft thesis §3.10",
         "the leader stops accepting proposals, brings its successor up to date and tells it to campaign at once.",
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
     case .throughLeader:
       Text(
-        "through the leader", "paper §8", "proposals and reads go to the leader; a node that does not know of one drops them.",
+        "through the leader", "Raft paper §8", "proposals and reads go to the leader; a node that does not know of one drops them.",
         "Raft paper §8; thesis 6.2; etcd/raft raft.go, stepFollower")
     case .leaderAppendOnly:
       Text(
-        "leader append-only", "paper §5.3", "a leader only appends to its log; it never overwrites or deletes entries.",
+        "leader append-only", "Raft paper §5.3", "a leader only appends to its log; it never overwrites or deletes entries.",
         "Raft paper §5.3, figure 3; thesis 3.5; etcd/raft raft.go, appendEntry")
     case .logMatching:
       Text(
-        "log matching", "paper §5.3",
-        "logs that share an entry are identical up to it; a follower truncates its log where it conflicts with the leader's.",
+        "log matching", "Raft paper §5.3",
+        "two logs that share an entry are identical up to that entry. A follower truncates entries that conflict.",
         "Raft paper §5.3; thesis 3.5; etcd/raft log.go, maybeAppend")
     case .commitRule:
       Text(
-        "commit rule", "paper §5.4.2",
+        "commit rule", "Raft paper §5.4.2",
         "a leader counts replicas only for entries from its own term; earlier entries commit along with them.",
         "Raft paper §5.4.2 and figure 8; thesis 3.6.2; etcd/raft raft.go, maybeCommit")
     case .commitIndex:
       Text(
-        "commit index", "paper §5.3", "followers learn the commit index from the leader and apply entries up to it, in order.",
+        "commit index", "Raft paper §5.3", "followers learn the commit index from the leader and apply entries up to it, in order.",
         "Raft paper §5.3; thesis 3.5; etcd/raft log.go, commitTo")
     case .noop:
       Text(
-        "no-op", "paper §8", "a new leader appends a no-op in its own term; once that commits, so do all earlier entries.",
+        "no-op", "Raft paper §8", "a new leader appends a no-op in its own term; once that commits, so do all earlier entries.",
         "Raft paper §8; thesis 6.4; etcd/raft raft.go, becomeLeader")
     case .durability:
       Text(
-        "durability", "thesis 3.8", "a message is sent only after the term, vote and entries that it depends on are on disk.",
+        "durability", "Raft thesis §3.8", "a message is sent only after the term, vote and entries that it depends on are on disk.",
         "Raft thesis 3.8 and 10.2.1; etcd/raft doc.go and rawnode.go")
     case .snapshots:
       Text(
-        "snapshots", "paper §7", "only applied entries are compacted; a node that needs compacted entries gets a snapshot instead.",
+        "snapshots", "Raft paper §7", "only applied entries are compacted; a node that needs compacted entries gets a snapshot instead.",
         "Raft paper §7; thesis 5; etcd/raft raft.go, restore")
     case .flowControl:
       Text(
@@ -180,25 +180,25 @@ extension Rule {
         "etcd/raft tracker/progress.go and inflights.go; thesis 10.2.1")
     case .jointQuorums:
       Text(
-        "joint quorums", "thesis 4.3",
+        "joint quorums", "Raft thesis §4.3",
         "in a joint configuration, elections and commits need a majority of both the old and the new voters.",
         "Raft paper §6; thesis 4.3; etcd/raft quorum/joint.go")
     case .oneChange:
       Text(
-        "one change at a time", "thesis 4.1", "a membership change is accepted only after the previous one has been applied.",
+        "one change at a time", "Raft thesis §4.1", "a membership change is accepted only after the previous one has been applied.",
         "Raft thesis 4.1; etcd/raft raft.go, pendingConfIndex")
     case .learners:
       Text(
-        "learners", "thesis 4.2.1", "a learner replicates the log, but does not vote, count toward a quorum or lead.",
+        "learners", "Raft thesis §4.2.1", "a learner replicates the log, but does not vote, count toward a quorum or lead.",
         "Raft thesis 4.2.1; etcd/raft tracker/tracker.go")
     case .readIndex:
       Text(
-        "read index", "thesis 6.4",
+        "read index", "Raft thesis §6.4",
         "the leader notes its commit index, confirms its leadership with a quorum and answers once that index is applied.",
         "Raft paper §8; thesis 6.4; etcd/raft read_only.go")
     case .leaseReads:
       Text(
-        "lease reads", "thesis 6.4.1",
+        "lease reads", "Raft thesis §6.4.1",
         "the leader answers reads from its lease alone; clock drift, delays or restarted voters can make them stale.",
         "Raft thesis 6.4.1; etcd/raft raft.go, ReadOnlyLeaseBased")
     }

@@ -34,7 +34,10 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   private static func folded(_ name: String) -> String { name.lowercased().filter { $0.isLetter || $0.isNumber } }
 
   /// The rule as it is cited on the screen.
-  public var citation: String { "\(name), \(title): \(sentence)" }
+  public var citation: String { "\(heading): \(sentence)" }
+
+  /// The start of the citation, such as `Rule R3 (no-op first)` or `Rule “majority” (Raft paper §5.2)`.
+  public var heading: String { "Rule \(isOfRaft ? "“\(name)”" : name) (\(title))" }
 
   /// Whether this is a rule of classic Raft.
   public var isOfRaft: Bool { sources != nil }

@@ -51,14 +51,14 @@ extension Glossary {
       "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. It is marked "
         + "with !.", related: ["fast quorum"], rules: [.r5]),
     Entry(
-      "voter's gate", aliases: ["gate"],
-      "A node stores proposals and votes only while its last leader-approved entry is from its current term. That ensures that "
+      "eligible voter", aliases: ["gate", "voter's gate"],
+      "A node may store proposals and vote for them only while its last leader-approved entry is from its current term. That ensures that "
         + "its log is a prefix of the leader's.",
-      related: ["leader's gate"], rules: [.r2]),
+      related: ["open fast track"], rules: [.r2]),
     Entry(
-      "leader's gate",
-      "A leader counts fast votes only after its own no-op is committed on the classic track.",
-      related: ["voter's gate", "barrier"], rules: [.r3]),
+      "open fast track", aliases: ["leader's gate"],
+      "The fast track is open while the leader counts fast votes. It opens once the leader's own no-op is committed on the classic track.",
+      related: ["eligible voter", "barrier"], rules: [.r3]),
     Entry(
       "contention",
       "Two proposals compete for the same index. Each node keeps the one that arrives first. If neither gets a fast quorum, the "

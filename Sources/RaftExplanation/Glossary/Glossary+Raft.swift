@@ -74,7 +74,7 @@ extension Glossary {
       "no-op", aliases: ["noop"],
       "An entry without a value, drawn as a dot in the log matrix. A new leader appends one first. Once the no-op is committed, "
         + "so is every entry before it.",
-      related: ["leader's gate"], rules: [.r3]),
+      related: ["open fast track"], rules: [.r3]),
     Entry(
       "committed", aliases: ["commit"],
       "A committed entry is permanent: no later leader can have a different value at that index. Committed entries are bold "

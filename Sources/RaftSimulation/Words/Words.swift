@@ -24,26 +24,6 @@ package func ordinal(_ number: Int) -> String {
 /// Formats a range of log indexes as `6–8`, or as `6` if it has only one index.
 package func indexes(_ first: LogIndex, _ last: LogIndex) -> String { first >= last ? "\(first)" : "\(first)–\(last)" }
 
-/// Formats a log position: `5 of term 2`, or `the start of the log` for index 0.
-package func place(_ position: EntryPosition) -> String {
-  position.index == 0 ? "the start of the log" : "\(position.index) of term \(position.term)"
-}
-
-/// Describes the end of a log: `ends at 5 of term 2`, or `is empty`.
-package func ending(_ position: EntryPosition) -> String {
-  position.index == 0 ? "is empty" : "ends at \(position.index) of term \(position.term)"
-}
-
-/// Returns text such as `fast quorum is ⌈3·5/4⌉ = 4`. Omits the formula if a joint configuration produced a different number.
-package func fastQuorumWords(_ quorum: Int, voters: Int) -> String {
-  QuorumSize.fast(voters: voters) == quorum ? "fast quorum is ⌈3·\(voters)/4⌉ = \(quorum)" : "fast quorum is \(quorum)"
-}
-
-/// Returns text such as `classic quorum is ⌊5/2⌋+1 = 3`. Omits the formula if a joint configuration produced a different number.
-package func classicQuorumWords(_ quorum: Int, voters: Int) -> String {
-  QuorumSize.classic(voters: voters) == quorum ? "classic quorum is ⌊\(voters)/2⌋+1 = \(quorum)" : "classic quorum is \(quorum)"
-}
-
 /// Formats a duration: `25 ms`, `2.5 ms`.
 package func milliseconds(_ microseconds: UInt64) -> String {
   let rest = microseconds % 1000

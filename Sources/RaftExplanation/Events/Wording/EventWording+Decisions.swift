@@ -11,7 +11,7 @@ extension EventWording {
     case .campaignStarted(let term, let preVote, let last):
       let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
       return line(node, text, .election, preVote ? .preVote : .r8)
-        .because("\(causeOfElection(name)) Voters compare its \(explainer.log) with their own.")
+        .because("\(causeOfElection(name)) Each voter will compare the candidate's \(explainer.log) with its own.")
     case .voteGranted(let candidate, let term, let preVote, let last, let ownLast, let hints):
       return voteGranted(node, candidate, term, preVote, last, ownLast, hints)
     case .voteRefused(let candidate, let term, let preVote, let reason, let last, let ownLast):
@@ -41,7 +41,8 @@ extension EventWording {
     case .appended(let index, let term, let content, let cause):
       return appended(node, EntryPosition(term: term, index: index), content, cause)
     case .appendAccepted(let leader, let previous, let last, let count):
-      let matching: String = "\(name) has the entry at \(logPosition(previous)). Logs that share an entry are identical up to it."
+      let matching: String =
+        "\(name) has the entry at \(logPosition(previous)). Two logs that share an entry are identical up to that entry."
       if count == 0 {
         return line(node, "confirms that its log matches \(nodeName(leader))'s up to \(logPosition(previous))", .neutral, .r7)
           .because("An append without entries checks that the logs match and carries the commit index.")
@@ -66,9 +67,10 @@ extension EventWording {
     case .frontiersLearned(let leader, let commit, let fast):
       let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
       let reported: LogIndex = max(commit, fast > commit ? 0 : message?.commit ?? 0)
+      let limit: String = ", so \(name) stops at index \(commit)"
       return line(node, "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)", .leaderApproved, .r15)
         .because("\(leading(leader)), and reported that the log is committed up to index \(max(reported, fast)).")
-        .inGeneral(reported > commit ? "\(name)'s log is only known to match up to index \(commit)." : "\(name) has these entries.")
+        .inGeneral("A follower commits only entries that are known to match the leader's log\(reported > commit ? limit : "").")
     case .snapshotRestored(let position, rebased: true):
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
       for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
@@ -135,16 +137,16 @@ extension EventWording {
     case .recoveryEnded(let index, let grants):
       let cause: String =
         explainer.isOff(.recoveryStopsWithoutMajority)
-        ? ", where its no-op will go" : ": no voter reported a value there, so its no-op goes there"
+        ? ", where its no-op will go" : ": no voter reported a value for that index, so it appends its no-op there"
       return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
-        .inGeneral("None of its voters (\(nodeNames(grants))) had a value there, so no fast commit can have happened there or later.")
+        .inGeneral("None of its voters (\(nodeNames(grants))) had a value at that index, so no fast commit can have reached it.")
     case .fastTrackOpened(let commit, let barrier):
       let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
       let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " at commit index \(commit)")"
       return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
         .because("\(name)'s commit index is \(commit).")
-        .inGeneral("A classic quorum shares \(name)'s log and no membership change is under way, so fast votes can count.")
+        .inGeneral("A majority has \(name)'s log and no membership change is under way, so fast votes can now commit entries.")
         .comparing(barrier == 0 ? [] : [comparison(commit, barrier)])
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)

@@ -89,7 +89,7 @@ extension EventWording {
     _ node: NodeID, _ candidate: NodeID, _ term: Term, _ preVote: Bool, _ reason: VoteRefusal, _ last: EntryPosition, _ own: EntryPosition
   ) -> Line {
     var text: String =
-      "refuses \(nodeName(candidate)) its \(preVote ? "pre-vote" : "vote") for term \(term): "
+      "denies \(nodeName(candidate)) its \(preVote ? "pre-vote" : "vote") for term \(term): "
       + reason.phrase(voter: node, candidate: candidate, last, own)
     switch reason {
     case .votedFor: return line(node, text, .refused, .oneVote).because("A node votes once per term.")

@@ -21,7 +21,7 @@ extension EventWording {
     // MARK: Requests
 
     case .requested(let request, let value): return external("a client", request.client, "is asked to propose \(value.phrase)")
-    case .readAsked(let request): return external("a client", request.node, "is asked to read ‘\(request.key)’", .read)
+    case .readAsked(let request): return external("a client", request.node, "is asked to read the key ‘\(request.key)’", .read)
     case .campaignAsked(let node): return admin(node, "is told to start an election", .election)
     case .transferAsked(let node, let to): return admin(node, "is told to transfer leadership to \(nodeName(to))", .election)
     case .forgetAsked(let node): return admin(node, "is told to forget its leader", .election)
@@ -113,7 +113,7 @@ extension EventWording {
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
     case .diskCopySaved(let node, true):
       return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
-    case .diskCopySaved(let node, false): return host(node, "has a backup made of its disk", .neutral)
+    case .diskCopySaved(let node, false): return host(node, "backs up its disk", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
       return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)
@@ -182,7 +182,7 @@ extension EventWording {
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
         .because(mode)
-        .inGeneral(to.match > 0 ? "\(who) has stored \(name)'s entries on its own disk up to index \(to.match)." : "")
+        .inGeneral(to.match > 0 ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : "")
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)
@@ -284,7 +284,7 @@ extension EventWording {
     case .proposed(let values): line(node, "is asked to propose \(list(values.map(\.phrase)))")
     case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
     case .appliedChange(let value): line(node, "applies \(value.phrase)", .membership)
-    case .readAsked: line(node, "is asked to read", .read)
+    case .readAsked: line(node, "receives a read request", .read)
     case .arrived(let sent):
       line(node, "receives \(sent.kind) from \(nodeName(sent.from)) (no send was recorded in the last 2 s): \(explainer.text(of: sent))")
     case .ticked(let count): line(node, "advances its clock by \(counted(count, "tick"))")

@@ -15,7 +15,7 @@ extension EventWording {
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
       .because(
-        (attempt > 1 ? "Another value won the index that it tried before." : "That is the first index that it believes to be free.") + route
+        (attempt > 1 ? "Another value won the index that it tried before." : "It picks the first index that it believes to be free.") + route
       )
   }
 
@@ -55,7 +55,7 @@ extension EventWording {
         "\(nodeName(node)) is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
           + (isLearner ? " It is a learner, so its vote does not count." : "")
       )
-      .inGeneral("Its log is therefore a prefix of the leader's. Slot \(index) was empty, and the first proposal to arrive stays there.")
+      .inGeneral("Its log is therefore a prefix of the leader's, so it may vote. A slot keeps the first proposal that arrives for it.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
@@ -135,7 +135,7 @@ extension EventWording {
       switch cause {
       case .quorum:
         (
-          ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose", .r4,
+          ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose a value", .r4,
           "Choosing only puts the value in the leader's log. It still needs a fast quorum of votes or a classic quorum to commit."
         )
       case .eager where votes == 0 && ownSlot.isNone:
@@ -147,7 +147,7 @@ extension EventWording {
       case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
       case .askedAlone:
-        (" at once, because the value lost an earlier index", .l1, "The value was sent only to the leader, so no other votes will come.")
+        (" at once, because the proposal is a retry after a conflict", .l1, "The value was sent only to the leader, so no other votes will come.")
       case .fastTrackClosed:
         (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
       }
@@ -207,7 +207,7 @@ extension EventWording {
     let verdict: String =
       byMajority
       ? ", so it must be kept"
-      : rival.map { ", although a majority reported \(explainer.quoted($0))" } ?? ". No value has a majority, so any of them is safe"
+      : rival.map { ", although a majority reported \(explainer.quoted($0))" } ?? ". No value has a majority, so any choice is safe"
     let text: String = "recovers \(value) at index \(index): \(share) reported it\(verdict)"
     return line(node, text, .recovery, .r10)
       .because("\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority is \(majority).")

@@ -13,14 +13,15 @@ extension EventWording {
     return line
   }
 
-  /// Describes a change in a follower's replication progress, such as `match 0 → 1` or `next 5 → 3, now probing`.
+  /// Describes a change in a follower's replication progress, such as `match index 0 → 1` or `next index 5 → 3, now probing`.
   static func change(_ from: ProgressSummary, _ to: ProgressSummary) -> String {
     let state: String = to.state == .probe ? "probing" : to.state == .replicate ? "replicating" : "sending a snapshot"
     let parts: [String] = [
-      from.match != to.match ? "match \(from.match) → \(to.match)" : nil, to.next < from.next ? "next \(from.next) → \(to.next)" : nil,
+      from.match != to.match ? "match index \(from.match) → \(to.match)" : nil, 
+      to.next < from.next ? "next index \(from.next) → \(to.next)" : nil,
       from.state != to.state ? "now \(state)" : nil,
     ].compactMap { $0 }
-    return parts.isEmpty ? "match \(to.match), next \(to.next)" : parts.joined(separator: ", ")
+    return parts.isEmpty ? "match index \(to.match), next index \(to.next)" : parts.joined(separator: ", ")
   }
 
   /// Explains why the message was sent. The receiver's reaction is described on separate lines.
@@ -53,7 +54,7 @@ extension EventWording {
     case .readIndex: "\(from) asks for the index at which it may serve its client's read."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
-    case .fastProposal: "\(from) sent this proposal to the leader only, because its value lost an earlier index."
+    case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
@@ -74,7 +75,7 @@ extension EventWording {
       case .transferLeader, .propose: "It is not resent, so the client has to retry."
       case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
-      case .appendResponse, .heartbeat, .heartbeatResponse: "A later message of the same kind can make up for it."
+      case .appendResponse, .heartbeat, .heartbeatResponse: "It is not resent, because the next message of the same kind supersedes it."
       case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
       case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
       case .fastVote: "A later message can repeat the vote, and a leader that has waited too long chooses a value without a quorum."
@@ -108,7 +109,7 @@ extension EventWording {
       }
       let cause: String =
         switch role {
-        case .leader: "it has already won term \(term)"
+        case .leader: "it has already won the election for term \(term)"
         case .candidate: isPreVote ? "it is already past the pre-vote" : "it has already counted \(voter)'s reply"
         case .preCandidate: "it is a duplicate or belongs to an earlier election or pre-vote"
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"

@@ -67,11 +67,10 @@ struct EventWording {
     switch claims.premise {
     case .afterwards(let rule)? where line.principle.isEmpty: premise = "\(sentence(.afterwards(rule)))."
     case .afterwards(let rule)?:
-      premise = "\(sentence(.afterwards(rule))). With the rule on, this reasoning would apply: \(line.principle.afterColon)"
+      premise = "\(sentence(.afterwards(rule))). That may invalidate the usual reasoning, which is that \(line.principle.afterColon)"
     case .diskFault(let fault)? where !line.principle.isEmpty:
       premise =
-        "The following would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) "
-        + "But \(fault.summaryText(in: event))."
+        "\(fault.summaryText(in: event).asSentence). That may invalidate the usual reasoning, which is that \(line.principle.afterColon)"
     default: premise = line.principle
     }
     return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
@@ -103,20 +102,20 @@ struct EventWording {
     case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
     case .configured(let node, .snapshot): "\(nodeName(node)) took this configuration from the snapshot that it restored"
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
-    case .nothingSent: "No message is sent as a result"
+    case .nothingSent: "This event sends no messages"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .countsOwnEntries(let node, let index):
-      "As the leader, \(nodeName(node)) now counts itself as having the entries up to index \(index)"
+      "As the leader, \(nodeName(node)) now counts its own copy of the entries up to index \(index) toward a quorum"
     case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"
     case .lyingDisk(let node): "\(nodeName(node))'s disk only claims to write, and the next crash will lose the data"
     case .alreadyHad(let node, let last): "The log does not change, because \(nodeName(node)) already had the entries up to index \(last)"
     case .discarded(let node, let entries): "\(nodeName(node)) discards \(valuesAt(entries))"
     case .alreadyCommitted(let index): "Index \(index) is already committed"
     case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
-    case .appliedBefore(_, let index): "It had already applied the entries up to index \(index)"
-    case .appliesNow: "It can now apply the committed entries"
-    case .unwritten(_, let last): "It applies only entries that are on disk, and its log on disk ends at index \(last)"
+    case .appliedBefore(let node, let index): "\(nodeName(node)) had already applied the entries up to index \(index)"
+    case .appliesNow(let node, _): "\(nodeName(node)) can now apply the committed entries"
+    case .unwritten(let node, let last): "\(nodeName(node)) applies only entries that are on disk, and its log on disk ends at index \(last)"
     case .placed(let leader, let position, let content):
       "\(nodeName(leader)) has already put \(explainer.quoted(content, at: position)) at that index"
     case .blocked(_, _, .undecided(let index)): "index \(index) has to be decided first"

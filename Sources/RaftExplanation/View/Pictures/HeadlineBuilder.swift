@@ -11,7 +11,7 @@ struct HeadlineBuilder {
   /// The event's headline. Nil for less common events, for which the caller shows a line from the event log instead.
   var headline: Headline? {
     if let violation = record.violations.first {
-      return Headline(.violation, "Safety is violated: \(violation.checker).", violation.explanation + ".")
+      return Headline(.violation, "The \(violation.checker) invariant is violated.", violation.explanation + ".")
     }
     if let elected = first(election) { return elected }
     if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
@@ -35,7 +35,7 @@ struct HeadlineBuilder {
     if let count = commit.count, count.outgoing == nil {
       let half: QuorumCount.Half = count.incoming
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it, and \(quorum) is \(half.needed).")
+      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it; \(quorum) needs \(half.needed).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
@@ -86,7 +86,7 @@ struct HeadlineBuilder {
       let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map(\.to)
       guard !receivers.isEmpty else { return nil }
       let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
-      return Headline(.neutral, "\(nodeName(node)) sends it to \(names) as a proposal for index \(index).")
+      return Headline(.neutral, "\(nodeName(node)) proposes it to \(names) for index \(index).")
     case .appended(let index, _, _, .proposal): return Headline(.neutral, "As the leader, \(nodeName(node)) appends it at index \(index).")
     default:
       let forward: MessageView? = view.messages.first { $0.sentIn == record.number && $0.content.kind == .propose }

@@ -130,7 +130,7 @@ struct Wording {
     case .unapplied(let node, let commit, let applied):
       (node, "knows that index \(commit) is committed, but has only applied up to index \(applied)")
     case .progress(let leader, let node, let state, let match, let next, let isPaused):
-      (leader, "is \(Self.activity(state, nodeName(node))) (match \(match), next \(next))\(isPaused ? " and is waiting for a reply" : "")")
+      (leader, "is \(Self.activity(state, nodeName(node))) (match index \(match), next index \(next))\(isPaused ? " and is waiting for a reply" : "")")
     case .windowFull(let leader, let node, let messages, let bytes):
       (
         leader,
@@ -188,7 +188,7 @@ struct Wording {
         leader,
         "has not chosen a value for index \(index) yet"
           + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and normally waits for \(needed)" : "")
-          + ". It will count itself for the value it chooses"
+          + ". Its own choice will then count as one vote"
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
     case .fastQuorumLost(let leader, let index):
