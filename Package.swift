@@ -203,7 +203,7 @@ let testTargets: [Target] = [
   tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
   tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
   tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
-  tests("RaftStorageTests", ["RaftStorage", "RaftTesting"]),
+  tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
   tests("RaftTests", ["Raft", "RaftTesting"]),
   tests("RaftTracesTests", ["RaftTraces", "TestSupport"]),
   tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
@@ -232,12 +232,14 @@ let targets: [Target] = selected(from: libraries + program + tools + testTargets
 let products: [Product] = [
   library("Raft"), library("RaftCoding"), library("RaftObservation"), library("RaftRecording"), library("RaftServer"),
   library("RaftStorage"), library("RaftTLS"), library("RaftTesting"), .executable(name: "fastraft", targets: ["fastraft"]),
+  // Not public API. It is a product only so that the packages in RealNodes and Benchmarks can use it.
+  .library(name: "_Platform", targets: ["Platform"]),
 ]
 
 let package: Package = Package(
   name: "fastraft",
   platforms: [.macOS(.v15), .iOS(.v18), .tvOS(.v18), .watchOS(.v11), .visionOS(.v2)],
-  products: products.filter { product in targets.contains { $0.name == product.name } },
+  products: products.filter { product in targets.contains { $0.name == product.name || "_\($0.name)" == product.name } },
   traits: [
     .trait(name: "Program", description: "The fastraft program, with its argument parser and the core's mutant hooks."),
     .trait(name: "Observation", description: "The library RaftObservation, with swift-log and swift-metrics."),

@@ -15,7 +15,7 @@ let package = Package(
     .executableTarget(
       name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
     // A wrapper that runs the script `servers/compare`.
-    .executableTarget(name: "real-nodes", swiftSettings: strict),
+    .executableTarget(name: "real-nodes", dependencies: [.product(name: "_Platform", package: "fastraft")], swiftSettings: strict),
   ],
   swiftLanguageModes: [.v6]
 )

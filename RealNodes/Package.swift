@@ -27,7 +27,7 @@ let package: Package = Package(
     .executableTarget(
       name: "fastraft-node",
       dependencies: server + [
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "_Platform", package: "fastraft"), .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "RaftTLS", package: "fastraft", condition: .when(traits: ["TLS"])),
         .product(name: "Logging", package: "swift-log"), .product(name: "CoreMetrics", package: "swift-metrics"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -37,7 +37,7 @@ let package: Package = Package(
     .testTarget(
       name: "RealNodesTests",
       dependencies: server + ["fastraft-node", "key-value-server"]
-        + ["RaftCoding", "RaftTLS"].map { .product(name: $0, package: "fastraft") },
+        + ["RaftCoding", "RaftTLS", "_Platform"].map { .product(name: $0, package: "fastraft") },
       swiftSettings: strict),
   ],
   swiftLanguageModes: [.v6]

@@ -1,19 +1,37 @@
-/// A child process. The program, its tests and its benchmarks all use this type to start other programs.
+/// A child process. Both programs, their tests and the benchmarks use this type to start other programs.
 ///
 /// It replaces Foundation's `Process`, which is not in FoundationEssentials. `Process` also waits until every descendant has closed the
 /// inherited file descriptors, which a tmux server never does.
-public struct Subprogram {
+public final class Subprogram {
   public struct StartError: Error, CustomStringConvertible {
     public let description: String
   }
 
-  private let id: pid_t
+  public enum Exit: Hashable, Sendable {
+    case status(Int32)
+    case signal(Int32)
+
+    /// The exit status as a shell reports it: 128 plus the signal number if a signal killed the process.
+    public var shellStatus: Int32 {
+      switch self {
+      case .status(let status): status
+      case .signal(let signal): 128 + signal
+      }
+    }
+  }
+
+  public let id: pid_t
+  /// Set once the child has been reaped. Its process ID may be reused from then on.
+  private var reaped: Exit?
 
   /// Starts `program`, which is looked up in `PATH` unless it contains a slash.
   ///
-  /// - Parameter files: The file descriptors for the child's standard input, output and error, in that order.
+  /// - Parameters:
+  ///   - files: The file descriptors for the child's standard input, output and error, in that order.
+  ///   - isIsolated: Whether the child gets its own process group, so that terminal signals do not reach it, and no other file descriptors.
   public init(
-    _ program: String, _ arguments: [String], environment: [String: String] = ProcessInfo.processInfo.environment, files: [Int32]
+    _ program: String, _ arguments: [String], environment: [String: String] = ProcessInfo.processInfo.environment, files: [Int32],
+    isIsolated: Bool = false
   ) throws(StartError) {
     #if canImport(Darwin)
       var actions: posix_spawn_file_actions_t?
@@ -25,13 +43,21 @@ public struct Subprogram {
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     for (number, file) in files.enumerated() { posix_spawn_file_actions_adddup2(&actions, file, Int32(number)) }
+    if isIsolated {
+      guard let names: [String] = try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd") else {
+        throw StartError(description: "\(program): cannot list the open files in /dev/fd")
+      }
+      for file in names.compactMap({ Int32($0) }) where file >= files.count && fcntl(file, F_GETFD) == 0 {
+        posix_spawn_file_actions_addclose(&actions, file)
+      }
+    }
     // Give the child an empty signal mask. Worker threads block signals, and the child would otherwise inherit their mask.
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
     var mask: sigset_t = sigset_t()
     sigemptyset(&mask)
     posix_spawnattr_setsigmask(&attributes, &mask)
-    posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK))
+    posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | (isIsolated ? POSIX_SPAWN_SETPGROUP : 0)))
     let words: [UnsafeMutablePointer<CChar>?] = ([program] + arguments).map { strdup($0) }
     let variables: [UnsafeMutablePointer<CChar>?] = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
     defer { for text in words + variables { free(text) } }
@@ -41,21 +67,34 @@ public struct Subprogram {
     id = process
   }
 
-  /// Returns whether the child process has exited, and reaps it if so.
-  public func hasExited() -> Bool { waitpid(id, nil, WNOHANG) != 0 }
+  /// How the child exited, or nil while it runs.
+  public var exit: Exit? { reap(options: WNOHANG) }
 
-  /// Waits for the child process to exit, and returns the raw status from `waitpid`.
+  public var isRunning: Bool { exit == nil }
+
   @discardableResult
-  public func waitUntilExit() -> Int32 {
-    var status: Int32 = 0
-    while waitpid(id, &status, 0) < 0 && errno == EINTR {}
-    return status
+  public func waitUntilExit() -> Exit {
+    while true {
+      if let exit: Exit = reap(options: 0) { return exit }
+    }
   }
 
-  /// Kills and reaps the child process. Do not call this once the child has been reaped, because its process ID may have been reused.
+  /// Sends a signal to the child, unless it has exited.
+  public func send(_ signal: Int32) { if isRunning { kill(id, signal) } }
+
+  /// Kills the child and waits until it has exited.
   public func terminate() {
-    kill(id, SIGKILL)
+    send(SIGKILL)
     waitUntilExit()
+  }
+
+  private func reap(options: Int32) -> Exit? {
+    guard reaped == nil else { return reaped }
+    var status: Int32 = 0
+    let result: pid_t = waitpid(id, &status, options)
+    if result == 0 || result < 0 && errno == EINTR { return nil }
+    reaped = status & 0x7F == 0 ? .status((status >> 8) & 0xFF) : .signal(status & 0x7F)
+    return reaped
   }
 }
 
@@ -89,12 +128,13 @@ extension Subprogram {
     close(ends[1])
     close(null)
     guard let process else { throw failure }
-    let bytes: [UInt8] = SystemFile.bytes(from: ends[0]) ?? []
-    let ending: Int32 = process.waitUntilExit()
-    let (status, signal): (Int32, Int32) = ((ending >> 8) & 0xFF, ending & 0x7F)
+    let output: String = String(decoding: SystemFile.bytes(from: ends[0]) ?? [], as: UTF8.self)
+    switch process.waitUntilExit() {
     // These statuses mean that the program could not start, for example because an interpreter or shared library is missing.
-    if status == 126 || status == 127 { throw failure }
-    return Result(output: String(decoding: bytes, as: UTF8.self), status: signal == 0 ? status : signal, isTrap: signal != 0)
+    case .status(126), .status(127): throw failure
+    case .status(let status): return Result(output: output, status: status, isTrap: false)
+    case .signal(let signal): return Result(output: output, status: signal, isTrap: true)
+    }
   }
 
   /// Replaces this process with `program`.

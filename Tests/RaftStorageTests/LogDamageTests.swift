@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Raft
 import Testing
 
@@ -94,7 +95,7 @@ import Testing
   @Test("The same holds for a log written by f82a46a, and for its image alone") func released() throws {
     let directory = try TemporaryDirectory()
     let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Compatibility/f82a46a/cluster.tar.gz").path
-    try Process.run(URL(filePath: "/usr/bin/env"), arguments: ["tar", "xzf", archive, "-C", directory.path]).waitUntilExit()
+    try #require(try Subprogram.run("tar", ["xzf", archive, "-C", directory.path]).status == 0)
     let bytes = Array(try Data(contentsOf: URL(filePath: "\(directory.path)/fastraft-data/4/log")))
     try flipEveryByte(of: bytes, node: 4, masks: [0x01])
     let imageEnd = try #require(records(in: bytes).first { $0.synced > 0 }).offset

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Raft
 import TestSupport
 import Testing
@@ -30,11 +31,11 @@ import Testing
     let (source, assembly) = (directory.appending(path: "Probe.swift"), directory.appending(path: "probe.s"))
     try probe.write(to: source, atomically: true, encoding: .utf8)
     let core = ["Instrumentation/Mutants/BrokenRule", "Instrumentation/Mutants/BrokenRules", "Model/LogIndex"]
-    let compiler = try Process.run(
-      URL(filePath: "/usr/bin/env"),
-      arguments: ["swiftc", "-O", "-wmo", "-S", "-package-name", "p", "-module-name", "Probe", "-o", assembly.path, source.path]
+    let compiler = try Subprogram.run(
+      "swiftc",
+      ["-O", "-wmo", "-S", "-package-name", "p", "-module-name", "Probe", "-o", assembly.path, source.path]
         + core.map { "\(SourceTree.root.path)/Sources/Raft/\($0).swift" } + (hasTrait ? ["-DProgram"] : []))
-    compiler.waitUntilExit()
+    try #require(compiler.status == 0)
     #expect(try String(contentsOf: assembly, encoding: .utf8).contains("mutantBranch") == hasTrait)
   }
 }

@@ -41,8 +41,8 @@ package struct Invocation {
     defer { for descriptor in descriptors { close(descriptor) } }
     if descriptors.contains(-1) { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
     let line = (directory.map { ["/usr/bin/env", "-C", $0.path] } ?? []) + [program] + arguments
-    let ending = try Subprogram(line[0], Array(line.dropFirst()), environment: environment, files: descriptors).waitUntilExit()
+    let exit = try Subprogram(line[0], Array(line.dropFirst()), environment: environment, files: descriptors).waitUntilExit()
     let texts = try files.dropFirst().map { String(decoding: try Data(contentsOf: $0), as: UTF8.self) }
-    return Result(status: ending & 0x7F == 0 ? (ending >> 8) & 0xFF : 128 + (ending & 0x7F), output: texts[0], errors: texts[1])
+    return Result(status: exit.shellStatus, output: texts[0], errors: texts[1])
   }
 }

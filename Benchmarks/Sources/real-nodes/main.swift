@@ -1,11 +1,10 @@
 /// Builds `fastraft-node` and benchmarks it with `Benchmarks/servers/compare`. By default it compares the throughput of the two tracks.
 /// With the argument `recording`, it measures the recorder's overhead.
-import Foundation
+import Platform
 
 func run(_ arguments: [String]) throws {
-  let process: Process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: arguments)
-  process.waitUntilExit()
-  if process.terminationStatus != 0 { exit(process.terminationStatus) }
+  let status: Int32 = try Subprogram(arguments[0], Array(arguments.dropFirst()), files: [0, 1, 2]).waitUntilExit().shellStatus
+  if status != 0 { exit(status) }
 }
 
 let root: String = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..").standardized.path

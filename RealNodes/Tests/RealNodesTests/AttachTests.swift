@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Testing
 
 /// The `fastraft` executable from the main package. It is built separately, and these tests are skipped without it.
@@ -10,24 +11,15 @@ struct AttachTests {
 
   /// Runs `fastraft attach --plain` and writes its output to a file.
   private struct Observer {
-    let process = Process()
+    let process: Subprogram
     let output: URL
 
     init(_ servers: ServerProcesses, _ options: [String] = []) throws {
       output = servers.directory.appending(path: "observer-\(UUID().uuidString).txt")
-      try Data().write(to: output)
-      process.executableURL = fastraft
-      process.arguments = ["attach", "--plain"] + (1...3).map(servers.observersAddress) + options
-      process.standardOutput = try FileHandle(forWritingTo: output)
-      process.standardError = process.standardOutput
-      try process.run()
+      process = try Shell.start([fastraft.path, "attach", "--plain"] + (1...3).map(servers.observersAddress) + options, log: output)
     }
 
-    /// Stops the process with SIGKILL, because it may have inherited a signal mask that blocks the other signals.
-    func end() {
-      kill(process.processIdentifier, SIGKILL)
-      process.waitUntilExit()
-    }
+    func end() { process.terminate() }
 
     var text: String { (try? String(contentsOf: output, encoding: .utf8)) ?? "" }
 

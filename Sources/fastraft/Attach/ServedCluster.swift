@@ -39,7 +39,7 @@ struct ServedCluster {
   /// - Throws: ``Failure`` with the supervisor's first line of output, if it exits instead.
   func addresses() throws -> [String] {
     for _ in 0..<Self.stepsMax {
-      let hasEnded = process.hasExited()
+      let hasEnded = !process.isRunning
       let lines = printed.split(separator: "\n")
       if let addresses = rest(of: lines, after: Self.attachPrefix) {
         return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import RaftRecording
 
 /// A node's process, as seen by the supervisor.
@@ -6,7 +7,7 @@ final class NodeProcess {
   /// Whether a fault command has stopped the node or is about to. The node then stays down until a `restart` command.
   var isStoppedOnPurpose = false
   private(set) var isPaused = false
-  private let process: ChildProcess
+  private let process: Subprogram
   private let input = Pipe()
   private let messages: String
   private let start = ContinuousClock.now
@@ -24,8 +25,15 @@ final class NodeProcess {
     let output = try FileHandle(forWritingTo: URL(filePath: messages))
     defer { try? output.close() }
     try output.seekToEnd()
-    let command = [Bundle.main.executablePath ?? CommandLine.arguments[0]] + arguments + ["--data=\(directory)", "--end-with-input"]
-    process = try ChildProcess(command, files: [input.fileHandleForReading, output, output].map(\.fileDescriptor), ended: ended)
+    process = try Subprogram(
+      Bundle.main.executablePath ?? CommandLine.arguments[0], arguments + ["--data=\(directory)", "--end-with-input"],
+      files: [input.fileHandleForReading, output, output].map(\.fileDescriptor), isIsolated: true)
+    Thread.detachNewThread { [id = process.id] in
+      // WNOWAIT leaves the reaping to the supervisor's thread, so the process ID stays valid for as long as that thread may signal it.
+      var information: siginfo_t = siginfo_t()
+      while waitid(P_PID, id_t(id), &information, WEXITED | WNOWAIT) < 0 && errno == EINTR {}
+      ended(id)
+    }
     try input.fileHandleForReading.close()
     // A paused node does not read, and must not block the supervisor.
     _ = fcntl(input.fileHandleForWriting.fileDescriptor, F_SETFL, O_NONBLOCK)
@@ -33,22 +41,22 @@ final class NodeProcess {
 
   deinit { try? input.fileHandleForWriting.close() }
 
-  var number: Int32 { process.number }
-  var isRunning: Bool { process.ending == nil }
+  var number: Int32 { process.id }
+  var isRunning: Bool { process.isRunning }
 
   var ending: String {
-    switch process.ending {
+    switch process.exit {
     case .signal(let number): "by signal \(number)"
     case .status(let number): "with status \(number)"
     case nil: "not yet"
     }
   }
 
-  var hasLostData: Bool { if case .status(NodeError.dataLossStatus) = process.ending { true } else { false } }
+  var hasLostData: Bool { if case .status(NodeError.dataLossStatus) = process.exit { true } else { false } }
 
   /// Whether the process exited so soon after its launch that a restart would fail too.
   var hasFailedAtStartup: Bool {
-    guard case .status = process.ending else { return false }
+    guard case .status = process.exit else { return false }
     return ContinuousClock.now - start < .seconds(2)
   }
 
@@ -70,8 +78,7 @@ final class NodeProcess {
     send(isPaused ? SIGSTOP : SIGCONT)
   }
 
-  /// Sends a signal to the process, unless it has exited, in which case its ID may have been reused.
-  func send(_ signal: Int32) { if isRunning { kill(number, signal) } }
+  func send(_ signal: Int32) { process.send(signal) }
 
-  func waitForEnd() { while isRunning { usleep(2000) } }
+  func waitForEnd() { process.waitUntilExit() }
 }

@@ -8,14 +8,8 @@ enum Certificates {
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
   private static func run(_ arguments: String, in directory: URL) throws {
-    let process = Process()
-    process.executableURL = URL(filePath: try #require(Self.openssl))
-    process.arguments = arguments.split(separator: " ").map(String.init)
-    process.currentDirectoryURL = directory
-    process.standardError = FileHandle.nullDevice
-    try process.run()
-    process.waitUntilExit()
-    try #require(process.terminationStatus == 0, "openssl \(arguments)")
+    let result = try Shell.runBlocking(["env", "-C", directory.path, "openssl"] + arguments.split(separator: " ").map(String.init))
+    try #require(result.status == 0, "openssl \(arguments): \(result.output)")
   }
 
   /// Returns a node's TLS files, signed by the named authority.

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// `fastraft serve --nodes 3 --allow-faults` in a terminal.
 struct ServedScreen {
@@ -8,13 +9,12 @@ struct ServedScreen {
   }
 
   private let directory = FileManager.default.temporaryDirectory.appending(path: "served-\(UUID().uuidString)")
-  private let server = Process()
+  private var server: Subprogram?
 
   init() async throws {
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
     // Runs in the foreground, so that no process outlives the test.
-    (server.executableURL, server.arguments) = (URL(filePath: "/usr/bin/env"), tmux + ["-D"])
-    try server.run()
+    server = try Shell.start(tmux + ["-D"], log: directory.appending(path: "tmux.txt"))
     while !FileManager.default.fileExists(atPath: "\(directory.path)/tmux") { try await Task.sleep(for: .milliseconds(20)) }
     let serve = [fastraft.path, "serve", "--nodes", "3", "--allow-faults", "--port", "\(PortBlock.take())", "--data", directory.path]
     try await Shell.run(tmux + ["new-session", "-d", "-x", "160", "-y", "60", "env", "HOME=\(directory.path)", "LANG=C.UTF-8"] + serve)
@@ -41,7 +41,7 @@ struct ServedScreen {
   func end() async {
     try? await type("\u{3}")
     for _ in 0..<100 where (try? await Shell.run(tmux + ["has-session"]).status) == 0 { try? await Task.sleep(for: .milliseconds(100)) }
-    kill(server.processIdentifier, SIGKILL)
+    server?.terminate()
     try? FileManager.default.removeItem(at: directory)
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Testing
 
 /// A cluster of processes on this machine, each with its own directory.
@@ -30,7 +31,7 @@ actor ServerProcesses {
   /// The number of founding members. Nodes with higher IDs join the cluster later.
   private let founderCount: Int
   private var options: [String] = []
-  private var processes: [Int: Process] = [:]
+  private var processes: [Int: Subprogram] = [:]
 
   init(_ program: Program = .example, founderCount: Int = 3, port: Int? = nil) throws {
     (self.program, self.founderCount, self.port) = (program, founderCount, PortBlock.take(port))
@@ -55,16 +56,8 @@ actor ServerProcesses {
   ///   - executable: another build of the program.
   ///   - offset: a number that is added to the peer ports of all founding members.
   func start(_ node: Int, executable: String? = nil, offset: Int = 0) throws {
-    let process = Process()
-    process.executableURL = URL(filePath: executable ?? program.path)
-    process.arguments = arguments(for: node, offset: offset) + options
-    let log = directory.appending(path: "\(node).txt")
-    if !FileManager.default.fileExists(atPath: log.path) { try Data().write(to: log) }
-    let output = try FileHandle(forWritingTo: log)
-    try output.seekToEnd()
-    (process.standardOutput, process.standardError) = (output, output)
-    try process.run()
-    processes[node] = process
+    let command = [executable ?? program.path] + arguments(for: node, offset: offset) + options
+    processes[node] = try Shell.start(command, log: directory.appending(path: "\(node).txt"))
   }
 
   private func arguments(for node: Int, offset: Int) -> [String] {
@@ -78,16 +71,12 @@ actor ServerProcesses {
   nonisolated func address(of node: Int) -> String { "127.0.0.1:\(port + node)" }
   nonisolated func observersAddress(of node: Int) -> String { address(of: 150 + node) }
 
-  func kill(_ node: Int) {
-    guard let process = processes.removeValue(forKey: node) else { return }
-    if process.isRunning { Foundation.kill(process.processIdentifier, SIGKILL) }
-    process.waitUntilExit()
-  }
+  func kill(_ node: Int) { processes.removeValue(forKey: node)?.terminate() }
 
   /// Sends SIGTERM and returns the exit status.
   @discardableResult
   func stop(_ node: Int) async throws -> Int32 {
-    processes[node]?.terminate()
+    processes[node]?.send(SIGTERM)
     return try await exitStatus(of: node)
   }
 
@@ -99,7 +88,7 @@ actor ServerProcesses {
 
   func isRunning(_ node: Int) -> Bool { processes[node]?.isRunning ?? false }
 
-  private func removeExited(_ node: Int) -> Int32 { processes.removeValue(forKey: node)?.terminationStatus ?? 0 }
+  private func removeExited(_ node: Int) -> Int32 { processes.removeValue(forKey: node)?.exit?.shellStatus ?? 0 }
 
   /// Kills all nodes and removes their directories.
   func end() {

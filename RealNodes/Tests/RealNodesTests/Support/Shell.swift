@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Runs external programs.
 enum Shell {
@@ -8,24 +9,30 @@ enum Shell {
     }
   }
 
+  /// Starts a program that appends its output and errors to the file at `log`.
+  static func start(_ words: [String], log: URL) throws -> Subprogram {
+    let output = open(log.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
+    defer { close(output) }
+    return try start(words, output: output)
+  }
+
   /// Runs a program to completion on a dedicated thread, so that it does not block the cooperative thread pool.
   @discardableResult
   static func run(_ words: [String]) async throws -> (status: Int32, output: String) {
     try await withCheckedThrowingContinuation { waiter in
-      Thread.detachNewThread { waiter.resume(with: Result { try runHere(words) }) }
+      Thread.detachNewThread { waiter.resume(with: Result { try runBlocking(words) }) }
     }
   }
 
-  private static func runHere(_ words: [String]) throws -> (status: Int32, output: String) {
-    // Unblock all signals, because the child process inherits this thread's signal mask.
-    var none = sigset_t()
-    pthread_sigmask(SIG_SETMASK, &none, nil)
-    let (process, output) = (Process(), Pipe())
-    (process.executableURL, process.arguments) = (URL(filePath: "/usr/bin/env"), words)
-    (process.standardOutput, process.standardError) = (output, output)
-    try process.run()
-    let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-    process.waitUntilExit()
-    return (process.terminationStatus, text)
+  static func runBlocking(_ words: [String]) throws -> (status: Int32, output: String) {
+    let log = FileManager.default.temporaryDirectory.appending(path: "shell-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: log) }
+    let exit = try start(words, log: log).waitUntilExit()
+    return (exit.shellStatus, String(decoding: try Data(contentsOf: log), as: UTF8.self))
+  }
+
+  /// Isolates the child, because it would otherwise inherit the sockets and lock files of concurrent tests.
+  private static func start(_ words: [String], output: Int32) throws -> Subprogram {
+    try Subprogram("/usr/bin/env", words, files: [STDIN_FILENO, output, output], isIsolated: true)
   }
 }
