@@ -167,6 +167,7 @@ final class LogDirectory: @unchecked Sendable {
     let file: LogFile = try LogFile("\(path)/log.new", isNew: true, calls: calls)
     try file.append(firstLine)
     try file.append(image: records)
+    if !records.isEmpty { try file.endImage() }
     try file.sync()
     isComplete = true
     return file

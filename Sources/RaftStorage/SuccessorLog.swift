@@ -58,16 +58,18 @@ final class SuccessorLog: @unchecked Sendable {
   func finish(adding last: LogRecord? = nil) throws(SystemError) -> LogFile? {
     guard state.withLock({ $0.isReady }), let file else { return nil }
     if let last { follow(last) }
-    try copyBacklog(to: file)
+    // The last record of a split log's image already marks its end.
+    try copyBacklog(to: file, endsImage: !isSplit)
     return file
   }
 
-  private func copyBacklog(to file: LogFile) throws(SystemError) {
+  private func copyBacklog(to file: LogFile, endsImage: Bool = false) throws(SystemError) {
     let records: [LogRecord] = state.withLock { state in
       defer { state.backlog = [] }
       return state.backlog
     }
     try file.append(image: records)
+    if endsImage { try file.endImage() }
     if file.syncedByteCount < file.byteCount { try file.sync() }
   }
 }
@@ -77,4 +79,8 @@ extension LogFile {
   func append(image records: [LogRecord]) throws(SystemError) {
     for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }
+
+  /// Appends an empty write that is not part of the image. Without it, the first append could not be told from a damaged image record if a
+  /// power failure zeroed its header. The caller must sync the file before renaming it.
+  func endImage() throws(SystemError) { try append(LogFormat.record(.write(StorageWrite()), at: byteCount, synced: byteCount)) }
 }

@@ -111,7 +111,23 @@ import Testing
       damaged.replaceSubrange(start..<start + 24, with: repeatElement(filler, count: 24))
       #expect(try open(damaged, in: directory) == nil)
     }
-    #expect(try open(bytes.dropLast(3), in: directory) == nil)
+    let imageEnd = try #require(records(in: bytes).first { $0.synced > 0 }).offset
+    #expect(try open(Array(bytes[..<(imageEnd - 3)]), in: directory) == nil)
+  }
+
+  @Test("The first append after a compaction is truncated if a power failure loses only its first page", arguments: [false, true])
+  func lostFirstPage(isInBackground: Bool) throws {
+    var subject = try LogUnderTest()
+    try subject.write(StorageWrite(hardState: HardState(term: 1, commit: 1), entries: [Entry(term: 1, index: 1)]), mustSync: true)
+    let snapshot = Snapshot(data: [7], confState: ConfState(voters: [1]), index: 1, term: 1)
+    if isInBackground { try subject.log.prepareToKeep(snapshot, leadingEntries: 0)() }
+    try subject.log.keep(snapshot, leadingEntries: 0)
+    let (start, compacted) = (subject.log.byteCount, try Contents(subject.log))
+    try subject.write(StorageWrite(entries: [Entry(term: 1, index: 2, data: Array(repeating: 1, count: 10_000))]), mustSync: false)
+    var bytes = Array(try Data(contentsOf: URL(filePath: "\(subject.directory.path)/log")))
+    bytes.replaceSubrange(start..<4096, with: repeatElement(0, count: 4096 - start))
+    let directory = try TemporaryDirectory()
+    #expect(try Contents(try #require(try open(bytes, in: directory))) == compacted)
   }
 
   @Test("An append that is interrupted at any byte is truncated", arguments: [Shape.appended, .appendedAfterSnapshot])
