@@ -20,16 +20,16 @@ public struct FastStatus: Hashable, Sendable {
   }
   /// The fast frontier: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex
-  /// The self-approved entries, in index order.
+  /// The self-approved entries (those that the node holds above its log, without a leader's approval), in index order.
   public var slots: [Entry]
   /// The leader's vote tallies for uncommitted indexes, decided or not, in index order.
   public var tallies: [FastTally]
   /// This node's own proposals in flight.
   public var pending: [Pending]
-  /// The index of the no-op that this leader appended on election, or 0.
+  /// The index of the no-op that this leader appended when it was elected, or 0 if there is none.
   public var noop: LogIndex
   /// The index of the barrier (the no-op that the leader appends after applying a configuration change), or 0 if there is none.
   public var barrier: LogIndex
-  /// The number of times the node has been started on its storage.
+  /// The number of times the node has been started from this storage.
   public var incarnation: UInt64
 }

@@ -7,7 +7,7 @@
 /// ```
 ///
 /// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
-/// client ID and a sequence number. The state machine needs this anyway to detect duplicates (rule L2).
+/// client ID and a sequence number. The state machine needs unique payloads anyway to detect duplicates (rule L2).
 public struct ProposalTracker: Sendable {
   private struct Appended {
     var number: UInt64
@@ -37,7 +37,7 @@ public struct ProposalTracker: Sendable {
     case .fast(let content): fast[content] = count
     case .appended(let index, let term, let content):
       appended[index, default: []].append(Appended(number: count, term: term, content: content))
-    // An empty payload is indistinguishable from a leader's no-op.
+    // A forwarded proposal is recognized by its payload, and an empty payload is indistinguishable from a leader's no-op.
     case .forwarded where payload.isEmpty: known.append((count, .unknown))
     case .forwarded: forwarded[payload, default: []].append(count)
     case .replaced: known.append((count, .lost))

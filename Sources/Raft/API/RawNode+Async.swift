@@ -28,8 +28,8 @@ extension RawNode {
     }
     if let snapshot = ready.snapshot { message.snapshot = snapshot }
     if !ready.slotWrites.isEmpty { message.slotWrites = ready.slotWrites }
-    // Attach the responses that must wait for this write. The storage acknowledgement removes entries from the unstable log, so it goes
-    // last. That way the leader can still look up their terms in memory while it handles its responses to itself.
+    // Attach the responses that must wait for this write. The storage acknowledgement goes last, because it removes entries from the
+    // unstable log, and the leader should still find their terms in memory when it handles the append responses that it sent to itself.
     var responses = replica.messagesAfterAppend
     if needsAppendResponse(snapshot: ready.snapshot) { responses.append(appendResponse(snapshot: ready.snapshot)) }
     if !responses.isEmpty { message.responses = responses }

@@ -1,7 +1,7 @@
-/// State reduction for model checking: clears irrelevant fields in a copy of a node before it is fingerprinted. Every field not cleared
-/// here distinguishes states.
+/// State reduction for model checking: clears irrelevant fields in a copy of a node before it is fingerprinted. Two states count as
+/// different if they differ in any field that is not cleared here.
 ///
-/// The resulting copy is only valid for encoding.
+/// The resulting copy may be encoded, but must not be run.
 extension RawNode where Store == MemoryStorage {
   /// Clears the fields that cannot affect a state-space search. This assumes that the node has no pending `Ready`, that the search fires
   /// timeouts explicitly, and that clients are modeled outside the node.
@@ -19,7 +19,7 @@ extension RawNode where Store == MemoryStorage {
     replica.proposer.contention = ContentionDetector()
     replica.withLeadership { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
     for position in replica.tracker.progress.indices {
-      // Neither field matters during a search, because CheckQuorum is off and the in-flight window never fills.
+      // Neither `recentActive` nor `inflights` matters during a search, because CheckQuorum is off and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
       replica.tracker.progress[at: position].inflights.reset()
     }
@@ -60,7 +60,7 @@ extension Leadership {
     // The timers are irrelevant, because the search delivers all the ticks needed for a timeout at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()
-    // Searches don't limit the size of the uncommitted entries, so the running total is irrelevant.
+    // State-space searches don't limit the size of the uncommitted entries, so the running total is irrelevant.
     reduceUncommittedSize(by: .max)
     if pendingConfIndex <= log.applied { pendingConfIndex = 0 }
     if fast.noop <= log.committed { fast.noop = 0 }

@@ -54,7 +54,7 @@ extension RawNode {
       previousSoftState = softState
     }
     var hardState = replica.hardState
-    // This mutant violates rule R14.4 by deferring the commit index to the next `Ready`.
+    // This mutant violates rule R14.4 by persisting the commit index one `Ready` later than the entries that it arrived with.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
       !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term
@@ -92,8 +92,8 @@ extension RawNode {
   }
 
   /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
-  /// itself are held until `advance()`. Usually a follower has only the first kind and a leader only the second, so the queue can be moved
-  /// without copying.
+  /// itself are held until `advance()`. Usually a follower has only messages for peers and a leader only messages for itself, so the queue
+  /// can be moved without copying.
   private mutating func takeMessagesAfterAppend(into ready: inout Ready) {
     let id = replica.id
     let count = replica.messagesAfterAppend.count

@@ -21,7 +21,8 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousHardState: HardState
   package internal(set) var stepsOnAdvance: [Message] = []
 
-  /// Creates a node from the state in `storage`. With the fast track enabled, this starts a new incarnation.
+  /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
+  /// (``HardState/incarnation``).
   ///
   /// - Throws: ``ConfigError`` if the configuration is invalid, or ``RaftError`` if storage is unreadable or inconsistent with it.
   public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
@@ -49,9 +50,9 @@ public struct RawNode<Store: Storage>: Sendable {
     isAsync = config.asyncStorageWrites
     previousSoftState = replica.softState
     previousHardState = replica.hardState
-    // If the applied index raised the commit index, the first `Ready` must persist the new value.
+    // If startup raised the commit index to `Config.applied`, the first `Ready` must persist the new value.
     if !initial.hardState.isEmpty { previousHardState.commit = initial.hardState.commit }
-    // Make the first `Ready` persist the new incarnation.
+    // Make the first `Ready` persist the incremented start count (the incarnation).
     if config.enableFastPath { previousHardState.incarnation = 0 }
   }
 
@@ -116,7 +117,8 @@ extension RawNode {
     replica.tick()
   }
 
-  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.
+  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced, that is, idle and
+  /// sending no heartbeats.
   public mutating func tickQuiesced() {
     replica.electionElapsed += 1
     replica.checkInvariantsIfEnabled()
@@ -231,7 +233,8 @@ extension RawNode {
     return refused
   }
 
-  /// With the fast path off, ignores fast-track messages, including their terms, and strips fast-track fields from the rest (rule R17).
+  /// Processes a message on a node that has the fast track off (rule R17). Fast-track messages are ignored, even if they carry a higher
+  /// term, and fast-track fields are stripped from all other messages.
   private mutating func stepWithoutFastTrack(_ message: Message) throws(RaftError) {
     if message.kind == .fastProposal || message.kind == .fastVote {
       replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "the fast path is off (R17)"))

@@ -20,7 +20,8 @@ public struct Ready: Hashable, Sendable {
   public var fastOutcomes: [FastOutcome] = []
 
   /// Set when a new member needs a snapshot but the latest snapshot was taken before the member joined. Snapshot the current state,
-  /// including the membership, and write it to storage as soon as rule R12 allows. The request is not repeated.
+  /// including the membership, and write it to storage as soon as the classic commit index has reached the snapshot's index (rule R12). The
+  /// request is not repeated.
   public var snapshotRequest: SnapshotRequest?
 
   /// Creates an empty `Ready`.
@@ -43,7 +44,7 @@ extension Ready {
     _modify { yield &storageWrite.entries }
   }
 
-  /// Changes to the self-approved slots, to be persisted in order and atomically with the entries.
+  /// Changes to the slots that hold self-approved entries above the log, to be persisted in order and atomically with the entries.
   @inlinable
   public var slotWrites: [SlotWrite] {
     get { storageWrite.slotWrites }

@@ -5,7 +5,8 @@ extension Node {
     tickWaiters()
   }
 
-  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.
+  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced, that is, idle and
+  /// sending no heartbeats.
   public func tickQuiesced() { change { $0.tickQuiesced() } }
 
   /// Starts an election.

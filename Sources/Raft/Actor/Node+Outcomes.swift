@@ -71,7 +71,7 @@ extension Node {
     }
   }
 
-  /// Fails all pending reads and outcome waits with `error`.
+  /// Throws `error` in every task that is waiting for a read index or for a proposal's outcome.
   func failWaiters(_ error: RaftError) {
     for number in waitingOutcomes.keys.sorted() {
       guard let continuation = waitingOutcomes[number]?.continuation else { continue }

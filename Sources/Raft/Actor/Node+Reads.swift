@@ -1,7 +1,7 @@
 extension Node {
   /// A task waiting for a read index.
   struct WaitingRead {
-    /// Ticks since the last request.
+    /// The number of ticks since the read index was last requested.
     var ticks = 0
     let continuation: CheckedContinuation<LogIndex, any Error>
   }
@@ -54,8 +54,8 @@ extension Node {
   }
 
   /// Returns the context for a read request. It must be unique across nodes and restarts, or a response to an older request could cause a
-  /// stale read. It therefore includes the node ID, the seed and the incarnation. The seed differs on each restart, as does the incarnation
-  /// if the fast track is enabled.
+  /// stale read. It therefore includes the node ID, the seed and the incarnation (the node's start count). The seed differs on each
+  /// restart, as does the incarnation if the fast track is enabled.
   private func context(of number: UInt64) -> [UInt8] {
     [config.id.value, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }

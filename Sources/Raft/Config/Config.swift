@@ -35,18 +35,18 @@ public struct Config: Hashable, Sendable {
   public var readOnlyOption = ReadOnlyOption.safe
   /// Whether followers drop proposals instead of forwarding them to the leader.
   public var disableProposalForwarding = false
-  /// Whether the leader accepts configuration changes that appear incompatible with the current configuration. Not allowed with the fast
-  /// track.
+  /// Whether the leader accepts configuration changes that appear incompatible with the current configuration. This setting cannot be
+  /// combined with the fast track.
   public var disableConfChangeValidation = false
   /// Whether a leader becomes a follower when it is removed or demoted.
   public var stepDownOnRemoval = false
   /// Whether a node with a nonzero term accepts snapshots and acknowledgements from peers that carry no term, as etcd/raft does. Nodes
   /// never generate such messages. This is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
-  /// may vote twice in one term. Use it only for comparison with etcd/raft. Not allowed with the fast track.
+  /// may vote twice in one term. Use this setting only for comparison with etcd/raft. It cannot be combined with the fast track.
   public var takesTermlessMessages = false
   /// Whether the leader sends its latest snapshot to a member that joined after the snapshot was taken, as etcd/raft does. The member is
   /// not in the snapshot's configuration and rejects it, so the leader retries forever. When false, the application is asked for a newer
-  /// snapshot (``Ready/snapshotRequest``). Use it only for comparison with etcd/raft.
+  /// snapshot (``Ready/snapshotRequest``). Set this to true only for comparison with etcd/raft.
   public var sendsOutgrownSnapshots = false
   /// Whether the leader of a single-voter configuration answers every read immediately, as etcd/raft does. Such a read can be stale if a
   /// crash rolled back the commit index, or if the leader was removed and the remaining voter is another node. Use this setting only for
@@ -72,8 +72,8 @@ public struct Config: Hashable, Sendable {
   public var fastBackOffTicksMax: Int = 16
   /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, proposals go through the leader until one
   /// commits without contention, and a proposal that lost its index to another value is resent to the leader only. If false, every proposal
-  /// uses the fast track and is retried after a backoff (``fastBackOffTicksMax``) if it loses. False is meant for tests and lessons. See
-  /// <doc:TheFastTrack>.
+  /// uses the fast track and is retried after a backoff (``fastBackOffTicksMax``) if it loses. Set this to false only for tests and
+  /// demonstrations. See <doc:TheFastTrack>.
   public var yieldsUnderContention = true
   /// Fast track: whether the leader appends and replicates a proposal as soon as it arrives, instead of waiting for a classic quorum of
   /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never
@@ -142,7 +142,7 @@ extension Config {
     try require(fastBackOffTicksMax > 0, "fastBackOffTicksMax", "must be greater than 0")
     try require(fastProposalsMax > 0, "fastProposalsMax", "must be greater than 0")
     var config = self
-    // Use at least 1, which means one entry at a time. A limit of 0 would block every entry.
+    // Use a limit of at least 1 byte, which delivers one entry at a time. A limit of 0 would block every entry.
     if committedSizePerReadyMax == 0 { config.committedSizePerReadyMax = max(sizePerMessageMax, 1) }
     if uncommittedEntriesSizeMax == 0 { config.uncommittedEntriesSizeMax = .max }
     if inflightBytesMax == 0 { config.inflightBytesMax = .max }

@@ -4,9 +4,9 @@ public enum ConfChangeRefusal: Hashable, Sendable, CustomStringConvertible {
   case changePending(index: LogIndex, applied: LogIndex)
   /// The cluster must leave its joint configuration first.
   case jointConfiguration
-  /// The change leaves a joint configuration, but the current configuration is not joint.
+  /// The change asks to leave a joint configuration, but the current configuration is not joint.
   case notJoint
-  /// The leader's no-op is not committed yet. Applies only with the fast track.
+  /// The leader's no-op is not committed yet. This reason occurs only with the fast track enabled.
   case noopUncommitted(index: LogIndex)
 
   /// A description of the reason, using etcd/raft's wording where it exists.

@@ -24,7 +24,7 @@ public enum RaftError: Error, Hashable, Sendable {
   case invalidBootstrap(String)
   /// A storage operation failed.
   case storage(StorageError)
-  /// Storage was written with a different fast-path setting (rule R17).
+  /// Storage was written with a different value of ``Config/enableFastPath`` (rule R17).
   case fastPathMismatch(String)
 }
 

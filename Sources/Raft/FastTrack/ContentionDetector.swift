@@ -8,8 +8,9 @@
 /// ```
 ///
 /// A proposal is *quiet* if no other node's entry was appended between proposing it and learning that it committed. The node uses the fast
-/// track after ``caution`` consecutive quiet proposals, initially one. Each lost index doubles that threshold, and each quiet fast commit
-/// lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only costs latency.
+/// track after ``caution`` consecutive quiet proposals, initially one. That threshold doubles each time a proposal loses its index to
+/// another value, and each quiet fast commit lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only
+/// costs latency.
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Forwarded: Hashable, Sendable {
@@ -46,7 +47,7 @@ package struct ContentionDetector: Hashable, Sendable {
   }
 
   /// Records an entry appended by the leader. A forwarded proposal gets its content ID from the leader, so this node cannot recognize it by
-  /// ID. Instead, entries with the leader's IDs are matched to the forwarded proposals in order.
+  /// ID. Instead, entries whose content IDs were assigned by the leader are matched to the forwarded proposals in order.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {

@@ -2,14 +2,15 @@
 package struct FastLeadership: Hashable, Sendable {
   /// The index of the leader's no-op. The fast track stays closed until it is classically committed (rule R3).
   package internal(set) var noop: LogIndex
-  /// The fast track stays closed until this index is classically committed (rule R14.3).
+  /// The index of the no-op that the leader appended after the last configuration change. The fast track stays closed until this index is
+  /// classically committed (rule R14.3).
   package var barrier: LogIndex = 0
   /// The fast votes received in this term (rule R4).
   package var possibleEntries = PossibleEntries()
   /// The index up to which the leader should fill its log. It is set to the end of the fast window when the leader rejects a proposal
   /// beyond the window. That proposal cannot move to another index (rule L1), so the log must grow until the window reaches it.
   package var wantedThrough: LogIndex = 0
-  /// How long the undecided indexes have waited (rule L3).
+  /// Tracks how long each undecided index has waited for votes, so that the leader can decide it after a timeout (rule L3).
   package var undecided = UndecidedClock()
   /// Whether the fast track was open at the last check, used to detect transitions.
   var wasOpen = false

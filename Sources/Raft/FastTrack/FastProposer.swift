@@ -24,9 +24,9 @@ package struct FastProposer: Hashable, Sendable {
   static let alone = Array("Alone".utf8)
 
   let node: NodeID
-  /// The number of times the node has been started on its storage, or 0 if the fast track is off.
+  /// The number of times the node has been started from this storage, or 0 if the fast track is off.
   package private(set) var incarnation: UInt64
-  /// Whether the incarnation has been persisted.
+  /// Whether the current value of `incarnation` has been persisted.
   var isIncarnationStable = false
   /// Whether the application has forced new proposals onto the classic track.
   var isSuspended = false
@@ -44,7 +44,7 @@ package struct FastProposer: Hashable, Sendable {
   /// Detects concurrent proposals from other nodes.
   package var contention = ContentionDetector()
 
-  /// The number of content IDs assigned in this incarnation.
+  /// The number of content IDs assigned since the node last started.
   package var sequence: UInt64 = 0
 
   init(node: NodeID, incarnation: UInt64) {
@@ -147,7 +147,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(inFlight)
     encoder.encode(taken)
     encoder.encode(sequence)
-    // Encode the contention detector only if it has changed from its initial state, which requires `Config.yieldsUnderContention`.
+    // Encode the contention detector only if it has changed from its initial state, which happens only with `Config.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
   }
 }

@@ -1,7 +1,7 @@
 extension Replica {
   /// Returns the leader-approved entries above `index` that are about to be truncated, excluding configuration changes (rules R7, R13).
   ///
-  /// - Throws: Any storage error. Entries must not be truncated unless they can be demoted.
+  /// - Throws: Any storage error. Entries must not be truncated unless they can be read and moved into slots.
   mutating func entriesToDemote(above index: LogIndex) throws(RaftError) -> [Entry] {
     guard fastPath, index < log.lastIndex else { return [] }
     let entries: [Entry]
@@ -9,7 +9,8 @@ extension Replica {
     return entries.filter { $0.kind.isAllowedInSlot(broken) && $0.index > index }
   }
 
-  /// Moves truncated entries into the slots at their indexes. They may be part of a fast quorum, so this node must still report them.
+  /// Moves truncated entries into the slots at their indexes. They may be part of a fast quorum, so this node must still report them to
+  /// future candidates.
   mutating func demote(_ entries: [Entry]) {
     for entry in entries {
       slots.insert(demoted: entry)

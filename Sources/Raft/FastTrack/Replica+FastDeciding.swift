@@ -97,7 +97,7 @@ extension Replica {
   }
 
   /// Rule R4: once a classic quorum has voted, the leader appends the value with the most votes. The choice doesn't affect safety, since a
-  /// leader may choose any value. Only the fast commit relies on the tally.
+  /// leader may choose any value. Only a fast commit depends on the vote counts for its safety.
   ///
   /// - Returns: Whether an index was decided.
   private mutating func decideByQuorum(_ leadership: inout Leadership) -> Bool {
@@ -111,7 +111,8 @@ extension Replica {
   /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or if the index is a gap
   /// below a proposal. Links normally deliver in order, so any proposal for the gap was probably lost.
   ///
-  /// Both are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that value.
+  /// Both cases are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that
+  /// value.
   ///
   /// - Returns: Whether an index was decided.
   private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
@@ -199,7 +200,7 @@ extension Replica {
     guard index <= log.lastIndex else { return false }
     let voters = fastVoters
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
-    // Usually too few nodes have voted, even counting the leader, so there is no need to read the entry.
+    // Return before reading the entry if too few nodes have voted for a fast quorum, even counting the leader. This is the common case.
     guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) + 1 >= quorum || !broken.isSound else { return false }
     guard let entry = reader.entry(at: index, in: &log), !entry.content.isNone else { return false }
     guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
@@ -261,7 +262,7 @@ extension Replica {
     if broken.contains(.undecidedForEver) { return }
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1
-      // Once a gap is filled, the indexes after it may already have a quorum.
+      // An index may already have a quorum of votes and be undecided only because an earlier index was. Decide it by its votes.
       if closedReason(&leadership) == nil && decideByQuorum(&leadership) { continue }
       if decide(at: index, cause: .overdue(ticks: leadership.fast.undecided.ticks(at: index)), &leadership) { continue }
       leadership.fast.undecided.undoTick()

@@ -3,7 +3,7 @@ extension Replica {
   ///
   /// The leader gains nothing from the fast track, because its append is already a broadcast.
   ///
-  /// - Returns: The receipt of the first entry. The others follow consecutively.
+  /// - Returns: The receipt of the first entry. The other entries have the following indexes or content IDs.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
@@ -58,10 +58,11 @@ extension Replica {
 
   /// Chooses a new index inside the fast window for a proposal that lost its previous index.
   ///
-  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because rejection hints are
-  /// untrusted and demoted slots can lie beyond the window (rule L5). The second choice is the next free index when the hints are ignored.
-  /// The last resort is the highest index in the window that this node is not already proposing for, preferably one with an empty slot.
-  /// Proposing there makes the leader decide all lower indexes, so the log and the window advance even if the proposal loses again.
+  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because the free indexes
+  /// that rejections suggest are untrusted, and entries moved from the log into slots can lie beyond the window (rule L5). The second
+  /// choice is the next free index when those suggestions are ignored. The last resort is the highest index in the window that this node is
+  /// not already proposing for, preferably one with an empty slot. Proposing there makes the leader decide all lower indexes, so the log
+  /// and the window advance even if the proposal loses again.
   ///
   /// - Returns: Nil if this node's proposals already target every index in the window. Those proposals will advance the window.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
@@ -165,7 +166,8 @@ extension Replica {
     }
   }
 
-  /// Resolves this node's proposals whose target indexes have committed. Only a commit may move a proposal to another index (rule L1).
+  /// Resolves this node's proposals whose target indexes have committed. A proposal may move to another index only after its current index
+  /// has committed (rule L1).
   mutating func settleProposals() {
     guard fastPath else { return }
     let known = min(log.frontier, log.lastIndex)
@@ -188,7 +190,7 @@ extension Replica {
     if broken.contains(.refusalMovesProposal) { proposer.moveProposal(at: message.index) }
     let committed: LogIndex = config.avoidsStalls ? message.fastCommit : 0
     if message.rejectHint > 0 {
-      // The hint is untrusted, so it is clamped to the window.
+      // The free index that the rejection suggests is untrusted, so clamp it to the fast window.
       proposer.taken = max(proposer.taken, min(message.rejectHint - 1, max(log.lastIndex, committed) + config.fastWindow))
     }
     guard committed > 0, message.entries.allSatisfy({ $0.index == message.index }) else { return }
@@ -223,7 +225,7 @@ extension Replica {
     if let winner, winner != entry.content {
       if config.yieldsUnderContention { proposer.contention.lose() }
       if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
-      // Use randomized exponential backoff so that contenders don't collide again.
+      // Use randomized exponential backoff so that competing proposers don't target the same index again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)
       proposer.backOff(position, ticks: 1 + draw(below: min(1 << doublings, config.fastBackOffTicksMax)))
       return

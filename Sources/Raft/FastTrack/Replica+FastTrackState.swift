@@ -6,7 +6,7 @@ extension Replica {
     return copy.closedReason(&leadership.wrappedValue)
   }
 
-  /// Computes ``fastTrackClosedReason`` without copying. The leader calls this for every vote.
+  /// Computes ``fastTrackClosedReason`` without copying the leader's state. The leader calls this for every vote.
   mutating func closedReason(_ leadership: inout Leadership) -> FastTrackClosedReason? {
     let noop = leadership.fast.noop
     if !leadership.fast.isNoopCommitted(log.committed) && !broken.contains(.leaderGateAlwaysOpen) {

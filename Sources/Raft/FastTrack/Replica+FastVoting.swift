@@ -93,10 +93,11 @@ extension Replica {
   /// that range, in case those votes were lost (rule L4). It is not sent until all of these slots are durable (rule R11).
   ///
   /// The leader decides indexes in order, so the lowest slots block all others. Once they are decided, the next slots become the lowest and
-  /// their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how quickly.
+  /// their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how long that
+  /// takes.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
-      // Make sure that the votes are sent once a leader is known.
+      // Forget where votes were last sent, so that the votes for all slots are sent once a leader is known.
       lastVoteTarget = nil
       return
     }

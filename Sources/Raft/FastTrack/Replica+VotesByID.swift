@@ -1,6 +1,6 @@
 /// Rule E2: votes that carry a content ID and a digest instead of the payload.
 ///
-/// The leader normally has the payload from the proposal. If that was lost, it asks one voter to repeat its vote in full.
+/// The leader normally has the payload from the proposal. If the proposal was lost, the leader asks one voter to repeat its vote in full.
 extension Replica {
   @inline(__always)
   var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
@@ -32,7 +32,8 @@ extension Replica {
     send(Message(kind: .fastVote, to: voter, index: first.index, entries: wanted, reject: true))
   }
 
-  /// Repeats the requested votes with their payloads. These are ordinary votes, so rule R2 applies.
+  /// Repeats the requested votes with their payloads. These are ordinary votes, so the node sends them only if its last leader-approved
+  /// entry is from the current term (rule R2).
   mutating func handlePayloadRequest(_ message: Message) {
     guard role == .follower, message.from == leader, isGateOpen, let last: LogIndex = message.entries.last?.index else { return }
     let positions: Range<Int> = slots.positions(from: message.index, through: last)

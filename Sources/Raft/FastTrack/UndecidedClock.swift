@@ -1,4 +1,5 @@
-/// Tracks how long each undecided index has had a slot or a vote at or above it (rule L3).
+/// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a slot or
+/// a vote at that index or a higher one.
 ///
 /// The leader retains slots and votes until its log covers them, so the highest index with a slot or vote never decreases. The age of every
 /// index can therefore be derived by recording one range of indexes (a `Step`) for each tick at which that highest index increased.

@@ -7,7 +7,7 @@ public struct MemoryStorage: Storage, Hashable {
   /// The configuration as of the applied index, for applications that persist their own state. A node restarted with that index as
   /// `Config.applied` starts from this configuration, because earlier changes are not delivered again. If nil, it uses the snapshot's.
   public var appliedConfState: ConfState?
-  /// Disables the rule R12 check, for the mutant that compacts beyond the commit index.
+  /// Whether compaction beyond the classic commit index is allowed, in violation of rule R12. Only a mutant sets this.
   package var compactsBeyondCommit = false
   private var held = FrontTrimmedArray<Entry>()
   private var latest = Snapshot()
@@ -196,7 +196,7 @@ extension MemoryStorage {
   init(copying storage: AnyStorage) throws(StorageError) {
     let initial = try storage.initialState()
     if storage is StorageBox<MemoryStorage> {
-      // Copy-on-write makes this constant time.
+      // A `MemoryStorage` is copy-on-write, so it can be copied in constant time.
       self = storage.memory
       (appliedConfState, compactsBeyondCommit) = (initial.confState, false)
       return

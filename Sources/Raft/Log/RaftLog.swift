@@ -21,7 +21,7 @@ package struct RaftLog: Sendable {
   /// The highest index that the application has applied.
   package var applied: LogIndex
 
-  /// Backs off from reading storage after a failure.
+  /// The backoff state that pauses storage reads after a read has failed.
   package var readPause = ReadPause()
 
   private let applyingSizeMax: UInt64
@@ -256,7 +256,7 @@ extension RaftLog: StateEncodable {
     encoder.encode(applied)
     encoder.encode(applyingSize)
     encoder.encode(applyingPaused)
-    // Read pauses are rare, so skip the encoding in the common case.
+    // Storage reads rarely fail, so encode the backoff state only if it differs from its initial value.
     if readPause != ReadPause() { encoder.encode(readPause) }
   }
 }

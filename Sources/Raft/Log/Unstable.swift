@@ -15,7 +15,8 @@ package struct Unstable: Hashable, Sendable {
   package var offset: LogIndex
   /// The index of the first entry that is not being written.
   package var offsetInProgress: LogIndex
-  /// The cached term of the last stable entry (at ``offset`` - 1), if known. Most messages need it.
+  /// The cached term of the last stable entry (at ``offset`` - 1), if known. It is cached because handling most messages requires this
+  /// term.
   package private(set) var termBefore: Term?
 
   package init(offset: LogIndex, termBefore: Term? = nil) {

@@ -99,7 +99,7 @@ extension Changer {
     guard let position = result.progress.position(of: id) else { return add(id, asLearner: true, to: &result) }
     if result.progress[at: position].isLearner { return }
     result.config.voters.incoming.voters.remove(id)
-    // A node cannot be both a voter and a learner, so stage the demotion until the cluster leaves the joint configuration.
+    // A node cannot be both a voter and a learner, so postpone making it a learner until the cluster leaves the joint configuration.
     if result.config.voters.outgoing.voters.contains(id) {
       result.config.learnersNext.insert(id)
     } else {
@@ -112,7 +112,7 @@ extension Changer {
     result.config.voters.incoming.voters.remove(id)
     result.config.learners.remove(id)
     result.config.learnersNext.remove(id)
-    // Keep the progress while the outgoing half still needs the node's acknowledgements.
+    // Keep the node's progress record while it is an outgoing voter, because its acknowledgements still count toward that quorum.
     if !result.config.voters.outgoing.voters.contains(id) { result.progress.remove(id) }
   }
 

@@ -3,7 +3,7 @@
 /// Copying a large struct retains every array in it, and the compiler emits that code again for every type that contains the struct.
 @propertyWrapper @usableFromInline
 package struct Boxed<Value: Sendable>: Sendable {
-  /// Safe to share because it is only mutated while uniquely referenced.
+  /// The heap storage. It is safe to share between threads, because it is only mutated while uniquely referenced.
   @usableFromInline
   final class Box: @unchecked Sendable {
     @usableFromInline @exclusivity(unchecked) var value: Value

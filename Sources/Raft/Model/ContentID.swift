@@ -1,5 +1,5 @@
-/// A permanently unique identifier for a payload: the node that first proposed or appended it, that node's incarnation, and a sequence
-/// number.
+/// A permanently unique identifier for a payload: the node that first proposed or appended it, that node's incarnation (its start count),
+/// and a sequence number.
 ///
 /// In the fast-track rules, "the same value" means the same content ID. IDs are assigned only when the fast track is enabled, and
 /// configuration changes always carry ``none``.

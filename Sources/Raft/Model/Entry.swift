@@ -106,7 +106,7 @@ extension Entry: StateEncodable {
       encoder.encode(data)
       if lacksPayload { encoder.encode(UInt64(payloadDigest)) }
     }
-    // This flag affects the entry's size, and therefore the size limits.
+    // Encode `namesNormalKind` because it affects the entry's size, and therefore the size limits.
     encoder.encode(namesNormalKind)
   }
 }

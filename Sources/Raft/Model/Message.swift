@@ -23,8 +23,8 @@ public struct Message: Hashable, Sendable {
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
-  /// The sender's fast frontier (rule R15). In the rejection of a fast proposal, the last index that the sender knows to be committed (rule
-  /// E3).
+  /// The sender's fast frontier: the highest index that it knows to be committed on the fast track (rule R15). In the rejection of a fast
+  /// proposal, the last index that the sender knows to be committed (rule E3).
   public var fastCommit: LogIndex
   /// In a rejection, the index that the sender suggests trying next.
   public var rejectHint: LogIndex
@@ -91,7 +91,7 @@ extension Message {
     set { attachments = attached.with(vote: newValue ?? noNode) }
   }
 
-  /// The incarnation to persist, in ``MessageKind/storageAppend``.
+  /// The node's start count (``HardState/incarnation``) to persist, in ``MessageKind/storageAppend``.
   public var incarnation: UInt64 {
     get { attachments?.incarnation ?? 0 }
     set { attachments = attached.with(incarnation: newValue) }

@@ -3,7 +3,7 @@
 package protocol StateAliases: AnyObject, Sendable {
   /// Returns the alias of a node. Several nodes may have the same alias.
   func alias(of node: NodeID) -> UInt64
-  /// Returns the alias for one of the encoded node's incarnation numbers.
+  /// Returns the alias for one of the encoded node's incarnation numbers (start counts).
   func alias(ofIncarnation incarnation: UInt64) -> UInt64
   func alias(of content: ContentID) -> UInt64
   /// Returns the alias of an entry's content ID and payload.

@@ -1,6 +1,7 @@
 /// Everything that one ``Ready``, or one message to the append thread, requires storage to persist atomically.
 ///
-/// An append, a truncation, a demotion and the vote that accompanies them must survive a crash together or not at all (rule R11).
+/// An append, a truncation, the move of truncated entries into slots, and the vote that accompanies them must survive a crash together or
+/// not at all (rule R11).
 public struct StorageWrite: Hashable, Sendable {
   /// The new hard state, if it changed.
   public var hardState: HardState?

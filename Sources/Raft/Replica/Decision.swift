@@ -38,12 +38,13 @@ public enum Decision: Hashable, Sendable {
   case fastVoteCounted(index: LogIndex, voter: NodeID, content: ContentID, votesForContent: Int, votes: Int, voters: Int)
   /// The leader ignored a fast vote (rules R2, R14).
   case fastVoteIgnored(voter: NodeID, index: LogIndex, reason: FastVoteRefusal)
-  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the value in the leader's own slot if its vote had not been
-  /// counted yet. That value influences the choice but is not included in the vote counts.
+  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the value in the leader's own slot if the leader's own vote had
+  /// not been counted yet. That value influences the choice but is not included in the vote counts.
   case decided(
     index: LogIndex, content: ContentID, votesForContent: Int, votes: Int, ownSlot: ContentID, voters: Int, cause: DecisionCause)
-  /// An index committed on the fast track (rule R5). `holders` are the nodes that have the value, and `quorum` of the `voters` voters are
-  /// required. Every holder voted for the value, except possibly the leader, which has it in its log.
+  /// An index committed on the fast track (rule R5). `holders` are the nodes that have the value, `quorum` is the number of holders
+  /// required, and `voters` is the total number of voters. Every holder voted for the value, except possibly the leader, which has it in
+  /// its log.
   case committedFast(index: LogIndex, content: ContentID, holders: [NodeID], votesForContent: Int, quorum: Int, voters: Int)
   /// The entries above index `from`, up to and including `to`, committed on the classic track (rule R6). `count` lists the voters that have
   /// replicated them.
@@ -52,7 +53,7 @@ public enum Decision: Hashable, Sendable {
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
   /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
-  /// A new leader found no report at this index, so it ended recovery and appended its no-op (rule R10).
+  /// No voter reported an entry at this index, so the new leader ended recovery and appended its no-op (rule R10).
   case recoveryEnded(index: LogIndex, grants: [NodeID])
   /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])
@@ -122,11 +123,11 @@ public enum AppendCause: Hashable, Sendable {
 
 /// Why a proposal used the classic track.
 public enum ClassicReason: Hashable, Sendable {
-  /// The fast path is disabled or suspended.
+  /// The fast track is disabled or suspended.
   case off
   /// The node's last leader-approved entry is from an earlier term, so its log is not known to be a prefix of the leader's (rule R2).
   case gateClosed
-  /// The window above the last leader-approved entry is full (rule L5).
+  /// The next free index is more than ``Config/fastWindow`` indexes above the last leader-approved entry (rule L5).
   case windowFull
   /// The node already has the maximum number of fast proposals in flight (``Config/fastProposalsMax``).
   case proposalsFull(countMax: Int)
@@ -196,7 +197,7 @@ public enum FastTrackClosedReason: Hashable, Sendable {
 @available(*, deprecated, renamed: "FastTrackClosedReason")
 public typealias FastTrackClosure = FastTrackClosedReason
 
-/// One voter's report for one index during recovery.
+/// The value that one voter reported holding at one index, which a new leader uses for recovery (rules R9, R10).
 public struct HintReport: Hashable, Sendable {
   /// The reporting voter.
   public var voter: NodeID

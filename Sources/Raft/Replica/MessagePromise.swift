@@ -6,11 +6,11 @@
 public struct MessagePromise: Hashable, Sendable {
   /// When a message may be sent.
   public enum Order: Hashable, Sendable {
-    /// Immediately, because it doesn't depend on any pending write.
+    /// The message may be sent immediately, because it doesn't depend on any pending write.
     case atOnce
-    /// After all the writes that the node requested before this message have completed, in order.
+    /// The message may be sent once all the writes that the node requested before it have completed, in order.
     case afterWrites
-    /// Once the node's incarnation, which is part of the message's content IDs, is durable.
+    /// The message may be sent once the node's incarnation (its start count), which is part of the message's content IDs, is durable.
     case afterIncarnation
   }
 

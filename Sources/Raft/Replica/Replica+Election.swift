@@ -25,7 +25,7 @@ extension Replica {
   }
 
   /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart on the fast track,
-  /// `applied` may exceed the frontier, in which case there is nothing to scan.
+  /// `applied` may exceed the highest index known to be committed, in which case there is nothing to scan.
   private var hasUnappliedConfChanges: Bool {
     let last = min(log.frontier, log.lastIndex)
     var first = log.applied + 1
@@ -146,8 +146,8 @@ extension Replica {
         campaign(.election)
       } else if !fastPath || votes.vote(of: id) == true || broken.contains(.ledBeforeOwnVoteDurable) {
         // With the fast track, a candidate must wait for its own vote, because recovery includes its own entries (rule R10). With
-        // asynchronous writes that vote may arrive last. Until it does, the candidate's term and the incarnation in its content IDs are not
-        // durable.
+        // asynchronous writes that vote may arrive last. Until it does, the candidate's term and the start count (incarnation) in its
+        // content IDs are not durable.
         becomeLeader()
         withLeadership { $0.broadcastAppend(&$1) }
       }
@@ -169,7 +169,7 @@ extension Replica {
       state = .preCandidate(votes)
       return votes
     case .candidate(var candidacy):
-      // Make `candidacy` uniquely referenced to avoid copying the reports.
+      // Clear `state` temporarily, so that `candidacy` is uniquely referenced and mutating it doesn't copy the voters' reports.
       state = .follower
       defer { state = .candidate(candidacy) }
       // Rule R9: a granted vote counts only once all the entries reported with it have arrived. Rejections report no entries.

@@ -30,7 +30,7 @@ extension Replica {
     }
   }
 
-  /// Appends proposed entries, after deciding any pending fast-track indexes before them (rule L3).
+  /// Decides any pending fast-track indexes (rule L3), and then appends the proposed entries.
   mutating func handleProposal(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) {
     guard tracker.progress.position(of: id) != nil else { throw .proposalDropped(.removed) }
     if leadership.transferee != noNode && !broken.contains(.proposalsDuringTransfer) {

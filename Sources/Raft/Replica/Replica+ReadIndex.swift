@@ -55,7 +55,7 @@ extension Replica {
     leadership.readOnly.acknowledge(message.from, number: number)
     let readOnly = leadership.readOnly
     if readOnly.pending.isEmpty { return }
-    // Find the highest sequence number acknowledged by a quorum. The leader implicitly acknowledges all of them.
+    // Find the highest sequence number acknowledged by a quorum. The leader counts as having acknowledged every sequence number.
     let own = id
     var confirmed = tracker.config.voters.committedIndex { $0 == own ? .max : readOnly.acknowledged(by: $0) }
     if broken.contains(.oneAnswerConfirmsReads) { confirmed = max(confirmed, readOnly.acknowledged(by: message.from)) }

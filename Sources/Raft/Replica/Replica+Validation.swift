@@ -1,5 +1,5 @@
 extension Replica {
-  /// Whether peers must have the fast path enabled. If one member has it enabled, all members must (rule R17).
+  /// Whether peers must have the fast track enabled. If one member has it enabled, all members must (rule R17).
   @inline(__always)
   var demandsFastPathOfPeers: Bool { fastPath && !broken.contains(.memberWithFastPathOff) }
 
@@ -16,8 +16,8 @@ extension Replica {
     switch message.kind {
     case .append: try Self.validateAppend(message, fastPath: demandsFastPathOfPeers, anyTerms: takesTermless)
     case .appendResponse:
-      // Only the fast track rejects an acknowledgement beyond the end of the leader's log. Otherwise the leader accepts it and sends the
-      // follower a snapshot, as etcd/raft does.
+      // With the fast track on, the leader rejects an acknowledgement beyond the end of its log. With it off, the leader accepts the
+      // acknowledgement and sends the follower a snapshot, as etcd/raft does.
       if fastPath && role == .leader && message.term == term && !message.reject {
         try Self.validateAcknowledgement(message, last: log.lastIndex)
       }
@@ -43,7 +43,7 @@ extension Replica {
   }
 
   private static func validateNumbers(_ message: Message, mayLackTerm: Bool) throws(RaftError) {
-    // The limit is a power of two, so checking the bitwise OR of the values checks all of them at once.
+    // `numberMax` is a power of two, so checking the bitwise OR of the values checks all of them at once.
     let bits = message.term.value | message.logTerm.value | message.index | message.commit | message.fastCommit | message.rejectHint
     try require(bits < numberMax, message, "carries an implausibly large term or index")
     let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isUsedInBootstrap)

@@ -114,7 +114,7 @@ package struct Replica: Sendable {
         + "lastindex: \(last.index), lastterm: \(last.term)]")
   }
 
-  /// Rule R17: the fast-path setting must not change for the lifetime of the storage.
+  /// Rule R17: `Config.enableFastPath` must not change for the lifetime of the storage.
   private func requireSameFastPath(as initial: InitialState) throws(RaftError) {
     let newest = try newestPlainEntry()
     let wasFast = initial.hardState.incarnation > 0 || !initial.slots.isEmpty || newest?.content.isNone == false
@@ -212,7 +212,7 @@ extension Replica {
     note(.warning, "\(name) cannot read \(what), and tries again after \(log.readPause.ticksLeft) ticks: \(error)")
   }
 
-  /// Retries the work that was blocked by a read pause.
+  /// Retries the work that was blocked while storage reads were paused after a failure.
   mutating func resumeReading() {
     settleProposals()
     withLeadership { replica, leadership in
@@ -301,7 +301,7 @@ extension Replica: StateEncodable {
     encoder.encode(log)
     encoder.encode(slots)
     encoder.encode(tracker.config)
-    // Progress only matters on the leader, because it is reset on election.
+    // Encode the peers' progress only on the leader, because a node resets it when it is elected.
     if role == .leader { encoder.encode(tracker.progress) }
     encoder.encode(proposer)
     encoder.encode(isLearner)

@@ -103,7 +103,7 @@ extension PeerProgress {
     }
     // When not replicating, only one append is outstanding, so a rejection of any other index is stale.
     if next - 1 != rejected { return false }
-    // Compare before adding 1, because the hint is untrusted and could overflow.
+    // Compare before adding 1, because `matchHint` is untrusted and could overflow.
     next = max(matchHint < rejected ? matchHint + 1 : rejected, match + 1)
     lowerSentFrontiers()
     messageAppendFlowPaused = false

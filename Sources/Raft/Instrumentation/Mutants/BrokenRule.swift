@@ -12,7 +12,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case leaderGateAlwaysOpen
   /// R2: a voter fills slots even though its last leader-approved entry is from an earlier term.
   case voterGateAlwaysOpen
-  /// R7: entries truncated by a conflict are dropped instead of demoted.
+  /// R7: entries truncated by a conflict are dropped instead of moved into slots.
   case cutEntriesDropped
   /// R9: a voter reports only its slots, and omits the leader-approved entries that it holds above the candidate's log.
   case staleEntriesUnreported
@@ -22,7 +22,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case votesOfOlderTermsCount
   /// R9: voters don't report their entries to the candidate.
   case nothingReported
-  /// R10: recovery always prefers the candidate's own slot.
+  /// R10: recovery always prefers the value in the candidate's own slot to the values that voters reported.
   case ownSlotWins
   /// R2: a newer proposal overwrites a slot.
   case slotOverwritten
@@ -44,13 +44,13 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case compactionBeyondCommit
   /// R7: when a conflict truncates the log, the slots above the conflict are cleared too.
   case slotsAboveConflictDropped
-  /// R14.3: the leader appends no barrier entry after a configuration change.
+  /// R14.3: the leader appends no barrier entry (a no-op) after a configuration change.
   case barrierMissing
   /// R14.5: nodes campaign with unapplied configuration changes.
   case campaignWithUnappliedConfChange
   /// R14.4: the commit index is persisted later than the entries it arrived with.
   case commitIndexStoredLate
-  /// R13: configuration changes are demoted, reported and recovered.
+  /// R13: configuration changes are treated like other entries: they are moved into slots, reported to candidates and recovered.
   case confChangesInSlots
   /// R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
@@ -60,17 +60,17 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case snapshotShortcutReadsApplied
   /// R15: the hard state stores the fast frontier as the commit index.
   case hardStateStoresFast
-  /// R15: the fast frontier is not clamped to the last matching index.
+  /// R15: the fast frontier is not clamped to the last index at which the follower's log matches the leader's.
   case fastFrontierUnclamped
   /// R15: restoring a snapshot clears the slots above it.
   case snapshotWipesSlots
-  /// R12: restoring a snapshot drops the log entries above it instead of demoting them.
+  /// R12: restoring a snapshot drops the log entries above it instead of moving them into slots.
   case rebasingDropsEntries
   /// R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
   case readsBeforeNoop
-  /// Content IDs: the incarnation is not incremented on restart.
+  /// Content IDs: the incarnation (the node's start count) is not incremented on restart, so IDs can be reused.
   case incarnationForgotten
-  /// R17: messages from members with the fast path off are accepted.
+  /// R17: messages from members with the fast track off are accepted.
   case memberWithFastPathOff
   /// R18: vote requests are sent before the state they advertise is durable.
   case voteRequestBeforeDurable
@@ -91,9 +91,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case olderGrantsKept
   /// Raft thesis 3.4: a rejection counts as a granted vote.
   case refusalCountsAsGrant
-  /// Raft thesis 4.3: in a joint configuration, a majority of the union of both halves wins an election.
+  /// Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined wins an election.
   case electionByUnion
-  /// Raft thesis 4.3: in a joint configuration, a majority of the incoming half alone wins an election.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the new voters alone wins an election.
   case electionByIncomingHalf
   /// Raft thesis 9.6: granting a pre-vote records a real vote.
   case preVoteTakesVote
@@ -135,9 +135,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case leaderCountsUnwritten
   /// Raft thesis 3.6.2, figure 3.7: entries from earlier terms are committed by counting replicas.
   case olderTermsCommittedByCount
-  /// Raft thesis 4.3: in a joint configuration, a majority of the union of both halves commits an entry.
+  /// Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined commits an entry.
   case commitByUnion
-  /// Raft thesis 4.3: in a joint configuration, a majority of the incoming half alone commits an entry.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the new voters alone commits an entry.
   case commitByIncomingHalf
   /// Raft thesis 4.2.1: learners count towards a commit.
   case learnersAcknowledge
@@ -182,13 +182,13 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case inheritedConfChangesForgotten
   /// R14.1: a configuration change is appended before the leader's no-op has committed.
   case confChangeBeforeNoop
-  /// Raft thesis 4.1: a simple change may change several voters.
+  /// Raft thesis 4.1: a change without joint consensus may add or remove several voters.
   case severalVotersAtOnce
   /// R14.2: the fast track stays open in a joint configuration.
   case fastWhileJoint
   /// R14.2: the fast track stays open with an unapplied configuration change.
   case fastDespiteConfChange
-  /// R14.2: the fast track opens although an inherited configuration change is not applied.
+  /// R14.2: the fast track opens although a configuration change from an earlier leader is not applied yet.
   case fastDespiteInheritedConfChange
   /// R14.3: the fast track reopens before the barrier entry that follows a configuration change has committed.
   case barrierUnheeded
@@ -213,9 +213,9 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case coveredSlotFilled
   /// R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// R11: demoted entries are persisted later than the entries that replaced them.
+  /// R11: entries moved from the log into slots are persisted later than the log entries that replaced them.
   case slotsWrittenAfterEntries
-  /// R7: when an entry is demoted, the slot gets back the value it held earlier instead of the demoted entry.
+  /// R7: when an entry is truncated from the log, its slot gets back the value that the slot held earlier instead of the truncated entry.
   case formerSlotContentWins
   /// R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
   case fastFrontierClampedByOwnLog
@@ -223,7 +223,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case heartbeatFastUnclamped
   /// R15: a late message lowers the fast frontier.
   case fastFrontierFalls
-  /// L1: a rejection moves a proposal to another index.
+  /// L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
   case refusalMovesProposal
   /// L5: slots are filled even beyond the fast window.
   case windowUnbounded
@@ -242,7 +242,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   /// L1: a proposer never retransmits.
   case proposalsSentOnce
 
-  // MARK: Reports and recovery
+  // MARK: Recovery from the entries that voters report
 
   /// R9: a voter stops reporting its entries at the first index where it holds none.
   case hintsCutAtGap
@@ -250,7 +250,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case hintsCutAtCommit
   /// R9: a voter reports only as many entries as fit in one message.
   case hintsCutBySize
-  /// R9: a vote is counted before all parts of its report have arrived.
+  /// R9: a candidate counts a vote before all the messages with the voter's reported entries have arrived.
   case grantCountsInParts
   /// R9: a repeated vote response doesn't report the voter's entries.
   case repeatedGrantWithoutHints
@@ -267,7 +267,8 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   /// Raft thesis 6.4: a read is served without a round of heartbeats.
   case readsUnconfirmed
-  /// Raft thesis 6.4: with a single voter, a read is served immediately, even if that voter is another node or nothing has committed yet.
+  /// Raft thesis 6.4: the leader of a single-voter configuration serves a read immediately, even if the voter is another node or nothing
+  /// has committed yet.
   case loneVoterReadsAtOnce
   /// Raft thesis 6.4: a read is served before an entry of the term has committed.
   case readsBeforeFirstCommit
@@ -278,11 +279,11 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   /// Raft thesis 6.4: a response to an earlier heartbeat confirms a read.
   case olderRoundsConfirmReads
 
-  // MARK: Content IDs and the fast-path setting
+  // MARK: Content IDs and enabling the fast track
 
   /// Content IDs: different payloads with the same ID go undetected.
   case payloadsNotCompared
-  /// R17: a node starts with a fast-path setting that differs from the one its storage was written with.
+  /// R17: a node starts with a value of `enableFastPath` that differs from the one its storage was written with.
   case otherFastPathAccepted
 
   // MARK: Optional extensions

@@ -10,7 +10,8 @@ public enum TraceEventDetail: Hashable, Sendable {
   case voters([NodeID])
   /// The entries involved in the event.
   case entries([Entry])
-  /// The index involved in the event: the applied index at startup, the leader's barrier index at a fast commit, or a read index.
+  /// The index involved in the event: the applied index at startup, the index of the leader's barrier entry (rule R14.3) at a fast commit,
+  /// or a read index.
   case index(LogIndex)
   /// The voters that elected the leader.
   case grants([NodeID])
