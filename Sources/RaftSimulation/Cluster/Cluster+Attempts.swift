@@ -31,7 +31,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Translates a Raft error into a more specific reason, if there is one.
+  /// Translates a Raft error into a more specific reason to show to the user. Returns nil if there is none.
   private mutating func rejectionReason(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64)
     -> RejectionReason?
   {

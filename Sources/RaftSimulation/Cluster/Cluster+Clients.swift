@@ -4,8 +4,8 @@ extension Cluster {
   /// Proposes an operation on behalf of the client attached to node `id`.
   mutating func propose(_ operation: ApplicationCommand.Operation, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
-    // Nodes from a recording can have higher IDs than simulated ones, so grow the array as needed. Element 0 is never incremented, because
-    // no node has ID 0, so it supplies the initial count.
+    // Nodes from a recording can have higher IDs than simulated ones, so grow the array as needed. New elements copy element 0, which still
+    // holds the initial count because no node has ID 0.
     while requestCounts.count <= Int(id) { requestCounts.append(requestCounts[0]) }
     requestCounts[Int(id)] += 1
     let command = ApplicationCommand(request: RequestID(client: id, number: requestCounts[Int(id)]), operation: operation)

@@ -48,8 +48,8 @@ extension Cluster {
     settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
   }
 
-  /// Records that a new transfer request aborted the leadership transfer to `former`, if it did. This also happens when the new request
-  /// names the leader itself as the transferee.
+  /// If a new transfer request aborted the leadership transfer to `former`, records that in the current event. A request that names the
+  /// leader itself as the transferee also aborts the transfer.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)
@@ -89,7 +89,8 @@ extension Cluster {
 
   /// Returns whether the configuration already matches the changes and no other change is pending.
   private mutating func isRedundantChange(_ changes: [MemberChange], at position: Int) -> Bool {
-    // Only the leader can tell: a follower's configuration may be stale, and it forwards the proposal to the leader anyway.
+    // Only the leader can tell whether a change is redundant. A follower's configuration may be stale, and the follower forwards the
+    // proposal to the leader anyway.
     guard settings.recordsDecisions, let replica = inspect(position, { $0.replica }), replica.role == .leader else { return false }
     let (config, log) = (replica.tracker.config, replica.log)
     let isUnderWay =

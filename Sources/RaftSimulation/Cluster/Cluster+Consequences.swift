@@ -25,7 +25,7 @@ extension Cluster {
     }
   }
 
-  /// Records what a delivered message did, unless a `Decision` from the Raft core already explains it.
+  /// Records the effect of a delivered message, unless a `Decision` from the Raft core already explains that effect.
   mutating func noteConsequence(of message: Message, _ before: Arrival, at position: Int) {
     let id = nodes[position].id
     guard nodes[position].isAlive else { return }

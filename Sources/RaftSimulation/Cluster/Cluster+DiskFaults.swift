@@ -48,8 +48,8 @@ extension Cluster {
     note(DiskFault(node: id, kind: kind, event: eventCount, before: former, after: nodes[position].copyOfDisk))
   }
 
-  /// Saves the current event number the first time that a node's disk acknowledges a write without persisting it. Only writes that other
-  /// nodes rely on count.
+  /// Saves the current event number the first time that a node's disk acknowledges a write without persisting it. A write only counts if it
+  /// changes state that other nodes rely on: the term, vote, log or slots.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].savedDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)

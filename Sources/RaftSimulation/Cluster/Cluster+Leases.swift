@@ -21,8 +21,8 @@ extension Cluster {
     draft.add(.leaseOverrun(LeaseOverrun(leader: leader, term: leaderTermLast, way: way, missed: missed)))
     guard let missed else { return }
     let explanation =
-      "\(nodeName(answer.request.node)) read \(answer.value ?? "nothing") under \(answer.request.key), but \(missed.value) was committed at "
-      + "\(missed.index) before"
+      "\(nodeName(answer.request.node)) read \(answer.value ?? "nothing") for key \(answer.request.key), but \(missed.value) was "
+      + "committed at index \(missed.index) before the read began"
     unpromised.append(
       Violation(checker: Self.leaseProperty.name, rule: Self.leaseProperty.rule, explanation: explanation, event: eventCount))
   }

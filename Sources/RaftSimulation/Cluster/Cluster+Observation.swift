@@ -141,7 +141,8 @@ extension Cluster {
 }
 
 extension MessageKind {
-  /// Whether messages of this kind rely on durable state that can be checked against the sender's disk.
+  /// Whether a message of this kind relies on state that the sender must have persisted, so that it can be checked against the sender's
+  /// disk.
   fileprivate var isCheckedAgainstDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true

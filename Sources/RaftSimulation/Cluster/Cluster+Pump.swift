@@ -123,7 +123,7 @@ extension Cluster {
     let unknown = nodes[position].recorded.map { _ in Application(unknownAt: snapshot.index) }
     let isFollowing = nodes[position].recorded?.isFollowing == true
     guard let application = isFollowing ? unknown : Application(decoding: snapshot.data) ?? unknown else {
-      check(.halted(id, reason: "the snapshot at \(snapshot.index) is not readable"))
+      check(.halted(id, reason: "the snapshot at index \(snapshot.index) cannot be decoded"))
       return
     }
     nodes[position].application = application
@@ -161,7 +161,8 @@ extension Cluster {
       nodes[position].confState = confState
       if settings.isApplicationDurable { nodes[position].raft?.storage.appliedConfState = confState }
       draft.mark(.membership)
-      // Once the log is compacted, a new member can only catch up from a snapshot, and that snapshot's configuration must include it.
+      // Once the log is compacted, a new member can only catch up from a snapshot whose configuration includes that member, so take one
+      // now.
       if nodes[position].disk.firstIndex() > 1 { takeSnapshot(at: position, .members) }
     } catch {
       let leavesNoVoter = (try? entry.confChange()).map { !nodes[position].confState.keepsVoter(after: $0) } ?? false

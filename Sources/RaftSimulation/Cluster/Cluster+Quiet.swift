@@ -53,7 +53,7 @@ extension Cluster {
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in
       let isMember = config.voters.contains(other) || config.learners.contains(other)
-      // A stalled disk cannot catch up until it is explicitly resumed.
+      // Do not wait for a node with a stalled disk, which cannot catch up until the disk is explicitly resumed.
       return !isMember || node(other).map { $0.isDiskStalled || hasCaughtUp($0, with: raft) } == true
     }
   }
@@ -69,7 +69,8 @@ extension Cluster {
     return knowsLeader && holdsAll && hasApplied && raft.replica.proposer.pending.isEmpty
   }
 
-  /// A measure of progress: the sum of all applied indexes, commit indexes and fast frontiers. Term changes do not count.
+  /// A number that grows as the cluster makes progress: the sum of every node's applied index, classic commit index and fast commit index.
+  /// Term changes do not count as progress.
   var progressMark: UInt64 {
     nodes.reduce(0) { sum, node in
       sum + node.application.appliedIndex + (node.raft?.replica.log.committed ?? 0) + (node.raft?.replica.log.fast ?? 0)

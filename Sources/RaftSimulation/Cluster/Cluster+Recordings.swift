@@ -23,7 +23,7 @@ extension Cluster {
         return noteImpossible("\(nodeName(step.node)) has no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
-      // Add the leading ticks to the event log only if they triggered work or the step contains no other input.
+      // Show the ticks at the start of the step in the event log only if they triggered work or the step contains no other input.
       if tickCount > 0 && (tickCount == inputs.count || inputs[tickCount].isFollowUp(at: step.node)) {
         draft.add(tickCount > 1 ? .recorded(step.node, .ticked(tickCount)) : .ticked(step.node))
       }
@@ -103,7 +103,7 @@ extension Cluster {
     case .reportSnapshot(let other, let succeeded): draft.add(.snapshotReported(id, to: other, succeeded: succeeded))
     case .step(let message) where !input.isFollowUp(at: id): arrive(message, at: id)
     case .compacted(let first): draft.add(.compacted(id, first - 1))
-    // The remaining inputs only complete earlier work, so report them only if the event has nothing else to show.
+    // The remaining kinds of input only complete work that an earlier input started, so show them only if the event has no other facts.
     case .applyConfChange(let change): if draft.facts.isEmpty { draft.add(.recorded(id, .appliedChange(Self.value(of: change)))) }
     case .snapshotRead(let snapshot): if draft.facts.isEmpty { draft.add(.recorded(id, .snapshotRead(snapshot.index))) }
     case .ready, .advance, .step: if draft.facts.isEmpty { draft.add(.recorded(id, .worked)) }
@@ -129,7 +129,8 @@ extension Cluster {
     cause = Cause(request: item.request, delay: item.delay)
   }
 
-  /// Drops messages that have been in flight for too long. If the receiver is being recorded, it would have recorded their arrival by now.
+  /// Drops messages that have been in flight for so long that they must have been lost: otherwise a receiver that is being recorded would
+  /// have recorded their arrival by now.
   private mutating func dropExpiredMessages() {
     let late = network.messages.filter { $0.sentAt + Self.messageLossTimeout < time }
     if late.isEmpty { return }

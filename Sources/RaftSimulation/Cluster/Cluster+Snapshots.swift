@@ -20,8 +20,8 @@ extension Cluster {
     let most = min(raft.raw.compactionIndexMax, nodes[position].application.appliedIndex)
     let index = wanted ?? most
     if index > most {
-      let limits = "it has applied \(nodes[position].application.appliedIndex), and commit is \(raft.replica.log.committed)"
-      noteImpossible("\(nodeName(id)) can only compact its log up to \(most): \(limits)")
+      let limits = "its applied index is \(nodes[position].application.appliedIndex) and its commit index is \(raft.replica.log.committed)"
+      noteImpossible("\(nodeName(id)) can only compact its log up to index \(most): \(limits)")
       return
     }
     if index >= raft.storage.snapshot().index && nodes[position].application.appliedIndex <= most {
@@ -70,10 +70,11 @@ extension Cluster {
     }
   }
 
-  /// Explains why nothing can be compacted: the log is already compacted that far, or the required snapshot cannot be published yet.
+  /// Explains why nothing can be compacted: the log is already compacted up to `index`, or the required snapshot is still waiting for the
+  /// commit index to reach it.
   private func reasonNotToCompact(_ index: LogIndex, at position: Int) -> String {
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
-    guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to compact up to \(index)" }
-    return "cannot compact its log yet: a snapshot at \(applied) can only be used once the commit index, now \(commit), reaches it"
+    guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to compact up to index \(index)" }
+    return "cannot compact its log yet: a snapshot at index \(applied) can only be used once the commit index, now \(commit), reaches it"
   }
 }

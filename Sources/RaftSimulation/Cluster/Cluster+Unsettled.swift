@@ -46,14 +46,16 @@ extension Cluster {
   private func lag(of node: SimulatedNode, behind leader: RunningNode) -> String? {
     guard let replica = node.raft?.replica else { return nil }
     let last = leader.replica.log.lastIndex
-    if replica.term != leader.replica.term { return "is in term \(replica.term), the leader in \(leader.replica.term)" }
+    if replica.term != leader.replica.term { return "is in term \(replica.term), but the leader is in term \(leader.replica.term)" }
     if replica.leader != leader.replica.id { return "does not know the leader" }
     if replica.log.lastPosition != leader.replica.log.lastPosition {
-      return "holds the log up to \(replica.log.lastIndex), the leader up to \(last)"
+      return "has entries up to index \(replica.log.lastIndex), and the leader up to index \(last)"
     }
-    if replica.log.committed != last { return "has committed \(replica.log.committed) of \(last)" }
-    if !node.isApplicationHeld && node.application.appliedIndex != last { return "has applied \(node.application.appliedIndex) of \(last)" }
-    if !node.isApplicationHeld && !node.reads.isEmpty { return "waits for \(counted(node.reads.count, "read"))" }
+    if replica.log.committed != last { return "has committed up to index \(replica.log.committed) of \(last)" }
+    if !node.isApplicationHeld && node.application.appliedIndex != last {
+      return "has applied up to index \(node.application.appliedIndex) of \(last)"
+    }
+    if !node.isApplicationHeld && !node.reads.isEmpty { return "has not yet answered \(counted(node.reads.count, "read"))" }
     return replica.proposer.pending.isEmpty ? nil : "is waiting for the outcome of \(counted(replica.proposer.pending.count, "proposal"))"
   }
 }

@@ -40,7 +40,7 @@ public struct Cluster: Sendable {
   package var readCount = 0
   /// The leader elected in the highest term so far.
   var newestLeader: EventContext.Leader?
-  /// The state of each node before the last event. Most events leave it unchanged, so consecutive event records share this array's storage.
+  /// The state of each node before the last event. Most events leave this array unchanged, so consecutive event records share its storage.
   var summaries: [EventContext.NodeState] = []
   /// The number of requests made by each node's client, cached because recounting would get slower as the run grows.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)

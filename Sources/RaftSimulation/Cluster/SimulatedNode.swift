@@ -148,7 +148,7 @@ extension SimulatedNode {
     config.stepDownOnRemoval = !settings.leadsWhenRemoved
     config.asyncStorageWrites = settings.hasSlowDisks
     if settings.readsByLease { config.readOnlyOption = .leaseBased }
-    // The `memberWithFastPathOff` mutant disables the fast path on the last voter.
+    // The `memberWithFastPathOff` mutant disables the fast track on the last voter.
     let isOdd = settings.mutants.broken.contains(.memberWithFastPathOff) && id == NodeID(settings.nodeCount)
     config.enableFastPath = settings.fastPath && !isOdd
     config.inflightBytesMax = UInt64(limits.inflightBytesMax)
@@ -169,7 +169,7 @@ extension SimulatedNode {
   }
 }
 
-/// The application's state at an index, held until it can be published as the latest snapshot.
+/// A snapshot of the application's state that is held in memory until the classic commit index reaches it and it can be written to storage.
 package struct UnpublishedSnapshot: Hashable, Sendable {
   package let index: LogIndex
   let data: [UInt8]
@@ -183,7 +183,7 @@ package struct ObservedState: Hashable, Sendable {
   var fast: LogIndex = 0
   var leaderTerm: Term = 0
   var candidateTerm: Term = 0
-  /// The node's role, term and related state. Nil unless the cluster records decisions.
+  /// The node's role, term and related state. Nil unless the cluster records the nodes' decisions for explanations.
   var summary: NodeStateSummary?
 
   /// The highest index known to be committed on either track.

@@ -24,7 +24,7 @@ public struct CommitHistory: Sendable {
     return most
   }
 
-  /// Records the quorum for each index that was first committed in the event.
+  /// For each index that was first committed in the event, records the votes or acknowledgements that the leader counted.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
     guard records.last?.event == event.number else { return }
     for fact in event.facts {

@@ -9,7 +9,8 @@ public struct CommitRecord: Hashable, Sendable {
   public var committedBy: NodeID
   /// The number of the event in which the index was first committed.
   public var event: Int
-  /// The quorum that the leader counted, for each half of a joint configuration. Nil if the node learned of the commit from another node.
+  /// The votes or acknowledgements that the leader counted, separately for each half of a joint configuration. Nil if the node learned of
+  /// the commit from another node.
   public var count: QuorumCount?
   /// The client request that proposed the value, if any.
   public var request: RequestID?

@@ -88,9 +88,10 @@ public struct Election: Hashable, Sendable {
   /// The first index for which no voter reported an entry, once known. The winner's no-op goes there.
   public var endIndex: LogIndex?
   public var outcome = Outcome.running
-  /// Whether the election was started by a leadership transfer, which bypasses leases.
+  /// Whether the election was started by a leadership transfer. Voters answer such a campaign even during the current leader's lease.
   public var isTransfer = false
-  /// The nodes that voted for the candidate after restarting and before hearing from a leader. The restart made them forget any lease.
+  /// The nodes that voted for the candidate after restarting and before hearing from a leader. The restart made them forget the previous
+  /// leader, so its lease did not stop them from voting.
   public var forgetfulVoters: [NodeID] = []
 
   public var isRunning: Bool { outcome == .running }

@@ -4,7 +4,7 @@ import Raft
 public struct ElectionHistory: Sendable {
   /// The elections, in the order in which the campaigns began.
   public private(set) var elections: [Election] = []
-  /// The nodes that have restarted and not known a leader since.
+  /// The nodes that have restarted and have not learned of a leader since then.
   private var forgetful: Set<NodeID> = []
 
   /// Updates the history from an event.

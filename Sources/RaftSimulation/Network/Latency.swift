@@ -5,7 +5,7 @@ public struct Latency: Hashable, Sendable {
   public var randomness: Randomness
   /// The minimum latency of any message.
   public var baseMicroseconds: UInt64
-  /// The maximum extra latency, split evenly between the per-link offset and the per-message jitter.
+  /// The maximum extra latency. Up to half of it is a fixed offset for each link, and the other half varies from message to message.
   public var jitterMicroseconds: UInt64
 
   /// The minimum latency by sender and receiver, or empty if all links are the same.

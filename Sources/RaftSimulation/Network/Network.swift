@@ -11,8 +11,8 @@ public struct Network: Hashable, Sendable {
   public private(set) var sentCount = 0
 
   private var latency: Latency
-  /// The number of messages sent on each link. The count is an input to the random number generator when it determines the next message's
-  /// latency and whether the message is lost.
+  /// The number of messages sent on each link. The count is an input to the random draws that determine the next message's latency and
+  /// whether that message is lost.
   private var carried = LinkTable<UInt64>(repeating: 0)
   /// The scheduled arrival time of the last message sent on each link. It keeps links FIFO unless an input reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)
@@ -63,7 +63,8 @@ extension Network {
 }
 
 extension Network {
-  /// Enqueues a message. Random loss is not applied to messages from real nodes (`isReal`), because the recordings determine what was lost.
+  /// Enqueues a message. Messages from real nodes (`isReal`) are exempt from random loss, because the recordings show which of them were
+  /// lost.
   mutating func send(_ message: Message, from sender: NodeID, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
     sentCount += 1
     let link = Link(from: sender, to: message.to)

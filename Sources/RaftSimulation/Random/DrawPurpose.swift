@@ -4,13 +4,13 @@ public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   case linkLatency = 1
   /// The extra latency of an individual message.
   case messageJitter
-  /// The seed that a node starts with.
+  /// The seed that a node gets when it starts, which randomizes its election timeouts.
   case nodeSeed
   /// Which faults a random schedule enables, and their rates.
   case swarm
   /// The next action of a random schedule.
   case action
-  /// The node, link or message that the action applies to.
+  /// The node, link or message that a random schedule's next action applies to.
   case target
   /// Which messages are lost in a race between classic Raft and Fast Raft.
   case raceLoss = 32

@@ -26,7 +26,7 @@ enum EventDraw: UInt64 {
   case isReordered = 10
   case reorderedMessage = 11
   case isStalledMessageSpared = 12
-  /// Whether `exchange` delivers a given message. The message number is added to the raw value.
+  /// Whether `RandomSchedule.exchange` delivers a given in-flight message. The message number is added to the raw value.
   case isExchanged = 1_048_576
 
   // Choices for membership changes.
@@ -69,7 +69,7 @@ enum EventDraw: UInt64 {
   case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
-  /// Chooses whether the leader makes the duel's proposal, and otherwise which node makes it.
+  /// Whether the leader makes the proposal in a quorum intersection test (`duel()`) and, if not, which node makes it.
   case proposer = 62
   case isDuellingLeaderCrashed = 63
   case isDuellingLeaderRestarted = 64

@@ -21,9 +21,9 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A leader stepped down because it had not heard from a quorum.
   case quorumLost
   // Recovery.
-  /// A value reported by a majority was recovered (rule R10).
+  /// A new leader recovered a value that a majority of its voters had reported (rule R10).
   case recoveredByMajority
-  /// A value reported by less than a majority was recovered (rule R10).
+  /// A new leader recovered a value that no strict majority of its voters had reported (rule R10).
   case recoveredWithoutMajority
   // Replication.
   /// An append was accepted.
@@ -32,7 +32,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case appendRefused
   /// Conflicting entries were truncated.
   case entriesCut
-  /// A truncated entry was moved to a slot (rule R7).
+  /// An entry that was truncated from the log was kept in a slot as self-approved (rule R7).
   case entryDemoted
   /// A quorum of acknowledgements committed an entry (rule R6).
   case committedClassic
@@ -73,7 +73,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case decidedForClassic
   /// A leader chose the value for an index without a quorum of votes, because the fast track was closed (rule R14.2).
   case decidedWhileClosed
-  /// A leader's fast track opened.
+  /// A leader's fast track opened, which allows it to commit by fast votes.
   case trackOpened
   /// A leader's fast track closed because of an unapplied membership change (rule R14.2).
   case trackClosed
@@ -83,7 +83,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case confChangeRefused
   /// A read was assigned a read index.
   case readIndexed
-  /// A read had to wait for the leader's no-op (rule R16).
+  /// A read had to wait for the leader's no-op to commit (rule R16).
   case readPostponed
 
   /// A short description of the outcome, for coverage reports.
@@ -93,24 +93,24 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
     case .preVoteGranted: "pre-votes granted"
     case .voteAlreadyCast: "votes refused: already voted"
     case .voteLeaderKnown: "votes refused: a leader is known"
-    case .voteLogOlder: "votes refused: an older log"
+    case .voteLogOlder: "votes refused: the candidate's log is outdated"
     case .voteBelowCompacted: "votes refused: the log ends below the compacted index"
-    case .voteDuringLease: "votes refused: during a lease"
-    case .voteTermOlder: "pre-votes refused: an older term"
+    case .voteDuringLease: "votes refused: the leader's lease has not expired"
+    case .voteTermOlder: "pre-votes refused: the candidate's term is stale"
     case .quorumLost: "leaders that stepped down without a quorum"
     case .recoveredByMajority: "values recovered: by a majority"
     case .recoveredWithoutMajority: "values recovered: without a majority"
     case .appendTaken: "appends accepted"
     case .appendRefused: "appends rejected: log mismatch"
     case .entriesCut: "logs truncated by a leader"
-    case .entryDemoted: "entries demoted to a slot"
+    case .entryDemoted: "truncated entries moved to a slot"
     case .committedClassic: "commits by acknowledgements"
-    case .committedFast: "commits by votes"
+    case .committedFast: "commits by fast votes"
     case .snapshotMatching: "snapshots received: the log matches"
     case .snapshotRebased: "snapshots received: the log is replaced"
     case .slotFilled: "slots filled"
     case .slotTaken: "slots already occupied"
-    case .slotCovered: "proposals refused: covered by the log"
+    case .slotCovered: "proposals refused: the index is already in the log"
     case .slotGateClosed: "proposals refused: the log is behind the leader's term"
     case .slotBeyondWindow: "proposals refused: beyond the window"
     case .classicGateClosed: "classic proposals: the log is behind the leader's term"
@@ -174,7 +174,8 @@ extension GuardOutcome {
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened
-    // Count only this reason. The others mean that a new leader's fast track has not opened yet, or that the leader stepped down.
+    // Count only closures caused by a membership change. The other reasons mean that a new leader's fast track has not opened yet, or that
+    // the leader stepped down.
     case .fastTrackClosed(.confChangePending): self = .trackClosed
     default: return nil
     }

@@ -118,7 +118,7 @@ extension Operator {
     if let other = Self.mostUpToDateVoter(of: cluster, besides: leader), isAsUpToDate(other, as: leading.log.lastPosition, in: cluster) {
       return .campaign(other)
     }
-    // No other node can be elected. A leader never campaigns, so restart the leader to let it campaign again.
+    // No other node can be elected, and a leader never campaigns. Restart the leader, so that it comes back as a follower and can campaign.
     restarting = leader
     return .crash(leader, .now)
   }

@@ -32,8 +32,8 @@ extension RandomSchedule {
     return failure == nil ? .tick(nil) : nil
   }
 
-  /// Applies the input, then exchanges messages between the leader and one node at a time until something commits. The remaining nodes
-  /// receive nothing.
+  /// Applies the input, then exchanges messages between the leader and one node at a time until the leader commits an entry. The remaining
+  /// nodes receive nothing.
   private mutating func commitWithMinimalQuorum(_ input: Input, with leader: NodeID) {
     let frontier = frontier(of: leader)
     add(input)
@@ -67,7 +67,8 @@ extension RandomSchedule {
     }
   }
 
-  /// The number of message round trips with each node. Two are needed because log catch-up or a pre-vote may use up the first.
+  /// The number of message round trips between the leader or candidate and each other node. Two are needed, because the first may only
+  /// bring the node's log up to date or carry a pre-vote.
   private static let rounds = 2
 
   /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.

@@ -129,7 +129,7 @@ extension RandomSchedule {
 }
 
 extension MessageKind {
-  /// Whether other nodes rely on the sender remembering a message of this kind.
+  /// Whether a message of this kind makes a promise that other nodes rely on, and that the sender must therefore remember after a crash.
   fileprivate var isPromise: Bool {
     switch self {
     case .voteResponse, .appendResponse, .fastVote, .vote: true

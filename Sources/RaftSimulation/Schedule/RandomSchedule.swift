@@ -21,7 +21,7 @@ public struct RandomSchedule: Sendable {
   var justCommittedFast = false
   /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
   var sawNewGuardOutcome = false
-  /// The checkers whose violations are ignored, so that their downstream effects can be observed.
+  /// The checkers whose violations do not end the schedule, so that the run can show what such a violation leads to.
   private let ignoredCheckers: [String]
   /// Reads are more frequent after an election. This is the event number at which that period ends.
   var readAfterElectionEnd = 0
@@ -99,7 +99,8 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Allow several interventions in a row, but no more than there are nodes. Needing more would mean that they have no effect.
+      // Allow several operator interventions in a row, but at most one for each node in the cluster. If more were needed, the interventions
+      // would be having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

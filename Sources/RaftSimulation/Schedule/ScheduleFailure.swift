@@ -22,8 +22,9 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
     case .violation(let violation): "\(violation) (event \(violation.event))"
     case .stuck(let ticks): "the cluster has not settled \(ticks) ticks after the last fault"
     case .overdue(let node, let index, let ticks):
-      "\(nodeName(node)) is the leader but has not decided index \(index) for \(ticks) ticks (L3)"
-    case .wrongOutcome(let node, let index): "\(nodeName(node)) reported an outcome for index \(index) that is not committed (L1)"
+      "\(nodeName(node)) is the leader but has not decided index \(index) for \(ticks) ticks (rule L3)"
+    case .wrongOutcome(let node, let index):
+      "\(nodeName(node)) reported an outcome for index \(index) that does not match what was committed (rule L1)"
     case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }

@@ -7,7 +7,7 @@ enum SeedDraw: UInt64 {
   case disturbances = 0
   /// The values of the cluster settings.
   case settings = 1
-  /// Whether a given phase of the schedule is free of faults.
+  /// Whether a given phase (a fixed number of consecutive events) is free of faults.
   case calm = 3
   /// Which node has a fast clock throughout the run.
   case fastestClock = 4

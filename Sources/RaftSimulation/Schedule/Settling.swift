@@ -25,12 +25,13 @@ package struct Settling: Sendable {
 
   /// The number of deliveries between progress checks.
   private static let deliveriesBetweenChecks = 512
-  /// The number of deliveries without progress between two ticks after which the nodes are assumed to be exchanging messages forever. The
-  /// limit grows by four for each in-flight message, because retransmitting proposals on every tick can leave about 20,000 messages in
-  /// flight when fault injection ends.
+  /// The most deliveries allowed between two ticks without progress. Beyond this limit, the nodes are assumed to be exchanging messages
+  /// forever. The limit grows by four for each in-flight message, because retransmitting proposals on every tick can leave about 20,000
+  /// messages in flight when fault injection ends.
   private static let idleDeliveriesMax = 2048
 
-  /// The total number of election timeouts allowed, even with progress. Leaders that keep replacing each other commit but never settle.
+  /// The total number of election timeouts allowed, even with progress. This catches a cluster whose leaders keep replacing each other: it
+  /// commits entries but never settles.
   private static let timeoutsMax = 10 * timeoutsWithoutProgressMax
 
   var ticksWithoutProgress: Int { ticks }

@@ -22,8 +22,8 @@ package struct SlotDeadlineChecker: Sendable {
   /// - Returns: A failure if an index is overdue.
   package mutating func observe(_ record: EventRecord, in cluster: Cluster) -> ScheduleFailure? {
     guard case .tick(let ticked) = record.input else { return nil }
-    // The limit on uncommitted bytes can legitimately delay a decision, and only the Raft core knows when. Skip the check if that limit is
-    // set.
+    // The limit on uncommitted bytes can legitimately delay a decision, and the checker cannot tell when that happens. Skip the check if
+    // that limit is set.
     guard cluster.settings.fastPath, cluster.settings.limits.uncommittedBytesMax == 0 else { return nil }
     for position in cluster.nodes.indices {
       let id = cluster.nodes[position].id

@@ -10,7 +10,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case fallback
   /// The leader chose an index's value without a quorum of votes, after a timeout (rule L3).
   case overdueDecision
-  /// A slot was filled while the preceding one was empty.
+  /// A node stored a fast proposal in a slot while the slot for the previous index was empty.
   case gap
   /// A proposal's slot was already taken by another proposal (rule R2).
   case contention
@@ -39,9 +39,9 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case recovery
   /// A new leader recovered a value that was first committed on the fast track.
   case recoveryOfFastCommit
-  /// A new leader recovered a value without a strict majority of the reports.
+  /// A new leader recovered a value that no strict majority of its voters had reported.
   case recoveryByPlurality
-  /// A leader-approved entry truncated by a conflict was moved to a slot (rule R7).
+  /// A conflict truncated a leader-approved entry, and the node kept that entry in a slot as self-approved (rule R7).
   case demotion
   /// A minimal quorum committed a value, and right afterwards another minimal quorum elected a different leader.
   case duel
@@ -115,20 +115,20 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
     case .overdueDecision: "indexes decided because they were overdue"
     case .gap: "slots filled above a gap"
     case .contention: "slots that another proposal had taken"
-    case .reproposal: "proposed again"
+    case .reproposal: "proposals retried at a new index"
     case .windowFull: "proposals beyond the window"
     case .uncommittedFull: "proposals dropped at the uncommitted size limit"
     case .inflightFull: "followers with a full in-flight window"
     case .election: "elections"
-    case .transfer: "elections by transfer"
+    case .transfer: "elections by leadership transfer"
     case .preVoteElection: "elections after a pre-vote"
     case .quorumLost: "leaders that lost their quorum"
-    case .outdatedCandidate: "candidates refused for an old log"
+    case .outdatedCandidate: "candidates refused for an outdated log"
     case .leaseRefusal: "candidates refused during a lease"
     case .recovery: "values recovered"
     case .recoveryOfFastCommit: "fast-committed values recovered"
     case .recoveryByPlurality: "values recovered without a majority"
-    case .demotion: "entries demoted"
+    case .demotion: "truncated entries moved to a slot"
     case .duel: "elections by a minimal quorum"
     case .crash: "crashes"
     case .crashBeforeWrite: "crashes before a write"
@@ -140,14 +140,14 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
     case .grantAcrossRestart: "votes granted before the candidate restarted"
     case .heldApplication: "paused applications"
     case .snapshotRestored: "snapshots restored"
-    case .snapshotRebased: "logs re-based on a snapshot"
+    case .snapshotRebased: "snapshots that did not match the log"
     case .compaction: "logs compacted"
     case .loss: "messages lost"
     case .duplicate: "messages duplicated"
     case .reorder: "messages out of order"
     case .oneWayCut: "one-way cuts"
     case .partition: "partitions"
-    case .clockSkew: "ticks of one node's clock"
+    case .clockSkew: "clock ticks on a single node"
     case .confChange: "membership changes"
     case .confChangeBesideFastTrack: "membership changes with filled slots"
     case .jointConfiguration: "joint configurations"

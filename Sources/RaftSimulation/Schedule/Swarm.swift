@@ -23,24 +23,25 @@ public struct Swarm: Hashable, Sendable {
   public var contend: UInt64
   /// The rate of reads.
   public var read: UInt64
-  /// The rate of elections forced before a timeout.
+  /// The rate at which a node is made to start an election before its election timeout expires.
   public var campaign: UInt64
   /// The rate of leadership transfers.
   public var transfer: UInt64
   /// The rate of snapshots and log compactions.
   public var compact: UInt64
-  /// The rate at which all clocks tick together.
+  /// The rate of ticks that advance every node's clock.
   public var tick: UInt64
-  /// The rate at which a single clock ticks.
+  /// The rate of ticks that advance only one node's clock, which causes clock skew.
   public var skew: UInt64
   /// The rate at which new fast proposals are suspended or re-enabled.
   public var fast: UInt64
 
-  /// The chance, out of 1000, that a message kind is delayed throughout a phase of the schedule that has faults. This lets fast votes
-  /// arrive long before the append for the same index, which exercises the differences between the two tracks.
+  /// The chance, out of 1000, that all messages of one kind are delayed for a whole phase (a fixed number of consecutive events).
+  /// Fault-free phases are exempt. This lets fast votes arrive long before the append for the same index, which exercises the differences
+  /// between the two tracks.
   public var stall: UInt64
-  /// The chance, out of 1000, that a phase of the schedule has in-order delivery and no faults. Such phases let the cluster build up state
-  /// for later faults to disturb.
+  /// The chance, out of 1000, that a phase (a fixed number of consecutive events) has in-order delivery and no faults. Such phases let the
+  /// cluster build up state for later faults to disturb.
   public var calm: UInt64
 
   /// The chance, out of 1000, that a fast commit is immediately followed by a leader crash or partition and a new election, before other
@@ -65,7 +66,8 @@ public struct Swarm: Hashable, Sendable {
   public var isolatedLeader: UInt64
   /// The chance, out of 1000, that a node crashes immediately after it sends a vote, a vote request or an acknowledgement.
   public var crashAfterPromise: UInt64
-  /// The rate of quorum intersection tests, in which a minimal quorum commits a value and another elects a node that lacks it.
+  /// The rate of quorum intersection tests, in which a minimal quorum commits a value and a second minimal quorum then elects a node that
+  /// lacks the value.
   public var duel: UInt64
   /// The chance, out of 1000, that a quorum intersection test (see ``duel``) immediately follows an event with a previously unseen
   /// ``GuardOutcome``. This steers the schedule toward rare states.
@@ -86,7 +88,7 @@ public struct Swarm: Hashable, Sendable {
 
   /// Chooses at random which faults and actions are enabled, and at what rates.
   public init(randomness: Randomness) {
-    /// Returns 0 for half of all seeds, and a rate from 1 to `most` for the rest.
+    /// Returns a rate from 1 to `most` for half of all seeds, and 0 for the other half, which disables the fault or action.
     func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {
       let ordinal = key.rawValue
       guard randomness.happens(.disturbances, ordinal: 2 * ordinal, permille: 500) else { return 0 }

@@ -41,7 +41,8 @@ extension ClusterModel {
   /// Returns how many of the competing values to propose at `index`: those already proposed there, plus one new value. One is enough,
   /// because values that have not been proposed yet are interchangeable.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
-    // The core's own tie-break depends on the order of the values, so without the other tie-breaks every value must be tried.
+    // The core breaks a tie by comparing content IDs. If the search uses only that tie-break, the values are not interchangeable, so each
+    // one must be tried.
     if !triesBothTies { return bounds.valuesPerIndex }
     return min(bounds.valuesPerIndex, state.introducedCount(at: index) + 1)
   }

@@ -16,7 +16,8 @@ extension ClusterModel {
     checkRejections(column, state)
   }
 
-  /// Checks what proposers would conclude from this node's rejections against the values that are really committed.
+  /// Checks that this node's rejections cannot mislead a proposer: each outcome that a proposer would infer from one must agree with the
+  /// value committed at that index.
   private mutating func checkRejections(_ column: Int, _ state: SystemState) {
     for effect in table.rejectionEffects[Int(state.nodes[column])].effects {
       let content: ContentID = Content.value(effect.value, index: effect.index, nodeCount: bounds.nodeCount)

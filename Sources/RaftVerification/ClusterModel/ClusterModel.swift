@@ -116,7 +116,8 @@ extension ClusterModel: SearchModel {
     return states
   }
 
-  /// Runs the fixed steps that precede the search and returns the resulting state. If a step violates a property, drops the later steps.
+  /// Runs the fixed steps that precede the search and returns the resulting state. If a step violates a safety property, the steps after it
+  /// are removed from `prefix`.
   private mutating func runPrefix(_ start: SystemState) -> SystemState {
     var state = start
     for (number, step) in prefix.enumerated() {

@@ -2,7 +2,7 @@ import Raft
 
 /// The state of the whole cluster between two steps.
 package struct SystemState: Sendable {
-  /// A granted vote, kept for as long as the candidate can still use it.
+  /// A vote response that grants the vote. It is kept for as long as the candidate can still use it.
   struct Grant: Hashable, Sendable {
     var term: UInt8
     var voter: UInt8
@@ -25,7 +25,7 @@ package struct SystemState: Sendable {
   var origins = SIMD8<UInt8>()
   /// For each log index, the code (see ``Content``) of the value committed there, or 0 if none is.
   var committed = SIMD8<UInt32>()
-  /// For each index, the lowest term in which a node knew it to be committed.
+  /// For each log index, the lowest term in which any node knew that the index was committed.
   var committedTerms = SIMD8<UInt8>()
   /// The number of distinct values proposed so far for each log index, packed into three bits per index.
   var introduced: UInt32 = 0
@@ -45,8 +45,8 @@ package struct SystemState: Sendable {
   var inFlight: [MessageID] = []
   /// The fast votes sent so far. Only tracked for the mutant that counts votes from older terms.
   var votes: [MessageID] = []
-  /// The sleep set for partial-order reduction: a bitmask of the positions in `inFlight` whose messages need not be delivered next. It
-  /// depends on the path to this state, so it is ignored when states are compared.
+  /// The sleep set for partial-order reduction: a bitmask of the positions in `inFlight` whose messages need not be delivered next, because
+  /// another delivery order reaches the same states. The set depends on the path to this state, so it is ignored when states are compared.
   var asleep: UInt64 = 0
 }
 
@@ -66,7 +66,7 @@ extension SystemState {
     return voters
   }
 
-  /// The number of values used so far at `index`.
+  /// Returns the number of distinct values proposed for `index` so far.
   func introducedCount(at index: Int) -> Int { Int(introduced >> (UInt32(index) * 3) & 7) }
 
   /// Records that `value` has been proposed at `index`. Values are interchangeable, so they are first proposed in ascending order.

@@ -63,7 +63,7 @@ public struct Explorer: Sendable {
   /// Returns one shard of this search, starting from the initial states.
   public func shard(_ place: ShardContext) -> any SearchShard<ExplorationReport.Counterexample> {
     if let macroSteps { return macroSteps.shard(place) }
-    guard let singleMessages else { preconditionFailure("an explorer has one of the two searches") }
+    guard let singleMessages else { preconditionFailure("an explorer must have a macro-step or a single-message search") }
     return singleMessages.shard(place)
   }
 

@@ -51,7 +51,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Computes each node's fingerprint from its own state, what leaders know about it, and the grants and votes it has sent.
+  /// Computes each node's fingerprint from the node's own state, what leaders know about the node, and the election votes and fast votes
+  /// that it has sent.
   private func fill(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState, _ exchange: Int) {
     let count = bounds.nodeCount
     for column in 0..<count {

@@ -27,9 +27,9 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds a `win` step for every minimal quorum of voters and, if a voter has granted its vote several times, for each of those responses.
-  /// On the fast track, a candidate must wait until its own vote is durable (rule R10), so it can collect more votes than a quorum in the
-  /// meantime.
+  /// Adds a `win` step for every minimal quorum of voters. If a voter has granted its vote several times, adds one step for each of its
+  /// responses. On the fast track, a candidate cannot win until its own vote is durable (rule R10) and keeps collecting votes while it
+  /// waits, so larger sets of voters are added for such a candidate too.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
@@ -57,7 +57,8 @@ extension ClusterModel where Steps == MacroSteps {
     apply(.campaign(term: term), to: node, &state)
   }
 
-  /// Stores a vote request if it comes from the term's candidate. Other nodes only campaign in the term in order to reach a higher one.
+  /// Stores a vote request if it comes from the term's real candidate. Other nodes campaign in that term only on their way to a higher one,
+  /// so their requests are discarded.
   mutating func storeVoteRequest(_ message: Message, _ state: inout SystemState) {
     guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
@@ -77,7 +78,7 @@ extension ClusterModel where Steps == MacroSteps {
     if requests.indices.contains(ago) { apply(.message(table.intern(requests[ago])), to: voter, &state) }
   }
 
-  /// Returns the grants that a `win` step refers to.
+  /// Returns the vote responses that a `win` step delivers. `ago` selects one response per voter.
   func grants(_ voters: [NodeID], ago: Int, inTerm term: Int, _ state: SystemState) -> [MessageID] {
     voters.indices.compactMap { position in
       let grants = state.grants(of: voters[position], inTerm: term)

@@ -31,8 +31,8 @@ extension ClusterModel where Steps == MacroSteps {
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  /// Returns every set of voters whose votes can elect the candidate. A set is omitted if it would still be a quorum without any one of its
-  /// votes, because the candidate would have won before receiving them all.
+  /// Returns every minimal set of voters whose votes elect the candidate. Larger sets are omitted, because the candidate would have won
+  /// before receiving all of their votes.
   ///
   /// - Parameter collectsBeyondQuorum: Whether the candidate keeps collecting votes after it has a quorum.
   func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, collectsBeyondQuorum: Bool = false) -> [[NodeID]] {
@@ -80,8 +80,9 @@ extension ClusterModel where Steps == MacroSteps {
       let log = table.logs[Int(state.logs[term]) - 1]
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
-      // Start with an empty append, which tells the follower who the leader is and how far their logs match. Include this step even if the
-      // follower already knows the leader, because the fingerprint omits that knowledge for a node that may not cast fast votes.
+      // Start with an empty append, which tells the follower who the leader is and how far their logs match. Add this step even if the
+      // follower already knows the leader. For a node that may not cast fast votes, the fingerprint omits the known leader, so this state
+      // also represents one in which the follower does not know it.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))

@@ -8,8 +8,8 @@ import RaftSimulation
 /// limits. A mutant can make a node trap, so run each trial in its own process when testing many.
 public enum MutantTrial {
   /// Runs the built-in scenarios with the mutant enabled. An ordinary scenario catches the mutant if an expectation or a safety property
-  /// fails. A scenario that demonstrates a disabled rule has its own mutant replaced by this one, and catches it only if a safety property
-  /// fails.
+  /// fails. A scenario written to demonstrate a mutant runs with this mutant in place of its own, so its expectations are ignored and only
+  /// a safety violation counts.
   public static func scenarios(_ mutant: Mutant) -> String? {
     for builtIn in BuiltInScenario.all {
       guard var scenario = try? builtIn.scenario() else { continue }

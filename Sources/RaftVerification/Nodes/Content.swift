@@ -5,7 +5,8 @@ import Raft
 enum Content {
   private static let termStride: UInt64 = 1000
 
-  /// Returns the content ID of a client's value. Clients are numbered after the nodes, so these IDs sort after those of a leader's no-ops.
+  /// Returns the content ID of a client's value. Clients get higher node IDs than the cluster's nodes, so a client's content IDs sort after
+  /// those of a leader's no-ops.
   static func value(_ value: Int, index: Int, nodeCount: Int) -> ContentID {
     ContentID(node: NodeID(nodeCount + 1 + value), incarnation: 1, sequence: UInt64(index))
   }
@@ -40,7 +41,8 @@ enum Content {
     return exchange.applied(toCode: UInt32(letter - UInt8(ascii: "x") + 1) << 16 | UInt32(entry.index))
   }
 
-  /// The code shared by all configuration changes. They have no content ID, but the preceding entries determine which change it is.
+  /// The code shared by all configuration changes. A change has no content ID, and needs none: the entries before it in the log determine
+  /// which change it is.
   static let changeCode: UInt32 = 1 << 30
 
   /// Whether `code` denotes a client value.

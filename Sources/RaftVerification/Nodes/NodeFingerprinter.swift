@@ -41,16 +41,16 @@ struct NodeFingerprinter {
     let id = node.raft.replica.id
     var fingerprint = node.fingerprint(omitting: omissions, aliases: aliases(peer: id, exchange))
     if let change {
-      // A node that is being added or removed is not interchangeable with the others, so include its part in the change. Also include how
-      // much of the change it has applied.
+      // A node that is being added or removed is not interchangeable with the others, so include whether the membership change adds it,
+      // removes it or neither. Also include how much of the change the node has applied.
       fingerprint.combine(change.parts(nodeCount: nodeCount).first { $0.node == id }.map { $0.kind == .add ? 1 : 2 } ?? 0)
       fingerprint.combine(UInt64(change.stage(of: node.raft.replica, nodeCount: nodeCount).rawValue))
     }
     return fingerprint
   }
 
-  /// Returns a fingerprint of what this leader or candidate knows about `peer`. The fingerprint identifies this node by its term, not by
-  /// its ID.
+  /// Returns a fingerprint of what this node, as a leader or candidate, knows about `peer`. The fingerprint identifies this node by its
+  /// term, not by its ID.
   func knowledge(of peer: NodeID, _ exchange: ValueSwap) -> Fingerprint {
     var encoder = StateEncoder(omitting: omissions, aliases: aliases(peer: peer, exchange))
     encoder.encode(node.raft.replica.term)

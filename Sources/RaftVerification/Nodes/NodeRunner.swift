@@ -28,7 +28,7 @@ struct NodeRunner {
     case .proposalBeforeCrash(let index, let value):
       setNextContentID()
       try? raft.step(proposal(index, value))
-      // Messages that do not wait for the write are sent before the crash.
+      // Messages that do not depend on the write are sent before the node crashes.
       keep(raft.messagesBeforeDurable)
       restart(from: table)
     case .append(let index, let value): append(index, value)
@@ -52,7 +52,7 @@ struct NodeRunner {
     }
   }
 
-  /// Serves an external client's read on a copy of the node, and stores the response in `sent`.
+  /// Serves a client's read on a copy of the node, so that the node itself is unchanged, and stores the response in `sent`.
   private mutating func read(_ confirming: UInt8) {
     var copy = raft
     let id = copy.replica.id

@@ -4,7 +4,7 @@ import Raft
 ///
 /// Small fields are grouped to avoid padding: summaries are copied often, and copies of up to 128 bytes are inlined.
 struct NodeSummary: Sendable {
-  /// The offset of this node's entries in ``NodeTable/peerFingerprints``, or -1 if it tracks no peers.
+  /// The offset in ``NodeTable/peerFingerprints`` at which this node's fingerprints begin, or -1 if the node tracks no peers.
   var peerFingerprintsStart = -1
   let log: LogID
   /// The persisted log.

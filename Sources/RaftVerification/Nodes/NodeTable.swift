@@ -17,12 +17,11 @@ struct NodeTable: Sendable {
   /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
   private(set) var rejectionEffects: [RejectionEffects] = []
-  /// The node fingerprints including node IDs.
+  /// The fingerprint of each node state, including node IDs.
   private(set) var exactFingerprints: [Fingerprint] = []
-  /// The node fingerprints without node IDs.
+  /// The fingerprints of the node states with node IDs erased, so that symmetric states compare equal.
   private(set) var ownFingerprints: [Fingerprint] = []
-  /// The node fingerprints without node IDs and without election state. They replace `ownFingerprints` once the election in the node's term
-  /// can no longer be won.
+  /// Like `ownFingerprints`, but with election state erased too. These are used once the election in the node's term can no longer be won.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
   /// Fingerprints of what each leader knows about each of its peers, in order of the peer's node ID.
   private(set) var peerFingerprints: [Fingerprint] = []
@@ -44,7 +43,8 @@ struct NodeTable: Sendable {
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
-  /// The outcome of a stimulus with the default tie-break (the lowest ID wins), and with each of the other tie-breaks.
+  /// The memoized outcomes of one stimulus on one node state: with the default tie-break (the lowest content ID wins), and with each of the
+  /// other tie-breaks.
   private struct Outcomes {
     var usual: Outcome
     var others: [TieWinners: Outcome] = [:]

@@ -10,7 +10,7 @@ enum Stimulus: Hashable, Sendable {
   case append(index: Int, value: Int)
   /// The leader's decision timeout expires.
   case decide
-  /// The node campaigns until it is a candidate in this term.
+  /// The node campaigns repeatedly until it is a candidate in `term`.
   case campaign(term: Int)
   /// An interned message arrives.
   case message(MessageID)
@@ -26,14 +26,14 @@ enum Stimulus: Hashable, Sendable {
   case persist
   /// The node applies all its queued committed entries.
   case apply
-  /// The node's disk stops being slow. It must have no pending writes.
+  /// The node's disk switches to synchronous writes. The node must have no pending writes.
   case makeDiskFast
   /// The leader proposes the next stage of the planned membership change.
   case change
   /// The leader serves a read index request, and the nodes in the `confirming` bitmask answer its heartbeats. No node changes state.
   case read(confirming: UInt8)
 
-  /// A unique cache key, or nil for rare stimuli, which are not cached.
+  /// A key that identifies the stimulus in the outcome cache, or nil for rare stimuli, which are not cached.
   var code: UInt64? {
     switch self {
     case .decide: return 0
@@ -65,7 +65,7 @@ typealias NodeStateID = UInt32
 struct Outcome: Sendable {
   /// The node's new state.
   var node: NodeStateID
-  /// The messages that the node sent and the search tracks, in order, as a range of ``NodeTable/sent``.
+  /// The positions in ``NodeTable/sent`` of the messages that the node sent, in order. Only messages that the search tracks are included.
   var messages: Range<Int32>
   /// The log indexes at which a tie between competing values could have been broken differently.
   var ties: TieWinners = []

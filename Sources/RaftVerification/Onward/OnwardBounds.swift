@@ -53,7 +53,7 @@ extension OnwardBounds {
     /// The maximum number of clock ticks.
     case ticks
 
-    /// The allowed values for this bound. A search with a higher bound would not finish.
+    /// The allowed values for this bound. A search with a value above this range would take too long to finish.
     public var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
 
     /// The help text for the setting.

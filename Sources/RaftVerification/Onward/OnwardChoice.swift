@@ -53,7 +53,7 @@ extension OnwardChoice {
       }
       if budgetUsed.proposals < bounds.proposalsMax {
         let value = values[budgetUsed.proposals]
-        // If the search includes reads, propose a put, so that there is a key to read.
+        // If the search includes reads, propose a key-value write, so that there is a key to read.
         let input: Input =
           bounds.readsMax > 0 ? .put(node: node.id, key: keys(in: cluster)[0], value: value) : .propose(node: node.id, value: value)
         choices.append(OnwardChoice(kind: .propose, inputs: [input], node: node.id))

@@ -13,15 +13,15 @@ import RaftSimulation
 /// Cut links stay cut and held messages stay held. Unless the bounds allow it, clocks do not tick and crashed nodes stay down. Users can
 /// therefore narrow the search by setting up faults first.
 public struct OnwardSearch: Sendable {
-  /// The fields left out of fingerprints. Arrival times do not matter because any message may be delivered next. Clocks do not matter
-  /// because, by default, only a leader's clock ticks.
+  /// The fields left out of fingerprints. Arrival times do not matter, because any message may be delivered next. The timers of non-leaders
+  /// do not matter, because by default only a leader's clock ticks. The omitted counters only generate IDs.
   package static let omissions: StateOmissions = [.arrivals, .clocks, .counts]
 
   /// The limits of the search.
   public let bounds: OnwardBounds
 
   private var search: Search<SimulationModel>
-  /// The number of states expanded per round.
+  /// The number of states that are expanded in one batch.
   private let roundCount: Int
 
   /// Creates a search from the state at a run's cursor. Violations that have already occurred are ignored.

@@ -5,7 +5,7 @@ import RaftSimulation
 struct SimulationState: Sendable {
   private(set) var cluster: Cluster
   private(set) var budgetUsed = OnwardBudgetUsed()
-  /// The state's number in the search. While a step is being tried, this is still the parent's number.
+  /// The number that the search assigned to this state. While a step is being tried, it is still the number of the parent state.
   var number: StateNumber = 0
   /// The inputs applied in the last step.
   private(set) var inputs: [Input] = []
@@ -73,8 +73,8 @@ struct SimulationState: Sendable {
 
 extension Cluster {
   /// Returns the next in-flight message sent after message `number` that is an acknowledgement, a fast vote, or part of a read or a
-  /// pre-vote. The search delivers such a message within the step that caused it, because the receiver would get the same information
-  /// anyway.
+  /// pre-vote. The search delivers such a message within the step that caused it instead of exploring delays, because the receiver would
+  /// get the same information anyway.
   fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }

@@ -94,7 +94,7 @@ struct MessageScenarioWriter {
     }
   }
 
-  /// Ticks the leader until it decides, up to the same number of ticks as in the search.
+  /// Ticks the leader until it chooses a value for an undecided index, but no more often than the search would.
   private mutating func tick(_ id: NodeID) -> Bool {
     guard let leader = run.cluster.node(id)?.raft?.replica else { return false }
     let last = leader.log.lastIndex

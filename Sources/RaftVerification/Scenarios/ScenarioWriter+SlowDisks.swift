@@ -1,14 +1,15 @@
 import Raft
 import RaftSimulation
 
-/// Reproduces slow disks. In the simulation all disks are slow, so those that are fast in the search are flushed after every input.
+/// Reproduces the search's slow disks. A search can mix slow and fast disks, but a simulated cluster with slow disks queues the writes of
+/// every node. To imitate a fast disk, the writer completes that disk's writes after every input.
 extension ScenarioWriter {
   /// Whether the node's disk must stay slow, because the rest of the schedule has a `persist` or `restart` step for the node.
   private func isDiskSlow(_ id: NodeID) -> Bool {
     schedule[position...].contains { $0.step == .persist(id) || $0.step == .restart(id) }
   }
 
-  /// Flushes the pending writes of all fast disks.
+  /// Completes the pending writes of every disk that does not need to stay slow.
   mutating func flushFastDisks() {
     guard run.settings.hasSlowDisks else { return }
     while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.apply(.persist(node.id)) }

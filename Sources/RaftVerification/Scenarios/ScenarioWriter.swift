@@ -11,8 +11,8 @@ struct ScenarioWriter {
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
 
   var run: Run
-  /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. A further append could advance
-  /// its commit index too far.
+  /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. One more append could advance
+  /// the follower's commit index beyond the one it had there.
   var stopsAppendsEarly = false
   /// The number of events that the opening commands produce.
   private(set) var openingEventCount = 0
@@ -53,8 +53,8 @@ struct ScenarioWriter {
     return true
   }
 
-  /// Whether the simulation has reproduced a violation. With slow disks, only a violation of the property that the search reported counts,
-  /// because the simulation also flags a message sent before its write is durable, and does so before that message has caused any harm.
+  /// Whether the simulation has reproduced a violation. With slow disks, it must be a violation of the property that the search reported.
+  /// The simulation also flags any message sent before its write is durable, which would end the scenario before that message did harm.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty

@@ -80,7 +80,8 @@ extension ScheduleReader {
     }
   }
 
-  /// Adds a step for each node that has started a campaign. Term 1 needs none, because searches start with its leader elected.
+  /// Adds a step for each node that has started a campaign. A campaign in term 1 needs no step, because every search starts with that
+  /// term's leader already elected.
   private mutating func readElections(_ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
     for id in 1...NodeID(bounds.nodeCount) {
       guard let now = after.node(id)?.raft?.replica, let then = before.node(id)?.raft?.replica else { continue }

@@ -61,20 +61,22 @@ public struct ScheduleReader {
       if reader.isBroken { return reader.schedule }
     }
     if let violation = run.cluster.violations.first {
-      throw reader.failure("\(violation); expected a violation that macro steps reproduce")
+      throw reader.failure("\(violation); expected a violation that the search's model can reproduce")
     }
     try reader.compare()
     return reader.schedule
   }
 
   private static func validationError(to settings: ClusterSettings) -> String? {
-    if settings.options != FastTrackOptions() { return "macro steps cannot resume a scenario with optional settings; use fastraft onward" }
+    if settings.options != FastTrackOptions() {
+      return "this search cannot start from a scenario with optional settings; use fastraft onward"
+    }
     for mutant in settings.mutants {
       guard let reason = mutant.missingSearchFeature() else { continue }
       return "\(mutant.name) needs \(reason); expected a mutant that a search can expose"
     }
     if !settings.fastPath { return "the cluster uses classic Raft; expected the fast track, which a search from a scenario requires" }
-    if settings.preVote { return "the cluster uses pre-vote; expected one without it, since macro steps do not model it" }
+    if settings.preVote { return "the cluster uses pre-vote; expected one without it, since this search does not model pre-vote" }
     if settings.bootstrap { return "the cluster is bootstrapped; expected an empty initial log, which a search requires" }
     if settings.hasSlowDisks { return "the cluster has slow disks; expected synchronous writes, which a search from a scenario requires" }
     if !settings.isApplicationDurable { return "the application is volatile; expected a durable one, which a search requires" }
@@ -117,9 +119,11 @@ public struct ScheduleReader {
     isBroken = model.violation != nil
     if isBroken { return }
     for column in 0..<bounds.nodeCount where model.summary(state, column).lastIndex > bounds.indexMax {
-      throw failure("\(step) makes a log longer than \(bounds.indexMax); expected a higher --log")
+      throw failure("\(step) extends a log beyond index \(bounds.indexMax); expected a higher --log")
     }
-    if state.crashes > 15 || state.compactions > 15 { throw failure("\(step) is the 16th of its kind; expected at most 15") }
+    if state.crashes > 15 || state.compactions > 15 {
+      throw failure("\(step) is the 16th crash or compaction; expected at most 15 of each")
+    }
   }
 
   /// Delivers the outstanding votes and acknowledgements, then checks that every node matches its state in the model.
@@ -135,7 +139,7 @@ public struct ScheduleReader {
       let stands = text(of: replica) { entry in names.value(of: entry).map { "\(entry.index)\(MacroStep.name(ofValue: $0))" } ?? "another" }
       let expected = text(of: counterpart) { Content.name(ofCode: Content.code(of: $0, nodeCount: bounds.nodeCount)) }
       if stands != expected {
-        throw failure("at the end \(nodeName(id)) is \(stands); expected what the macro steps lead to: \(expected)")
+        throw failure("at the end \(nodeName(id)) is \(stands); expected the state that the search's model reaches: \(expected)")
       }
     }
   }
@@ -145,7 +149,7 @@ public struct ScheduleReader {
     let log = replica.log.allEntries.map { "\(word($0)) of term \($0.term)" }
     let slots = replica.slots.entries.map(word)
     let vote = replica.vote == noNode ? "no one" : nodeName(replica.vote)
-    return "a \(replica.role.word) in term \(replica.term), voted for \(vote), log from \(replica.log.firstIndex): "
+    return "a \(replica.role.word) in term \(replica.term), voted for \(vote), log from index \(replica.log.firstIndex): "
       + "\(log.isEmpty ? "empty" : log.joined(separator: ", ")), slots: \(slots.isEmpty ? "none" : slots.joined(separator: ", "))"
   }
 }

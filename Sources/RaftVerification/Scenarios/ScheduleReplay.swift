@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Replays a counterexample in the search model to recover what its steps do not record, such as the exact messages delivered.
 struct ScheduleReplay {
-  /// What the replay recovered about one step.
+  /// The details of one step that the schedule does not record and the replay reconstructed.
   struct Detail {
     /// The vote request that a voter answers, or the grants that elect a candidate.
     var messages: [Message] = []

@@ -7,7 +7,8 @@ import Dispatch
 /// states in parallel, and the results are then merged sequentially in frontier order. The path recorded for each state and the first
 /// counterexample are therefore deterministic.
 struct Search<Model: SearchModel>: Sendable {
-  /// The maximum number of states per round. Larger rounds hold more results in memory, and smaller ones leave cores idle.
+  /// The maximum number of states that the cores expand in parallel in one round. Larger rounds hold more results in memory, and smaller
+  /// ones leave cores idle.
   private static var roundCountMax: Int { 2048 }
 
   private(set) var progress = SearchProgress()
@@ -60,7 +61,7 @@ struct Search<Model: SearchModel>: Sendable {
     updateProgress()
   }
 
-  /// The model and its first initial state.
+  /// The first core's copy of the model, and the first initial state.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
   /// Returns the path by which a state was first reached.
@@ -103,7 +104,7 @@ extension Search {
     return mergeResults(positions, statesMax: statesMax)
   }
 
-  /// Distributes states evenly among the cores, leaving each with the core that found it when possible.
+  /// Distributes the states of a round evenly among the CPU cores. Where possible, a state stays with the core that found it.
   private mutating func distribute(_ positions: Range<Int>) {
     let share = (positions.count + expanders.count - 1) / expanders.count
     var counts = Array(repeating: 0, count: expanders.count)
@@ -174,7 +175,7 @@ extension Search {
     for kind in changesByKind.indices { changesByKind[kind] += expansion.counts.changed(kind) }
     if let (step, violation) = expansion.violation {
       let path = visited.path(to: item.number)
-      // Use the first expander's model, because the interned IDs in the initial states are only valid there.
+      // Use the first expander's model, because the initial states contain interned IDs that are only valid in that model.
       counterexample = expanders[0].model.counterexample(path.steps + [step], from: starts[Int(path.start)], violation)
     }
   }

@@ -10,7 +10,7 @@ protocol SearchModel: Sendable {
   associatedtype Waiting: Sendable
   /// A transition that can be enabled in a state.
   associatedtype Action: Sendable
-  /// The recorded form of an action, used to reconstruct paths.
+  /// The form in which the search stores an action that it has taken, used to reconstruct the path to a state.
   associatedtype Step: Sendable
   /// A description of a violated property.
   associatedtype Violation: Sendable
@@ -27,14 +27,14 @@ protocol SearchModel: Sendable {
   mutating func next(after action: Action, from state: State) -> State?
   /// The violation caused by the last action, if any.
   var violation: Violation? { get }
-  /// Whether the search should continue from a state.
+  /// Whether a state is within the search's bounds, so that the search should continue from it.
   func isWithinBoundary(_ state: State) -> Bool
 
   /// Returns an untried variant of a nondeterministic action, or nil if none is left. Called after each variant has been tried.
   mutating func nextVariant(of action: Action) -> Action?
   /// Returns the action's kind, which must be less than ``StepCounts/kindCountMax``.
   func kind(of action: Action) -> Int
-  /// Returns the recorded form of the action that led to `state`.
+  /// Returns the `Step` to store in a path for the action that led to `state`.
   func step(to state: State, by action: Action) -> Step
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint

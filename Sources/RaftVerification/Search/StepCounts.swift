@@ -1,4 +1,4 @@
-/// Counts the transitions tried from one state, and how many of each kind changed the state.
+/// Counts the transitions tried from one state and, for each kind of action, how many of them led to a different state.
 struct StepCounts: Sendable {
   /// The maximum number of action kinds. The last of the 32 SIMD lanes is reserved for `tried`.
   static let kindCountMax = 31

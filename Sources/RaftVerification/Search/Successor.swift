@@ -2,7 +2,7 @@
 struct Successor {
   /// The action's position in the list of enabled actions.
   var position: Int
-  /// The zero-based variant of the action, such as which tie-break was used.
+  /// Which variant of the action was taken, counting from 0. An action that breaks a tie has one variant for each way of breaking it.
   var ending: Int
   /// The number of transitions tried so far, including this one.
   var triedCount: Int

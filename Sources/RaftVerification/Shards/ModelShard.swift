@@ -17,13 +17,13 @@ struct ModelShard<Model: SearchModel>: SearchShard {
 
   private func allCheckpoints() throws -> [ShardCheckpoint] { try (1...place.shard.count).map { try ShardCheckpoint(of: $0, at: place) } }
 
-  /// Returns a state's hash and the index of the shard that owns it. The two use different halves of the fingerprint.
+  /// Returns a state's hash and the index of the shard that owns the state. Each is derived from a different half of the fingerprint.
   private static func locate(_ state: Model.State, _ model: Model, shardCount: Int) -> (hash: StateHash, owner: Int) {
     let fingerprint = model.fingerprint(of: state)
     return (StateHash(fingerprint, budgetUsed: model.budgetUsed(in: state)), Int(fingerprint.low % UInt64(shardCount)))
   }
 
-  /// Whether the search is over after `depth`, which all shards must have finished.
+  /// Whether the search ends after `depth`. Call this only when all shards have finished that depth.
   private func ends(at depth: Int, _ checkpoints: [ShardCheckpoint]) -> Bool {
     depth == stepsMax || checkpoints.allSatisfy { $0.levels[depth].stateCount == 0 }
       || checkpoints.contains { !$0.breaking.isEmpty && $0.levels.count == depth + 1 }
@@ -90,7 +90,7 @@ extension ModelShard {
     try checkpoint.write(at: place)
   }
 
-  /// Merges the successors that all shards found for this shard, and writes the new ones as the next depth.
+  /// Collects the successor states that belong to this shard from all shards, and writes the unvisited ones as this shard's next depth.
   private mutating func gather(_ checkpoints: [ShardCheckpoint]) throws {
     let names = checkpoints.enumerated().map { finder, checkpoint in
       (0..<checkpoint.levels[depth].pieceCount).map { ShardContext.foundName(by: finder + 1, for: place.shard.number, depth, $0) }

@@ -8,7 +8,7 @@
 /// ```
 ///
 /// Shards exchange states as paths and merge them in path order, so together they visit the same states and find the same counterexample
-/// as an in-memory search. A shard can be killed at any time: its replacement resumes after the last completed piece.
+/// as an in-memory search. A shard can be killed at any time: its replacement resumes after the last completed batch of states.
 public protocol SearchShard<Counterexample>: Sendable {
   /// A path that ends in a violation.
   associatedtype Counterexample
@@ -25,9 +25,9 @@ public protocol SearchShard<Counterexample>: Sendable {
 
 /// The result of ``SearchShard/advance()``.
 public enum ShardStatus: Hashable, Sendable {
-  /// The shard completed a piece of work.
+  /// The shard made progress, and the search has not finished yet.
   case worked
-  /// The shard is blocked until these shards finish the current depth.
+  /// The shard cannot continue until the listed shards finish the current depth.
   case waiting(for: [Int])
   /// The whole search has finished.
   case finished

@@ -6,14 +6,15 @@ struct ShardCheckpoint: Sendable {
     var stateCount = 0
     /// The number of files that the states are split into.
     var pieceCount = 0
-    /// The number of state files expanded so far. `statesDone` and `transitions` count the states and transitions processed.
+    /// The number of those files whose states have been expanded. `statesDone` and `transitions` count the states and transitions
+    /// processed.
     var piecesDone = 0
     var statesDone = 0
     var transitions = 0
   }
 
   var levels: [Level] = []
-  /// The first path that this shard found to violate a safety property at its deepest search level. Empty if it found no violation.
+  /// The first path to a safety violation that this shard found while expanding its deepest level, or empty if it found none.
   var breaking: ChoicePath = []
 
   /// Whether the shard has no work left at `depth`.

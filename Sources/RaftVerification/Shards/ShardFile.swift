@@ -29,7 +29,7 @@ struct ShardFile: Sendable {
   var isAtEnd: Bool { position == bytes.count }
   var damaged: ShardError { ShardError(name, "is damaged") }
 
-  /// Returns the checksum of the contents, the search's title and the file name, so that a renamed or unrelated file is rejected.
+  /// Returns a checksum that covers the file's contents, its name and the search's title, so that a renamed or unrelated file is rejected.
   private func checkSum(_ title: String) -> [UInt8] {
     var encoder = StateEncoder()
     encoder.encode(title + name)

@@ -50,7 +50,8 @@ public struct ScenarioShrinker: Sendable {
     return steps
   }
 
-  /// Returns the steps that had an effect, up to the violation, or nil if the violation does not occur.
+  /// Runs `steps` until the checker reports its violation, and returns those that produced an event. Returns nil if the violation does not
+  /// occur.
   private func violatingSteps(of steps: [Scenario.Step]) -> [Scenario.Step]? {
     var settings = scenario.settings
     settings.recordsDecisions = false

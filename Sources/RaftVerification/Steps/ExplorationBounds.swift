@@ -13,9 +13,9 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var change: PlannedChange?
   /// The highest index at which clients propose. Index 1 holds the first leader's no-op.
   public var userIndexMax: Int
-  /// The highest index in any log.
+  /// The highest index that any log may reach.
   public var indexMax: Int
-  /// The highest term.
+  /// The highest term that any node may reach.
   public var termMax: Int
   /// The number of values that compete for each index.
   public var valuesPerIndex: Int
@@ -32,7 +32,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var options = FastTrackOptions()
   /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
   public var hasSlowDisks = false
-  /// Whether one node applies committed entries only in an explicit step.
+  /// Whether one node's application lags: its committed entries stay queued until a separate `apply` step.
   public var hasSlowApplication = false
   /// Whether clients may read from leaders at any time.
   public var hasReads = false

@@ -23,7 +23,7 @@ public enum MacroStep: Hashable, Sendable {
   /// A candidate wins with its own vote and the votes of the nodes in `grants`. A voter may have granted its vote several times, so `ago`
   /// selects which response arrives. It holds two bits per voter, where 0 means that voter's latest response.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
-  /// A node receives the log of `term`'s leader, after index `behind` and up to index `through`.
+  /// A node receives the entries after index `behind`, up to and including index `through`, from the leader of `term`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)
   /// A node receives the leader's snapshot.
   case snapshot(from: NodeID, to: NodeID)
@@ -35,7 +35,7 @@ public enum MacroStep: Hashable, Sendable {
   case apply(NodeID)
   /// A node takes a snapshot and compacts its log as far as it is allowed to.
   case compact(NodeID)
-  /// A leader appends the ``PlannedChange``, or leaves its joint configuration.
+  /// A leader appends the search's membership change (``PlannedChange``), or the entry that leaves the joint configuration.
   case change(leader: NodeID)
   /// A client reads from a leader, and every node that has not moved to a later term confirms its leadership.
   case read(NodeID)

@@ -39,7 +39,7 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The individual additions and removals.
+  /// Returns the node additions and removals that make up this change.
   func parts(nodeCount: Int) -> [MemberChange] {
     let additions = (nodeCount - learnerCount..<nodeCount).map { MemberChange(kind: .add, node: NodeID($0 + 1)) }
     switch self {

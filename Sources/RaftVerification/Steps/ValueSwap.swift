@@ -2,8 +2,8 @@ import Raft
 
 /// The set of indexes at which the two competing values are swapped, used for symmetry reduction.
 ///
-/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, slots, tallies, hints and committed values. If a
-/// step takes s to t, then the same step with its value swapped takes π(s) to π(t):
+/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, slots, tallies, the entries that voters report to
+/// candidates, and committed values. If a step takes s to t, then the same step with its value swapped takes π(s) to π(t):
 /// - The rules only compare contents for equality, which π preserves, and by order, to break a tie.
 /// - The search tries every tie-break independently at each index (``TieWinners``). If s reaches t by letting the highest ID win at k, then
 ///   π(s) reaches π(t) by letting the lowest win there.
@@ -23,8 +23,8 @@ struct ValueSwap: Hashable, Sendable {
 
   /// The first index at which clients propose.
   private static let indexMin = 2
-  /// The maximum number of log indexes at which values are swapped. Each one doubles the number of fingerprints stored per node state. The
-  /// limit only means that fewer states are merged, so it is sound.
+  /// The maximum number of log indexes at which values are swapped. Each such index doubles the number of fingerprints stored per node
+  /// state. Limiting them is sound, because the only effect is that fewer equivalent states are merged.
   private static let indexCountMax = 3
 
   private init(bits: UInt8) {
