@@ -32,7 +32,7 @@ public struct MessageView: Hashable, Sendable {
     public var purpose: Purpose
     /// Whether `verb` is the message name from an imported trace. If so, `kind` is only an approximation and is not shown.
     public var isForeign: Bool = false
-    /// Whether a different value was proposed for the same index first.
+    /// Whether the message carries a value that competes with an earlier proposal for the same log index.
     public var isRival: Bool = false
 
     public init(kind: MessageKind, verb: String, purpose: Purpose) {
@@ -49,8 +49,8 @@ public struct MessageView: Hashable, Sendable {
   public var from: NodeID
   public var to: NodeID
   public var content: Content
-  /// The number of message delays since the client request or timeout that started this exchange, counting this message. For example, it is
-  /// 1 for a heartbeat and 2 for the reply.
+  /// The number of message delays (network hops) since the client request or timeout that started this exchange, counting this message. For
+  /// example, it is 1 for a heartbeat and 2 for the reply.
   public var delay: Int = 1
   public var status: Status = .inFlight
   /// The number of the event in which the message was sent.

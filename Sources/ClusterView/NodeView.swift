@@ -54,7 +54,8 @@ public struct LogColumn: Hashable, Sendable {
   public var index: LogIndex
   /// The track on which this index was first committed, or nil if it is uncommitted.
   public var track: Track?
-  /// The number of message delays from the proposal to the commit, or nil if no single causal chain connects them.
+  /// The number of message delays (network hops) from the proposal to the commit, or nil if no single chain of messages led from one to the
+  /// other.
   public var delays: Int?
 
   public init(index: LogIndex) { self.index = index }
@@ -81,7 +82,7 @@ public struct LogCell: Hashable, Sendable {
   public var term: Term?
   /// Whether the cell's contents are known. An imported trace may omit an entry's term, or may not report whether the entry exists.
   public var isKnown: Bool = true
-  /// Whether a different value was proposed for this index first.
+  /// Whether the entry's value competes with an earlier proposal for the same log index.
   public var isRival: Bool = false
   /// Whether the entry is on disk. False while its write is waiting for a slow disk.
   public var isDurable: Bool = true

@@ -69,7 +69,8 @@ public struct MessageGroup: Hashable, Sendable {
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
     let isReply: Bool = isReply
-    // If a client or a timer triggered the message in a later event, the message is a retry and doesn't join the original broadcast.
+    // A message that a client or a timer triggered (`delay` is 1) joins the broadcast only if both were sent in the same event. Otherwise
+    // the message is a retry.
     guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
     else { return false }
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
@@ -111,7 +112,7 @@ extension SequenceRow {
     var rows: [SequenceRow] = []
     var outlines: [Outline] = []
     var notes: ArraySlice<SequenceNote> = notes[...]
-    // Sorting small keys is much cheaper than moving the messages.
+    // Sort small tuples rather than the messages themselves, which are much more expensive to move.
     let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
     for key in order.sorted(by: <) {
       let message: MessageView = messages[key.position]
@@ -125,7 +126,7 @@ extension SequenceRow {
   private static func add(_ message: MessageView, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {
     let hash: Int = message.content.hashValue
     for position in rows.indices.suffix(lookBack).reversed() {
-      // Stop at a fault, because a message that was sent after it must not be drawn above it.
+      // Stop searching at a fault's row, because a message that was sent after the fault must not be drawn above that row.
       if case .fault = outlines[position] { break }
       guard case .messages(hash) = outlines[position], case .messages(var group) = rows[position], group.accepts(message) else { continue }
       // Remove the group from the array first, so that appending to it doesn't trigger a copy.
@@ -137,8 +138,8 @@ extension SequenceRow {
     outlines.append(.messages(contentHash: hash))
   }
 
-  /// Inserts a note's row. A commit, decision or election goes directly below the replies that caused it, so that the user can count its
-  /// message delays. It is never moved above a fault.
+  /// Inserts a note's row. A commit, decision or election goes directly below the replies that caused it, so that the user can count the
+  /// message delays that led to it. A note is never placed above an earlier fault.
   private static func insert(_ note: SequenceNote, into rows: inout [SequenceRow], _ outlines: inout [Outline]) {
     var position: Int = rows.count
     // Search only recent rows, so that building the diagram takes linear time even for a long run.

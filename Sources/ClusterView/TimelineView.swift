@@ -3,7 +3,7 @@ public struct TimelineView: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     case violation, election, fault, heal, fastCommit, classicCommit, membership, recovery, snapshot, decision
 
-    /// Determines which milestone is shown if several fall in the same column.
+    /// The milestone's priority. If several milestones fall in the same column of the timeline, the most important one is shown.
     @inlinable
     public var importance: Int {
       switch self {

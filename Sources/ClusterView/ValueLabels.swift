@@ -12,7 +12,8 @@ public struct ValueLabels: Sendable {
     guard values.contains(where: { $0.utf8.count > length }) else { return }
     let distinct: [String] = Set(values).sorted()
     let texts: [[Character]] = distinct.map { Array($0.prefix(Self.comparedCount)) }
-    // In sorted order, each value shares its longest common prefix with one of its two neighbours.
+    // Find where each value first differs from all the others. Comparing it with its two neighbours in sorted order is enough, because one
+    // of them shares the longest prefix with it.
     let differences: [Int] = texts.indices.map { position in
       [position - 1, position + 1].filter(texts.indices.contains).map { zip(texts[$0], texts[position]).prefix { $0 == $1 }.count }.max()
         ?? 0

@@ -21,7 +21,7 @@ public struct VoteTally: Hashable, Sendable {
     public var label: String
     /// The state of each voter's vote. Non-voters have no entry.
     public var marks: [NodeID: Mark]
-    /// Whether a different value was proposed for the same index first.
+    /// Whether this value competes with an earlier proposal for the same log index.
     public var isRival: Bool = false
     /// Whether another value or candidate won.
     public var hasLost: Bool = false

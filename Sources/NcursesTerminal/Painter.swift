@@ -72,8 +72,8 @@ struct Painter {
     }
   }
 
-  /// Compares two rows bytewise, as a fast path. Differing struct padding can cause a false negative, which only costs a cell-by-cell
-  /// comparison.
+  /// Compares two rows bytewise, which is faster than comparing their cells. Differing struct padding can make equal rows look different,
+  /// which is harmless because the caller then compares them cell by cell.
   private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>) -> Bool {
     one.withUnsafeBytes { one in
       other.withUnsafeBytes { other in

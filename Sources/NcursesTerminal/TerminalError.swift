@@ -15,8 +15,8 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .inputIsNotATerminal: "standard input is not a terminal; the screen needs one to read keys from"
-    case .outputIsNotATerminal: "standard output is not a terminal; the screen needs one to draw on"
+    case .inputIsNotATerminal: "standard input is not a terminal; the interactive screen needs a terminal to read keys"
+    case .outputIsNotATerminal: "standard output is not a terminal; the interactive screen needs a terminal to draw on"
     case .typeNotSet: "TERM is not set; set it to the terminal's type, such as xterm-256color"
     case .typeUnknown(let name):
       "TERM is '\(Self.shown(name))', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"
@@ -26,7 +26,7 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The process exit status. 2 indicates an unusable environment.
+  /// The process exit status, which is 2 for every terminal error.
   public var exitStatus: Int32 { 2 }
 
   /// Sanitizes the value of `TERM`, so that it can't inject line breaks or escape sequences into the message.

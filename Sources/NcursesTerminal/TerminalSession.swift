@@ -156,7 +156,8 @@ public final class TerminalSession {
         // A stopped process gets no SIGWINCH, so the size may have changed unnoticed.
         _ = terminal_follow_size()
       default:
-        // The caller's timeout may be shorter than the escape timeout, so idle time accumulates across calls.
+        // The caller's timeout may be shorter than the time that the decoder waits for the rest of an escape sequence, so add up the idle
+        // time across calls.
         if input.advanceIdleTime(milliseconds: limit ?? 0) { continue }
         return .timeout
       }

@@ -13,7 +13,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     switch self {
     case .jsonl: "one JSON object per event"
     case .shiviz: "a log for ShiViz, which draws the happened-before order"
-    case .mermaid: "a sequence diagram for documents"
+    case .mermaid: "a Mermaid sequence diagram to embed in documents"
     case .html: "a self-contained web page that plays the run"
     case .trace: "the event format that fastraft open reads"
     }

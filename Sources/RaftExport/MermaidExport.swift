@@ -60,7 +60,7 @@ public enum MermaidExport {
     switch line.kind {
     case .decision, .fastCommit, .classicCommit, .recovery, .violation, .membership, .read: true
     case .election: line.text.hasPrefix("becomes the leader") || line.text.hasPrefix("campaigns")
-    // What happens to a single message is already shown by its arrow.
+    // Omit notes about a fault that affects a single message, because the message's arrow already shows what happened to it.
     case .fault, .heal: line.node == nil && !MessageKind.allCases.contains { line.text.hasPrefix(names.name(of: $0) + " ") }
     default: line.part == 0 && line.text.hasPrefix("is asked")
     }

@@ -142,7 +142,7 @@ public struct TraceExport {
     let isNew: Bool = written.firstIndex != first
     if isNew && first > 1 { write(node, "snapshot", [("index", "\(first - 1)"), ("term", "\(replica.log.termOrZero(at: first - 1))")]) }
     if isNew { (written.firstIndex, written.entries) = (first, []) }
-    // Compare from the end, because a log almost always changes there.
+    // Search for the changed entries from the end of the log, because that is where a log almost always changes.
     let count: Int = Int(last + 1 - first)
     var kept: Int = min(written.entries.count, count, touched.map { max(Int($0) - Int(first), 0) } ?? .max)
     while kept > 0 && written.entries[kept - 1] != replica.log.entry(at: first + LogIndex(kept - 1)) { kept -= 1 }

@@ -4,7 +4,7 @@ import TerminalUI
 struct ControlSequence {
   /// The prefix of a private sequence, such as `?` or `<`.
   private var mark: UInt8?
-  /// Each parameter may have colon-separated subparameters.
+  /// The numeric parameters. Each is a list of its colon-separated subparameters, with nil for an omitted number.
   private var parameters: [[Int?]]
   /// Whether there are intermediate bytes between the parameters and the final byte.
   private var hasIntermediate: Bool

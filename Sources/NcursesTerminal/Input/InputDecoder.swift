@@ -16,12 +16,12 @@ package struct InputDecoder: Sendable {
   /// The kind of input being parsed.
   enum State: Hashable, Sendable {
     case ground
-    /// After an Escape. `before` counts the Escapes that preceded it.
+    /// The decoder has just read an Escape. `before` is the number of Escapes that directly preceded that one.
     case escape(before: Int)
     case controlSequence
     case singleShift
     case string
-    /// Expecting the three bytes of an X10 mouse report: button, column and row.
+    /// The decoder is waiting for the three bytes of an X10 mouse report: button, column and row.
     case mouse
     case paste
   }

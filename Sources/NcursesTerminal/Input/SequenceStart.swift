@@ -1,5 +1,5 @@
-/// Guesses whether a chunk that arrives after an Escape has timed out is the rest of an escape sequence or typed input. Typed keys arrive
-/// one at a time, so only a multi-byte chunk shaped like a sequence counts as one.
+/// Guesses whether the input that follows a timed-out Escape is the delayed rest of an escape sequence or something that the user typed.
+/// Typed keys arrive one at a time, so input counts as a sequence only if several bytes arrive together and have a sequence's form.
 enum SequenceStart {
   static func isLikely(_ piece: some Collection<UInt8>) -> Bool {
     let bytes = Array(piece)

@@ -35,7 +35,7 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat, so prefer the latest line of its event list.
+    // In a live cluster the last event is nearly always a tick or a heartbeat, so use the latest line of the event list, which omits those.
     headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
     advice = context.run.isLive ? "" : Self.advice(context)
   }
@@ -47,12 +47,14 @@ extension HeadlineText {
     if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
     if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
     if context.isAutoplayOn { return "" }
-    if !context.run.isAtHead { return context.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step through it." : "" }
+    if !context.run.isAtHead { return context.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       return "Press \(keys.name(of: .forward)) to deliver the next message."
     }
     if view.leader == nil { return "Press \(keys.name(of: .campaign)) to start an election at \(selected)." }
-    if !view.network.sides.isEmpty { return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal." }
+    if !view.network.sides.isEmpty {
+      return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
+    }
     return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
   }
 }

@@ -12,7 +12,7 @@ struct StatusLine {
   /// Whether the screen shows a live cluster. If so, `mode` warns that keys act on real nodes, so it is one of the last items to be omitted
   /// when the line is too long.
   let isLive: Bool
-  /// The repeat count that is being typed.
+  /// The repeat count that the user has typed so far, such as the 7 in `7l`, which steps forward seven times.
   let count: Int?
   /// The simulation's random seed, or nil if the run is not simulated.
   let seed: UInt64?

@@ -5,7 +5,7 @@ import RaftSession
 
 /// The view model of a run at its cursor, computed once for all panes.
 ///
-/// It must not hold the run itself: a second reference would make the next step copy the run.
+/// This type must not store the `Run`. A second reference would trigger a copy-on-write of the run at the next step.
 struct CachedViewModel: Sendable {
   /// The inputs that the view model was computed from, which serve as the cache key.
   struct Source: Hashable, Sendable {

@@ -22,7 +22,8 @@ protocol Component: Sendable {
   var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The frequently changing parts of the render context that this component depends on. Changes to other aspects don't redraw it.
+  /// Which of the render context's frequently changing values, such as the selected node, this component reads. A change to any of the
+  /// others doesn't cause a redraw.
   static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -75,11 +76,11 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// The default actions of a read-only dialog for this key press. Any bound key closes the dialog. Nil for unbound keys and for the help
-  /// key, which the screen handles.
+  /// The default response of a read-only dialog to this key press, which is to close. Nil if the key is unbound or is the help key, because
+  /// the screen handles those.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
-  /// The repeat count with this key appended, if the key is a digit that can extend it.
+  /// The repeat count that results from appending this key's digit to `count`, or nil if the key can't be part of a repeat count.
   var longerCount: Int? {
     guard let digit, digit > 0 || count != nil else { return nil }
     return min((count ?? 0) * 10 + digit, 1_000_000)

@@ -3,7 +3,7 @@ import TerminalUI
 
 /// Caches the rendered panes, so that a pane whose inputs haven't changed isn't redrawn.
 ///
-/// It must not hold the run: a second reference would make the next step copy it.
+/// The cache must not store the `Run`. A second reference would trigger a copy-on-write of the run at the next step.
 struct PaneCache: Sendable {
   /// The cache key: every input that affects how a pane is drawn.
   struct Source: Sendable {

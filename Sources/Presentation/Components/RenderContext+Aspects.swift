@@ -1,7 +1,7 @@
 import Raft
 
 extension RenderContext {
-  /// The parts of the context that change more often than the run does: on every key press or animation frame.
+  /// The values in the render context that can change on any key press or animation frame, even if the run itself doesn't change.
   struct Aspects: OptionSet, Sendable {
     let rawValue: Int
 

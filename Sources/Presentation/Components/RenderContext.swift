@@ -24,7 +24,7 @@ struct RenderContext: Sendable {
     var isPresented = false
     /// The message that is being animated, if any.
     var travel: MessagePosition?
-    /// The latest events of a live cluster, while the view is following it.
+    /// Descriptions of a live cluster's latest events. Set only while the screen is following the cluster.
     var liveLines: [EventLine]?
     /// One line per follower of a live cluster, saying whether it proposes on the fast or the classic track, and why.
     var trackChoices: [String] = []
@@ -91,7 +91,8 @@ struct RenderContext: Sendable {
   /// The detailed state of the simulated cluster, used to build commands. The result is not cached.
   var view: ClusterDetails { run.view(indexes: viewModel?.source.indexes ?? 1...1) }
 
-  /// The notice to show instead of an action that would reveal the answer to a lesson question. Nil if no question is open.
+  /// Returns a notice to show instead of performing `action`, which would reveal the answer to a lesson question. Returns nil if no
+  /// question is waiting for an answer.
   func refusal(of action: Action) -> [ScreenAction]? {
     guard self.isQuestionOpen else { return nil }
     let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."

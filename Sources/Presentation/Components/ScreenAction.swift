@@ -9,7 +9,8 @@ import RaftVerification
 enum ScreenAction: Sendable {
   /// Apply an input to the simulation, possibly several times.
   case apply(Input, times: Int = 1)
-  /// Run a command in the simulation. If `atRealNodes` is set, a live cluster is sent that fault command instead.
+  /// Run a command in the simulation. If the screen is attached to a live cluster and `atRealNodes` is set, send that fault command to the
+  /// cluster instead.
   case perform(Command, atRealNodes: FaultCommand? = nil)
   /// Run a line from the command palette.
   case line(String)
@@ -25,7 +26,8 @@ enum ScreenAction: Sendable {
   case checkout(Branch.ID)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Apply a solution from the "why not" dialog: first `opening`, such as starting an election, then its message deliveries.
+  /// Apply a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then the solution's
+  /// message deliveries.
   case applySolution(WhyNot.Solution, opening: [Input])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
@@ -40,7 +42,7 @@ enum ScreenAction: Sendable {
   case read(LessonNavigation)
   /// Pause playback.
   case pause
-  /// Perform an action of the main screen.
+  /// Perform a key action on the main screen, as if the user had pressed its key.
   case main(Action)
   /// Search later events for a string.
   case search(String)

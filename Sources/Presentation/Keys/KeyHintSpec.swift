@@ -8,13 +8,13 @@ struct KeyHintSpec: Sendable {
     case frame
     /// The hint is shown only in the footer.
     case bar
-    /// Only in the help dialog.
+    /// The hint is shown only in the help dialog.
     case help
   }
 
-  /// The hint shows one key for each of these actions.
+  /// The actions that the hint describes. It shows one key for each action.
   var actions: [Action]
-  /// A short label. Changing it also resets the help text, which would otherwise be out of date.
+  /// A short description of the actions. Setting it also sets `help` to the same text, so that the old help text isn't shown.
   var label: String {
     didSet { help = label }
   }
@@ -23,7 +23,7 @@ struct KeyHintSpec: Sendable {
   /// The display text for keys that can't be rebound, such as `1-9`.
   var fixedKeys: String
   var place: Place
-  /// Whether the key table already describes these keys, so that the main help doesn't need to list them twice.
+  /// Whether the main screen's table of key bindings already describes these keys. If so, the help omits this hint to avoid a duplicate.
   private(set) var isInKeyTable = false
 
   init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {

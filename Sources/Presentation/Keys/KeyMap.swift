@@ -5,7 +5,7 @@ import TextFormats
 public struct KeyMap: Sendable {
   /// The bindings, in the order in which the help lists them.
   package private(set) var bindings: [KeyBinding]
-  /// An index of `bindings`, because each frame looks keys up hundreds of times.
+  /// The keys of each action, derived from `bindings`. They are cached because drawing a frame looks up keys hundreds of times.
   private var keysByAction: [Action: [KeyEvent]]
 
   /// The actions that the user has rebound.
@@ -35,11 +35,11 @@ public struct KeyMap: Sendable {
       }
       // Allow a reserved key if the action is already bound to it by default.
       if let obstacle = KeyName.obstacle(key), !bindings[position].keys.contains(key) {
-        throw KeyMapError("the key \"\(keyName)\" of \(name) cannot be bound: \(obstacle)")
+        throw KeyMapError("the key \"\(keyName)\" cannot be bound to \(name): \(obstacle)")
       }
       keys.append(key)
     }
-    if keys.isEmpty && bindings[position].action == .quit { throw KeyMapError("quit needs a key") }
+    if keys.isEmpty && bindings[position].action == .quit { throw KeyMapError("the quit action must have at least one key") }
     bindings[position].keys = keys
     keysByAction[bindings[position].action] = keys
     rebound.insert(bindings[position].action)
@@ -57,7 +57,7 @@ public struct KeyMap: Sendable {
     return true
   }
 
-  /// Ignores Shift on navigation keys, unless that combination is bound.
+  /// Returns the key without Shift if it is a shifted navigation key that has no binding of its own. Returns any other key unchanged.
   func meant(_ key: KeyEvent) -> KeyEvent {
     guard case .modified(.shift, let plain) = key, !bindings.contains(where: { $0.keys.contains(key) }) else { return key }
     return [.up, .down, .left, .right, .home, .end, .pageUp, .pageDown, .insert, .delete].contains(plain) ? plain : key

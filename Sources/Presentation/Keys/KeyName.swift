@@ -17,7 +17,7 @@ enum KeyName {
     + "or a combination such as Ctrl-Right"
 
   static func text(_ key: KeyEvent) -> String {
-    // Fast path: most keys are letters, and each frame formats many of them.
+    // Handle plain characters first, because most keys are letters and each frame formats many key names.
     if case .character(let character) = key, character != " " { return String(character) }
     if let known = named.first(where: { $0.key == key }) { return known.name }
     switch key {

@@ -29,7 +29,7 @@ struct Presenter: Hashable, Sendable {
   /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a bookmark letter.
   mutating func handle(_ press: KeyPress, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
     guard isOn else { return }
-    // A repeat count is shown together with its key, as in 7l.
+    // Don't list a digit as a key press of its own. It is part of a repeat count, which is shown with the next key, as in `7l`.
     if let pane, pane != .lesson, press.digit != nil { return }
     // Text input is already visible in the prompt.
     if isTyping, case .character = press.key { return }

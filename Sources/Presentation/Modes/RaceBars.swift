@@ -105,8 +105,8 @@ struct RaceBars {
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
     var lines: [String] = []
     if let waitText = row.waitText { lines.append(waitText) }
-    // Don't report that the leader decided without a quorum of votes if that didn't affect the result, because the proposal still committed
-    // on the fast track or another proposal took its index.
+    // Omit the reason "the leader decided without a quorum of votes" when it didn't affect the result. That is the case if the proposal
+    // still committed on the fast track, or if another proposal took its index.
     let isIncidental: Bool = row.fast.track == .fast || row.fast.fallBacks.contains { $0.kind == .lostIndex }
     let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
     if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }

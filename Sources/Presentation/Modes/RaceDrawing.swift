@@ -66,7 +66,8 @@ struct RaceDrawing {
     }
   }
 
-  /// Compares the latest proposal's message delays on both tracks. The track with fewer delays isn't always the faster one.
+  /// A sentence that compares how many message delays the latest proposal took on each track. The track with fewer delays isn't always the
+  /// faster one.
   private var explanation: String {
     guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
       let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1

@@ -2,7 +2,8 @@ import RaftLessons
 import RaftSimulation
 import TerminalUI
 
-/// Which track is ahead over a set of proposals, and by how much. Every part of the race screen uses this type, so they always agree.
+/// Which track is ahead over a set of proposals, and by how much. All parts of the race screen use this type, so that they never report
+/// different results.
 struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit

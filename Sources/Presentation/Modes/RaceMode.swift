@@ -16,14 +16,15 @@ struct RaceMode: Component {
     KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
     KeyHintSpec(.contend, label: "two at once", help: "Make two followers propose at once in both clusters."),
     KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
-    KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race on another network.", place: .help),
+    KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race with different network latencies.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
-    KeyHintSpec(.eagerAppend, label: "eager", help: "Rerun the race with eager append switched on or off.", place: .help),
+    KeyHintSpec(
+      .eagerAppend, label: "eager", help: "Rerun the race with eager append (appending before votes arrive) on or off.", place: .help),
     KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both clusters."),
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
-    KeyHintSpec(.changeLook, label: "ms/delays", help: "Measure in milliseconds or in message delays."),
-    KeyHintSpec(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
+    KeyHintSpec(.changeLook, label: "ms/delays", help: "Show the results in milliseconds or in message delays."),
+    KeyHintSpec(.enlarge, label: "logs/messages", help: "Switch between the logs and the messages if only one of them fits."),
     KeyHintSpec(.start, label: "again", help: "Rerun the race from the start."),
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
     KeyHintSpec(.slower, .faster, label: "speed", help: "Play slower or faster."),
@@ -32,13 +33,13 @@ struct RaceMode: Component {
   ]
   static let bindings = [
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss."),
-    KeyBinding(onTop: [.character("n")], .nextNetwork, "In a race: rerun on another network."),
+    KeyBinding(onTop: [.character("n")], .nextNetwork, "In a race: rerun with different network latencies."),
     KeyBinding(onTop: [.character("f")], .eagerAppend, "In a race: switch eager append on or off."),
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
   ) { context in
-    guard context.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
+    guard context.run.settings.fastPath else { return [.problem("a race needs the fast track; start fastraft without --classic")] }
     if context.run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
     return [.pause, .open(RaceMode(context))]
   }
@@ -52,7 +53,7 @@ struct RaceMode: Component {
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
-  /// Whether the user has toggled the default choice between logs and message diagrams. Applies only if there is no room for both.
+  /// Whether the user has switched from the logs to the message diagrams, or the reverse. Applies only if there is no room for both.
   private(set) var isSwapped = false
   private(set) var play = PlayState()
 
@@ -76,7 +77,7 @@ struct RaceMode: Component {
       count == 0
       ? (context.run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
-      : "skipped \(count) per-message action\(count == 1 ? "" : "s") from your run; "
+      : "skipped your \(count) action\(count == 1 ? "" : "s") on single messages; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 

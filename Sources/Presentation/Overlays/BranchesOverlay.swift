@@ -13,7 +13,7 @@ struct BranchesOverlay: ListComponent {
   ]
   static let opener = Opener(
     [.character("B")], .branches, .time, "branches",
-    "List the branches. An action at an earlier event starts a new branch and keeps the old one."
+    "List the branches. If you go back and change the run, a new branch starts and the old one is kept."
   ) { context in
     let current = BranchTree(context.run.branches).rows.firstIndex { $0.branch.id == context.run.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]

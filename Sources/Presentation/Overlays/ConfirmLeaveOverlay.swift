@@ -8,8 +8,8 @@ struct ConfirmLeaveOverlay: Component {
     KeyHintSpec(.help, label: "help", place: .bar),
   ]
   static let bindings = [
-    KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "With unsaved changes: quit anyway."),
-    KeyBinding(onTop: [.character("s")], .saveFirst, "With unsaved changes: save first."),
+    KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "When asked about unsaved changes: quit without saving."),
+    KeyBinding(onTop: [.character("s")], .saveFirst, "When asked about unsaved changes: save them first."),
     KeyBinding(onTop: [.escape, .character("n")], .stay, "In a confirmation: answer no."),
   ]
 

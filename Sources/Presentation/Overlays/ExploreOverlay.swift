@@ -88,7 +88,8 @@ struct ExploreOverlay: Component {
     lines += [
       StyledText(
         "\(report.states) states seen, \(report.frontier) still to expand, depth \(report.depth), \(report.transitions) steps tried", .text),
-      StyledText("new states by kind of step: ", .dim) + StyledText(report.coverage.isEmpty ? "nothing yet" : report.coverage, .text),
+      StyledText("new states reached by each action: ", .dim)
+        + StyledText(report.coverage.isEmpty ? "nothing yet" : report.coverage, .text),
       StyledText("bounds: ", .dim) + StyledText("\(search.bounds), states ≤ \(statesMax)", .text),
     ]
     return lines

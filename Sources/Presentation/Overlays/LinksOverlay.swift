@@ -87,7 +87,7 @@ struct LinksOverlay: Component {
     }
     let view = context.view
     let ids = view.rows.map(\.id)
-    let room = canvas.box("Links", note: "from row to column", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
+    let room = canvas.box("Links", note: "rows send, columns receive", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
     for (column, id) in ids.enumerated() {
       canvas.write(StyledText(nodeName(id), .heading, .bold), row: 0, column: 6 + column * 5, in: room)
     }
@@ -108,7 +108,7 @@ struct LinksOverlay: Component {
     }
   }
 
-  /// Describes any fault on the selected link, other than a cut.
+  /// Describes the selected link's faults, such as message loss or extra delay. Cuts are omitted because the matrix shows them.
   private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: ClusterDetails) {
     guard ids.indices.contains(self.row), ids.indices.contains(column) else { return }
     let (from, to) = (ids[self.row], ids[column])

@@ -14,7 +14,7 @@ struct RecoveryOverlay: Component {
       KeyHintSpec(.choose, label: "go to the end"),
     ] + KeyHintSpec.close(opener: .recovery)
   static let opener = Opener(
-    [.character("R")], .recovery, .view, "recovery", "Show recovery: what the voters in an election reported for each index."
+    [.character("R")], .recovery, .view, "recovery", "Show how a new leader recovered entries from what its voters reported."
   ) { context in
     if let refusal = context.refusal(of: .recovery) { return refusal }
     let count = context.run.recoveries.count
@@ -112,7 +112,7 @@ struct RecoveryOverlay: Component {
     for slot in report.slots {
       lines.append(
         StyledText("index \(slot.index)", .heading, .bold)
-          + StyledText("   \(report.majority) matching reports force the choice of a value", .dim))
+          + StyledText("   a value must be chosen if \(report.majority) voters report it", .dim))
       lines += slot.reports.map { line(of: $0) }
       lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
       let verdict = slot.isByMajority ? "must be chosen" : "may be chosen"
@@ -128,7 +128,7 @@ struct RecoveryOverlay: Component {
   /// Returns lines that explain why the new leader's no-op is at index `end`, and that list any late reports for that index or higher.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
-    let who = late.isEmpty ? "no voter reported an entry" : "no counted vote reported an entry"
+    let who = late.isEmpty ? "no voter reported an entry" : "no voter reported an entry in time"
     return [StyledText("index \(end)   \(who), so the no-op goes here", .dim)]
       + late.map { line(of: $0, isLate: true) + StyledText($0.index == end ? "" : ", for index \($0.index)", .dim) }
   }

@@ -9,15 +9,15 @@ struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs
   static let allKeyHints =
-    [KeyHintSpec(.nextPane, label: "subjects"), KeyHintSpec(.choose, label: "do it"), KeyHintSpec(.pageDown, label: "scroll")]
+    [KeyHintSpec(.nextPane, label: "next topic"), KeyHintSpec(.choose, label: "do it"), KeyHintSpec(.pageDown, label: "scroll")]
     + KeyHintSpec.close(opener: .whyNot)
     + [
-      KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "subjects", place: .help),
+      KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "next topic", place: .help),
       KeyHintSpec(.pageUp, label: "scroll up", place: .help),
     ]
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not",
-    "Explain why an index has not committed, a node has not been elected or the fast track has not opened."
+    "Explain what is blocking a commit, an election or the opening of the fast track."
   ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
 
   private let subjects: [WhyNot]

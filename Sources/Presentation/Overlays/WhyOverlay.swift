@@ -13,7 +13,7 @@ struct WhyOverlay: Component {
       KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
     ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Explain this event: the rule that applied, the values compared and the causes."
+    [.character("w")], .why, .view, "why", "Explain this event: which rule applied, which values were compared and what caused it."
   ) { context in open(at: context.run.cursor, context.run, context.keys) }
 
   private let whys: [Why]
@@ -53,7 +53,7 @@ struct WhyOverlay: Component {
     return []
   }
 
-  /// Goes to a cause and explains it, so that pressing Enter repeatedly leads back to the root cause.
+  /// Goes to the event that caused this one and explains that event. Pressing Enter repeatedly thus leads back to the root cause.
   private func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction] {
     guard number > 0, number <= whys[selected].causes.count else { return [] }
     let event = whys[selected].causes[number - 1].event

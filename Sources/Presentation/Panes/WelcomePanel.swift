@@ -24,7 +24,7 @@ enum WelcomePanel {
     var options: [(name: String, text: String, key: KeyEvent?)] = choices.map {
       command(for: .character($0.key), keys: keys) == nil ? (":\($0.command)", $0.text, nil) : (String($0.key), $0.text, .character($0.key))
     }
-    let play: String = "Play freely: propose a value, press Enter, then press \(keys.name(of: .forward)) to step"
+    let play: String = "Try it yourself: type a value, press Enter, then press \(keys.name(of: .forward)) to step"
     options.append((keys.name(of: .propose), play, keys.keys(of: .propose).first))
     for (number, option) in options.enumerated() {
       if inside.height >= 9 || (number == 0 && inside.height >= 6) { lines.append((StyledText(), nil)) }

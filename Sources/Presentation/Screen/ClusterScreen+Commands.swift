@@ -32,7 +32,7 @@ extension ClusterScreen {
     let line = "\(verb) \(node)"
     if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
     if !sendFaults({ try $0.faultCommands(for: line) }) {
-      problem(":\(verb) needs a live cluster: fastraft serve --nodes 3 --allow-faults")
+      problem(":\(verb) needs a live cluster; run fastraft serve --nodes 3 --allow-faults")
     }
     return true
   }

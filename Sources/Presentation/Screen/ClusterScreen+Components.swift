@@ -64,7 +64,7 @@ extension ClusterScreen {
     return context
   }
 
-  /// Keeps the selections valid after the run has changed.
+  /// Updates the selected node and message after the run has changed, in case they no longer exist.
   mutating func settle() {
     panes.messages.settle(run)
     let nodes: [NodeID] = run.nodeIDs

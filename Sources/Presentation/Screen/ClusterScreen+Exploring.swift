@@ -70,7 +70,8 @@ extension ClusterScreen {
     notice = nil
   }
 
-  /// Applies a solution from the "why not" dialog: first `opening`, such as starting an election, then a minimal set of message deliveries.
+  /// Applies a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then a minimal set
+  /// of message deliveries.
   mutating func applySolution(_ way: WhyNot.Solution, opening: [Input]) {
     for input in opening { apply(input) }
     run.applySteps(way)

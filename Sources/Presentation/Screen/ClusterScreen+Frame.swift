@@ -15,7 +15,7 @@ extension ClusterScreen {
 
   private mutating func currentFrame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     guard let motion = playback.motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
-    // While a message is animated, everything else shows the state before its delivery.
+    // While a message delivery is animated, draw the run as it was before that delivery.
     let now: Run = run
     run = motion.before
     defer { run = now }
@@ -98,9 +98,9 @@ extension ClusterScreen {
     }
   }
 
-  /// The view model at the cursor, from the cache if nothing has changed.
+  /// Returns the view model at the cursor, reusing the cached one if nothing has changed.
   ///
-  /// - Parameter width: The width of the logs.
+  /// - Parameter width: The width of the logs pane.
   func viewModel(width: Int) -> CachedViewModel {
     let source: CachedViewModel.Source = CachedViewModel.Source(
       position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))

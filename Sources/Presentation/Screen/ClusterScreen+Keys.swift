@@ -20,7 +20,7 @@ extension ClusterScreen {
     case .resize: return
     case .paste(let text): take(pasted: text)
     default:
-      // Stop lesson playback, unless the key itself started or changed it.
+      // A key press stops the lesson's playback, unless handling the key has just started or changed that playback.
       let before = lesson.playhead
       press(keyMap.meant(key))
       if lesson.playhead == before { lesson.playhead = nil }
@@ -130,7 +130,7 @@ extension ClusterScreen {
     let next =
       isEmpty
       ? "Nothing is in flight."
-      : "Select with \(keyName(of: .rowDown)) \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
+      : "Select one with \(keyName(of: .rowDown)) or \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
     notice = Notice(text: "Switched to Messages. \(next)", kind: .information)
   }
 
@@ -162,9 +162,9 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Lets the focused pane handle a mouse action, such as scrolling, and returns whether the action was handled. Key presses skip the
-  /// focused pane here, because `handleInPane` has already sent them to it. The lesson pane receives only scrolling actions, so that a
-  /// click elsewhere doesn't advance the lesson.
+  /// Offers an action to the focused pane and then to the logs pane, and returns whether either handled it. The focused pane is skipped for
+  /// key presses, because `handleInPane` has already sent it the key. The lesson pane is offered only scrolling, so that a click elsewhere
+  /// doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil
@@ -224,7 +224,7 @@ extension ClusterScreen {
       performCommand(line)
       let hasFailed = notice?.kind == .problem
       guard hasFailed || stack.count != depth || !effects.isEmpty, number + 1 < lines.count else { continue }
-      let reason = hasFailed ? notice?.text ?? "" : "it opened a dialog or a file"
+      let reason = hasFailed ? notice?.text ?? "" : "that line opened a dialog or a file"
       problem("Stopped at line \(number + 1) of \(lines.count), skipping the rest: \(reason)")
       return
     }

@@ -2,7 +2,8 @@ import RaftRecording
 import RaftSession
 import RaftSimulation
 
-/// Support for live clusters, whose events arrive on their own. The view follows them while the cursor is at the end of the run.
+/// Support for live clusters, whose events come from real nodes rather than from the simulation. The screen shows each new event as it
+/// arrives, as long as the cursor is at the end of the run.
 extension ClusterScreen {
   /// Appends new events from a live cluster.
   ///
@@ -12,7 +13,7 @@ extension ClusterScreen {
     let missing: UInt64 = state.missingInputCount - (live?.missingInputCount ?? 0)
     var state: LiveState = state
     state.keep(live, isAtHead: run.isAtLiveHead)
-    // Release the old state first, because a second reference to its message history would force a copy on every step.
+    // Release the old state first. It shares its message history with the new state, so every step would otherwise copy that history.
     live = nil
     let hasReturned: Bool = discardOldEventsIfFull(&state, wasAway: true)
     for step in steps {
@@ -41,7 +42,7 @@ extension ClusterScreen {
     (bookmarks, cache, playback.motion, autosave.unsavedCount) = (Bookmarks(), FrameCache(), nil, 0)
     panes.events.showNewest()
     if let violation: Violation = state.retention.firstViolation {
-      problem("Violated earlier: \(violation.checker): \(violation.explanation)")
+      problem("\(violation.checker) was violated earlier: \(violation.explanation)")
     } else if wasAway || hadUserWork || !state.hasAnnouncedDiscarding {
       let discarded: String = hadUserWork ? "older events, branches and marks" : "older events"
       notice = Notice(text: "The history was full: \(discarded) were discarded.", kind: .information)

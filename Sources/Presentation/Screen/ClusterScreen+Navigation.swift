@@ -5,7 +5,7 @@ import TerminalUI
 
 extension ClusterScreen {
   mutating func goForward(milestones count: Int) {
-    // Stop at the first failure, because every further attempt would take as long and fail too.
+    // Stop as soon as no milestone is found, because each further attempt would be just as slow and would also find none.
     for _ in 0..<min(count, 100) where !goToNextMilestone() { break }
   }
 

@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Shows a token that restores this state in another terminal.
+  /// Shows a command line that reproduces the current state in another terminal.
   mutating func share() {
     do {
       let line: String = "fastraft \(try ShareToken(run).text)"
@@ -34,7 +34,7 @@ extension ClusterScreen {
     return true
   }
 
-  /// Races the run's proposals on the fast and classic tracks, and returns the result as a web page.
+  /// Runs the current run's proposals in both a fast-track and a classic cluster, and returns a web page that compares the results.
   public func racePage() -> String { page(of: RaceMode(settled: context()).race) }
 
   private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
@@ -46,7 +46,7 @@ extension ClusterScreen {
     RacePageExport.text(of: race, title: "Fast track or classic Raft?" + (scenarioTitle.map { " \($0)" } ?? ""), names: names)
   }
 
-  /// Splits at the first space, even if a combining mark follows it.
+  /// Splits the text at its first space, even if a combining mark follows the space and so forms one `Character` with it.
   static func firstWordAndRest(_ text: String) -> [String] {
     text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
   }

@@ -16,7 +16,7 @@ extension ScreenKey {
       "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
     )
     .navigating { $0.stepForward($1 ?? 1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to repeat.")
+    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many.")
       .navigating { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
@@ -41,9 +41,9 @@ extension ScreenKey {
       .navigating { screen, _ in screen.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigating { screen, _ in screen.redo() },
-    KeyBinding([.character("m")], .mark, .time, "mark", "Bookmark this event under a letter.")
+    KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter, so that you can jump back to it.")
       .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
-    KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a bookmarked event.")
+    KeyBinding([.character("'")], .jump, .time, "jump", "Jump to an event that you marked with a letter.")
       .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
     .opening(BranchesOverlay.opener),
   ]
@@ -105,7 +105,7 @@ extension ScreenKey {
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
       .handledByPane,
     KeyBinding(
-      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number first to multiply the delay.",
+      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number N first for N times 10 ms.",
       panes: [.messages]
     )
     .handledByPane,
@@ -119,14 +119,14 @@ extension ScreenKey {
     KeyBinding([.character("Y")], .events, .view, "events", "Show or hide the list of events.")
       .once { $0.focus.toggleEvents() },
     KeyBinding(
-      [.character("a")], .changeLook, .view, "unfold", "Show messages in groups, one by one, or as the delivery queue.",
+      [.character("a")], .changeLook, .view, "unfold", "Switch between showing messages grouped, individually or in delivery order.",
       panes: [.messages]
     ).handledByPane,
     KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Zoom in to show messages in more detail.", panes: [.messages]).handledByPane,
     KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Zoom out to show more messages.", panes: [.messages]).handledByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
       .performing { $0.selectNode(by: $1.count ?? 1) },
-    KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous row.")
+    KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous node, message, event or index.")
       .performing { $0.selectNode(by: -($1.count ?? 1)) },
     KeyBinding([.tab], .nextPane, .view, "pane", "Go to the next pane.")
       .once { $0.moveFocus(by: 1) },
@@ -136,7 +136,7 @@ extension ScreenKey {
     KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
     .opening(LegendOverlay.opener),
     .opening(GlossaryOverlay.opener),
-    KeyBinding([.character("J")], .names, .view, "names", "Switch between the Raft paper's message names and etcd/raft's.")
+    KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
       .once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
       .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },

@@ -65,7 +65,7 @@ extension ScreenLayout {
     if spare >= 4 { timeline = free.takeBottom(1) }
     if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
     if let rows = needs.lessonRows {
-      // Leave room for two rows of messages. A lesson page that needs more space scrolls.
+      // Limit the lesson's height so that two rows of messages still fit. If the lesson page is taller than that, it scrolls.
       self[.lesson] = free.takeBottom(min(max(rows, 4), max(free.height - 5, 5)))
     } else {
       headline = free.takeBottom(spare >= 2 ? 2 : 1)

@@ -34,13 +34,13 @@ public protocol ScreenModel {
 }
 
 extension ScreenModel {
-  /// By default, a model can't be exported.
+  /// The default implementation returns nil, because exporting is not supported.
   public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? { nil }
-  /// By default, there is nothing to autosave.
+  /// The default implementation reports that there is nothing to autosave.
   public mutating func takeAutosaveUpdate() -> AutosaveUpdate { .nothing }
-  /// By default, unsaved sessions are not resumed.
+  /// The default implementation does nothing, so the unsaved session is not resumed.
   public mutating func offer(unsavedSession path: String) {}
-  /// By default, existing files are never overwritten.
+  /// The default implementation reports an error instead of asking, so the file is not overwritten.
   public mutating func askToReplace(file path: String, with text: String) { report(problem: "\(path): already exists") }
 }
 

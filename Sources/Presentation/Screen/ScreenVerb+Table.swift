@@ -34,14 +34,14 @@ extension ScreenVerb {
       $0.preferences.isMouseOn = $1 ?? !$0.preferences.isMouseOn
       $0.effects.append(.mouse($0.preferences.isMouseOn))
     },
-    ScreenVerb(usage: "names paper|etcd", help: "Switch between the Raft paper's message names and etcd/raft's.") { screen, word in
+    ScreenVerb(usage: "names paper|etcd", help: "Switch between the message names of the Raft paper and of etcd/raft.") { screen, word in
       guard let names = MessageNames(rawValue: word) else { return false }
       screen.use(names)
       return true
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) },
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
-    faultVerb("pause", help: "Suspend a real node's process. It keeps its memory."),
+    faultVerb("pause", help: "Suspend a real node's process without losing its in-memory state."),
     switching("present", help: "Turn presenter mode on or off. It shows large text, fewer panes and the keys you press.") {
       $0.present($1 ?? !$0.presenter.isOn)
     },

@@ -41,7 +41,7 @@ extension ScreenVerb {
     }
   }
 
-  /// Creates a command that requires a name.
+  /// Creates a command whose required argument is a name, such as that of a file or a theme.
   static func naming(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, String) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, name in
       if !name.isEmpty { act(&screen, name) }
@@ -51,7 +51,7 @@ extension ScreenVerb {
 
   /// Creates a command that takes `on` or `off`. The handler gets nil if neither is given.
   static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) [on|off]", help: help + " Toggles if you omit on or off.") { screen, word in
+    ScreenVerb(usage: "\(name) [on|off]", help: help + " Omit the argument to toggle.") { screen, word in
       guard ["", "on", "off"].contains(word) else { return false }
       act(&screen, word.isEmpty ? nil : word == "on")
       return true

@@ -17,7 +17,7 @@ struct Autoplay: Hashable, Sendable {
   private static let millisecondsPerWord = 300.0
   /// The extra pause for a question.
   private static let millisecondsPerQuestion = 5000.0
-  /// The playback speed at which these pauses apply unscaled, in events per second.
+  /// The playback speed, in events per second, for which the pauses above are defined. At other speeds they are scaled.
   private static let usualSpeed = 5.0
 
   /// The kind of step on the screen, which determines the length of the pause.
@@ -27,7 +27,7 @@ struct Autoplay: Hashable, Sendable {
     case event
     /// An event that is marked on the timeline.
     case milestone
-    /// A page of a lesson.
+    /// A page of a lesson, whose pause depends on its number of words and on whether it asks a question.
     case text(words: Int, isQuestion: Bool)
   }
 

@@ -8,7 +8,7 @@ import RaftSimulation
 public struct LiveState: Sendable {
   /// The age of the latest event, in milliseconds.
   public var lagMilliseconds: Int
-  /// The number of node inputs that the observer missed while its connections were down.
+  /// The number of node inputs (ticks, messages and requests) that were missed while the connections to the nodes were down.
   public var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
   public var acceptsFaults: Bool

@@ -20,7 +20,8 @@ struct Motion: Sendable {
   /// The minimum duration of an animation. A shorter one would not be visible.
   private static let minimumMilliseconds = 80
 
-  /// Returns nil if the event delivered no message or only a heartbeat, or if there is too little time to animate it.
+  /// Creates the animation for an event. Returns nil if the event delivered no message or only a heartbeat, or if `milliseconds` is too
+  /// short for a visible animation.
   init?(before: Run, _ record: EventRecord, milliseconds: Int) {
     guard milliseconds >= Self.minimumMilliseconds, case .delivered(let item)? = record.facts.first, !item.isHeartbeat else { return nil }
     self.before = before

@@ -10,10 +10,11 @@ extension TraceScreen {
   private static let actions: [Action: String] = [
     .forward: "Step forward one event.", .back: "", .nextMilestone: "Jump to the next election, commit, crash or violation.",
     .previousMilestone: "Jump to the previous election, commit, crash or violation.", .start: "",
-    .end: "Go to the end of the run, and follow it if it grows.", .playPause: "Play or pause.", .slower: "", .faster: "", .mark: "",
+    .end: "Go to the end of the run, and follow new events as they arrive.", .playPause: "Play or pause.", .slower: "", .faster: "",
+    .mark: "",
     .jump: "", .branches: "List the runs in the file.", .deliver: "Go to the event that sent the selected message.", .enlarge: "",
     .events: "", .changeLook: "", .zoomIn: "", .zoomOut: "", .rowDown: "", .rowUp: "", .nextPane: "", .previousPane: "", .olderIndexes: "",
-    .newerIndexes: "", .legend: "", .glossary: "", .search: "Search the events and their lines in the file.", .searchNext: "",
+    .newerIndexes: "", .legend: "", .glossary: "", .search: "Search the events and their source lines in the trace file.", .searchNext: "",
     .searchPrevious: "", .inspect: "Inspect the event, the selected node and the selected message, with all their fields.",
     .why: "Show the report: the rules that are broken, and the checks that could not run.", .clientHistory: "", .export: "", .command: "",
     .present: "", .theme: "", .help: "", .leave: "Close the current view, or quit.", .quit: "Quit.",
@@ -81,7 +82,7 @@ extension TraceScreen {
     case .playPause, .autoplay: play.isPlaying = !play.isPlaying && step < run.stepCount
     case .slower, .faster:
       play.changeSpeed(by: action == .slower ? -1 : 1)
-      showNotice("Playing speed: \(play.text)")
+      showNotice("Playback speed: \(play.text)")
     case .mark, .jump: input.pendingLetter = action == .mark ? .mark : .jump
     case .rowDown, .rowUp:
       focus.node = NodeID(max(min(Int(focus.node) + (count ?? 1) * (action == .rowDown ? 1 : -1), run.nodeCount), 1))
@@ -155,10 +156,10 @@ extension TraceScreen {
   private static func refusal(of action: Action) -> String {
     switch action {
     case .names: "A trace always uses the message names of the program that wrote it."
-    case .share: "A trace cannot be shared as a token. Share its file, or export it."
+    case .share: "A trace cannot be shared as a command. Send its file, or export it."
     case .gallery: "To open scenarios and lessons, quit and run fastraft without a trace."
     case .undo, .redo: "Nothing can be changed in a trace, so there is nothing to undo."
-    case .recovery, .race: "That works only in the simulation. A trace has only the nodes' output."
+    case .recovery, .race: "That key works only in a simulation, not in another program's trace."
     default: cannotAct
     }
   }

@@ -68,7 +68,8 @@ public struct TraceScreen: ScreenModel {
     showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for details.")
   }
 
-  /// Moves to an event at the user's request. Moving to the end of a trace with no violations resumes following new events.
+  /// Moves to an event at the user's request. If that is the last event and the trace has no violations, the screen resumes following new
+  /// events as they arrive.
   public mutating func seek(to target: Int, run number: Int? = nil) {
     runNumber = min(max(number ?? runNumber, 0), runs.count - 1)
     notice = nil

@@ -8,7 +8,7 @@ public struct TimeAxis: Hashable, Sendable {
     public var y: Int
     /// Whether the stretch between the previous point and this one is not to scale.
     public var followsBreak: Bool = false
-    /// The time in milliseconds, on points that are far enough apart to be labelled.
+    /// The time formatted in milliseconds, or nil if this point is too close to the previous labelled point to have a label.
     public var label: String?
   }
 

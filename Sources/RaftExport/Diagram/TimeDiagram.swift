@@ -35,7 +35,8 @@ public struct TimeDiagram: Hashable, Sendable {
 
   /// The text that describes a note or a group of messages. It is drawn to the right of the nodes' vertical lines.
   public struct Label: Hashable, Sendable {
-    /// The vertical position of the label's time. `textY` is further down if earlier labels are in the way.
+    /// The vertical position that corresponds to the label's time. The text itself is drawn at `textY`, which is further down if earlier
+    /// labels are in the way.
     public var y: Int
     public var textY: Int
     public var ink: SemanticColor
@@ -47,7 +48,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var route: String = ""
     /// For a group of messages, the message kind.
     public var kind: String = ""
-    /// For a group of messages, the event that sent the last message.
+    /// For a group of messages, the number of the event in which the group's last message was sent.
     public var lastEvent: Int = 0
     /// The symbol for a note about a node. It is drawn on that node's vertical line, at `markX`.
     public var mark: String = ""

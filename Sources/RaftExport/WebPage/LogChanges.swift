@@ -67,8 +67,8 @@ struct LogChanges {
     include(between: lastCommitted, cluster.commits.lastIndex)
     for (old, new) in zip(nodes, current) {
       compare(old, new)
-      // Conflicts are drawn relative to the leader's log, so a new leader affects all uncommitted indexes. After a safety violation, it
-      // affects committed ones too.
+      // An entry is drawn as a conflict if it differs from the leader's log, so a new leader can change how every uncommitted index looks.
+      // After a safety violation, it can change committed indexes too.
       if old.leaderTerm != new.leaderTerm { include(between: cluster.violations.isEmpty ? lastCommitted : 0, .max) }
     }
     if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }

@@ -6,7 +6,7 @@ import TextFormats
 struct LogEncoder {
   private static let valueLength: Int = 12
 
-  /// The state of an index, starting at an event.
+  /// The contents of one log index on all nodes, valid from a given event until the next version.
   private struct Version {
     let event: Int
     let column: LogColumn

@@ -9,8 +9,8 @@ import TextFormats
 struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// The number of messages in flight above which only some events get their own view of the cluster, because each message makes a view
-  /// slower to build. For the other events, the page shows the most recent view and says which event it belongs to.
+  /// Above this many messages in flight, the cluster's state (its view) is encoded for only some events, because each message makes a view
+  /// slower to build. For the other events, the page shows the most recent view and says which event that view belongs to.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
@@ -19,13 +19,13 @@ struct PageEvents {
   private var logChanges: LogChanges = LogChanges()
   private var history: MessageHistory = MessageHistory()
   private var lastShown: Int = 0
-  /// The sequence diagram rows of the last view, cached for reuse. Nil unless only heartbeats were in flight and no fast vote was
-  /// undecided.
+  /// The sequence diagram rows of the last view, cached for reuse while the cluster is idle. Nil if that view had messages other than
+  /// heartbeats in flight, or an undecided fast-track vote.
   private var restingRows: [SequenceRow]?
 
   /// Returns the JSON members that describe the run in the page's data.
   ///
-  /// - Parameter required: Events that get a view however busy the network is.
+  /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
   static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
     var page: PageEvents = PageEvents(run: run, encoder: ViewEncoder(names: names))
     page.run.seek(to: 0)
@@ -98,7 +98,8 @@ struct PageEvents {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
     guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
     let count: Int = rows.reduce(0) { $0 + ($1.group?.messages.count { $0.endedIn ?? 0 >= start } ?? 0) }
-    // Keep one extra message that is older than the visible rows, because trimming also drops every note before the oldest message.
+    // Keep one message that is older than the visible rows. Trimming also drops every note that precedes the oldest remaining message, and
+    // some of those notes may still be visible.
     history.trim(toMessageCount: max(count + 1, Self.rowCount))
   }
 

@@ -5,7 +5,7 @@ const longest = data.proposals.reduce((most, { at, fast, classic }) => Math.max(
 let now = data.end;
 let animation = null;
 
-// Equal widths give both lanes the same scale.
+// Give the diagrams of both clusters the same width, so that they are drawn at the same scale.
 const width = Math.max(...data.lanes.map((lane) => lane.diagram.width));
 const lanes = data.lanes.map((lane, position) => {
   show(document.querySelectorAll("h2 small")[position], lane.traffic);
@@ -32,7 +32,7 @@ function go(time) {
   element("#scrub").value = now;
   show(element("#place"), `${milliseconds(now - data.start)} of ${milliseconds(data.end - data.start)}`);
   show(element("#proposals"), data.proposals.map(drawProposal));
-  // The data names only the leader at the end.
+  // The data records only who leads at the end of the race, so no leader is marked before then.
   for (const lane of lanes) lane.draw(lane.firstEvent + lastPassing(lane.times, (other) => other <= now), now, now === data.end ? [lane.leader] : []);
 }
 
@@ -42,7 +42,7 @@ function pause() {
   show(element("#play"), "Play");
 }
 
-// Plays at a hundredth of real time, and skips the breaks of the axis.
+// Plays 100 times slower than real time, and skips the parts of the time axis that are not to scale.
 function play() {
   if (animation !== null) return pause();
   if (now >= data.end) go(data.start);

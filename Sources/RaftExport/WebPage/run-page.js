@@ -4,7 +4,7 @@ const lastEvent = data.events.length - 1;
 if (!data.stops?.length) delete data.stops;
 data.events.reduce((previous, event, number) => (event.view = event.view ? { ...previous, ...event.view, event: number } : previous), {});
 
-// While hundreds of messages are in flight, only some events have a view of their own. The others get the latest one.
+// While hundreds of messages are in flight, the data has a view of the cluster for only some events. The others reuse the latest view.
 function viewAt(event) {
   const { headline, status, nodes, rows, tallies, ...rest } = data.events[event].view;
   const parts = (positions) => positions.map((position) => data.parts[position]);
@@ -251,7 +251,7 @@ function drawVotes(view) {
     ],
   ]);
   const names = html("tr", { class: "quiet" }, html("th"), view.nodes.map((node) => html("td", {}, node.name)));
-  show(element("#votes"), html("table", {}, names, tallies, view.hiddenTallies > 0 && line("quiet", `${view.hiddenTallies} more open, not shown`)));
+  show(element("#votes"), html("table", {}, names, tallies, view.hiddenTallies > 0 && line("quiet", `${view.hiddenTallies} more undecided, not shown`)));
 }
 
 const showDiagram = drawTimeDiagram(element("#diagram"), data.diagram);
@@ -275,7 +275,7 @@ function drawEvents() {
   element("#events").scrollTop = element("#events").scrollHeight;
 }
 
-// A lesson does not reveal the milestones ahead.
+// In a lesson, hide the milestones after the current event, so that they don't give away what happens next.
 function drawMilestones() {
   const width = element("#milestones").clientWidth;
   let free = 0;
@@ -362,7 +362,7 @@ function readAt(stop) {
   element("#lesson").scrollTop = 0;
 }
 
-// Plays the events up to the next stop. Pressing Enter again skips them.
+// Plays the events up to the next lesson page. Pressing Enter again skips them.
 function readOn() {
   if (player !== null || current !== data.stops[reading].event) return readAt(reading);
   const next = (reading + 1) % data.stops.length;

@@ -74,7 +74,7 @@ public struct CellBuffer: Hashable, Sendable {
     if glyph.width == 2 { cells[index + 1] = Cell(scalar: " ", style: style, width: 0) }
   }
 
-  /// Fast path of ``place(_:_:x:y:)`` for a run of single-column scalars, clipped to `columns`.
+  /// An optimized form of ``place(_:_:x:y:)`` that stores consecutive single-column scalars, clipped to `columns`.
   mutating func place(_ scalars: String.UnicodeScalarView, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
     var x = start
     for scalar in scalars {

@@ -59,7 +59,8 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchTee: String { show("├") }
   /// The double-line border that marks the leader's box.
   public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
-  /// A check mark for use next to log values. In ASCII it is `ok` rather than the usual `y`, which could be mistaken for a value.
+  /// A check mark for use next to log values. If `✓` is unavailable, this is `ok`, because the usual fallback `y` could be mistaken for a
+  /// value.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or

@@ -1,7 +1,7 @@
 /// An input event from the user or the terminal window.
 public enum KeyEvent: Hashable, Sendable {
   case character(Character)
-  /// Control plus a lowercase letter or one of `@[\]^_`.
+  /// Control pressed together with a lowercase letter or one of `@[\]^_`.
   case control(Character)
   /// Alt plus a character, or Escape immediately followed by the character.
   case alt(Character)

@@ -35,8 +35,8 @@ struct CellGlyph: Hashable, Sendable {
     return glyphs
   }
 
-  /// Fast path for characters known to be a single glyph: ASCII and the box-drawing, block and braille characters. These make up almost all
-  /// of the UI. Returns nil for anything else.
+  /// Returns the glyph for a character that is ASCII or `isSingleCell`, such as a box-drawing character, and nil for any other. This
+  /// shortcut avoids the general lookup for the characters that make up almost all of the UI.
   static func single(_ character: Character) -> CellGlyph? {
     let scalars = character.unicodeScalars
     let first = scalars[scalars.startIndex]

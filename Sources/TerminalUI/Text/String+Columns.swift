@@ -7,8 +7,8 @@ extension Substring {
   public var columns: Int { String(self).columns }
 }
 
-// This extends `String` rather than `StringProtocol` for speed: other modules would call generic versions unspecialized, thousands of times
-// per frame.
+// This extends `String` rather than `StringProtocol` for speed. These members are called thousands of times per frame, and calls from other
+// modules to generic versions would not be specialized.
 extension String {
   /// The display width in terminal columns. Takes O(n) time.
   public var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }

@@ -1,7 +1,8 @@
 extension StyledText {
   /// A copy in which single-quoted text, such as ‘x’, has the `value` role.
   var markingValues: StyledText {
-    // 0x98 is the last UTF-8 byte of ‘. This runs for every line and few contain a quote, so exit early.
+    // Return early if no span can contain an opening quote (‘), whose last UTF-8 byte is 0x98. This check pays off because every line is
+    // processed and few contain a quote.
     guard spans.contains(where: { $0.style.role != .value && $0.text.utf8.contains(0x98) }) else { return self }
     var result = StyledText()
     var isInside = false

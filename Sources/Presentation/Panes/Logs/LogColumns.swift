@@ -59,8 +59,8 @@ struct LogColumns {
     }
   }
 
-  /// Returns whether the entries in this column and in the next column with leader-approved entries all have the same term. If so, this
-  /// column doesn't need to show the term. The last such column is compared with the current term.
+  /// Returns whether this column can omit its term because the next column shows the same one. Columns without leader-approved entries are
+  /// skipped. If no later column has such entries, the cluster's current term is used for the comparison.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

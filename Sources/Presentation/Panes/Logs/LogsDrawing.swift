@@ -143,7 +143,7 @@ struct LogsDrawing {
     // The header is too short for a row of message delay counts, so show only the latest count, in the unused space on the right.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
-      // The text can omit the log index if it directly follows that index's column.
+      // If the text is drawn right next to the column that it describes, it doesn't need to name the log index.
       let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
       if let text = forms.first(where: { x + $0.columns < rect.width }) {
         return canvas.buffer.write(StyledText(text, .dim), row: 0, aligned: .right, in: rect)

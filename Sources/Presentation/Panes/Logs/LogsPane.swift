@@ -32,7 +32,7 @@ struct LogsPane: Component, Hashable {
     }
   }
 
-  /// Scrolls so that an index is visible, or to the end of the logs.
+  /// Scrolls so that `index` is visible. If `index` is nil, scrolls to the end of the logs.
   mutating func show(_ index: LogIndex?) { lastShown = index.map { $0 + 2 } }
 
   /// The range of log indexes that fits in `width` columns at the minimum cell width.

@@ -108,7 +108,7 @@ struct MessagesPane: Component, Hashable {
 
   private func screenActions(_ action: Action, count: Int, _ context: RenderContext) -> [ScreenAction] {
     if case .write(let node, let position)? = selected {
-      // A disk writes in order, so the earlier writes complete too.
+      // A disk completes writes in order, so completing the selected write also completes those queued before it.
       if action == .deliver { return [.apply(.persist(node), times: position + 1)] }
       return [.problem("This is a disk write, not a message. To complete it, press \(context.keys.name(of: .deliver)).")]
     }
@@ -119,7 +119,7 @@ struct MessagesPane: Component, Hashable {
     }
     if let event = message.endedIn {
       return action == .deliver
-        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Step back to change that.")]
+        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Step back to act on it.")]
     }
     switch action {
     case .deliver:

@@ -1,7 +1,7 @@
 import RaftSession
 import RaftSimulation
 
-/// An update for the file that preserves unsaved work across a crash.
+/// A change to make to the autosave file, which preserves unsaved work in case the program crashes.
 public enum AutosaveUpdate: Hashable, Sendable {
   /// Nothing is unsaved, so the file can be removed.
   case nothing
