@@ -32,7 +32,7 @@ CONSTANTS
   Founder,       \* The initial voters.
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
-  IsChange(_),   \* Whether a value is a membership change. Below, such a value is the server that joins or leaves.
+  IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
   None,          \* No entry, or no vote.
   TermMax,       \* The highest term to explore.
   IndexMax,      \* The highest index that a log can reach.
@@ -44,19 +44,19 @@ CONSTANTS
 VARIABLES
   (* Persistent state. *)
   term, vote,    \* As in Raft.
-  log,           \* The leader-approved log, exactly Raft's: a sequence of [term, value].
-  slots,         \* Self-approved values above the log, at most one per index.
-  commit,        \* The classic frontier: entries up to it are committed, and their terms are final.
+  log,           \* Raft's log, which holds only entries that a leader appended: a sequence of [term, value].
+  slots,         \* Proposed values that the server stored above its log without the leader's approval, at most one per index.
+  commit,        \* The classic commit index, or classic frontier. Entries up to it are committed, and their terms are final.
   compacted,     \* The log up to this index has been replaced by a snapshot.
   voters,        \* The voters in the applied configuration.
   applied,       \* The last index applied to the state machine.
   (* Volatile state. *)
   role,          \* Follower, candidate (with its grants) or leader (with its match indexes).
-  fast,          \* The fast frontier: values up to it are committed, but their terms may still change (R15).
+  fast,          \* The fast commit index, or fast frontier. Values up to it are committed, but their terms may still change (R15).
   votes,         \* votes[l][n][k]: the value that leader l has received as n's vote at index k.
   barrier,       \* A leader's fast track is closed until this index is committed (R14).
   (* Messages and history. *)
-  sent,          \* The log and frontiers of each term's leader. Any part may be delivered at any time, repeatedly, or never.
+  sent,          \* The log and commit indexes of each term's leader. Any part may be delivered at any time, repeatedly, or never.
   chosen         \* Every value applied by any server. A history variable, used only by the properties.
 
 vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, votes, barrier, sent, chosen>>
@@ -116,7 +116,7 @@ Hints(v, above) ==
     ELSE IF k > compacted[v] /\ MayBeKept(log[v][k].value) /\ ~Without("M5") THEN log[v][k].value
     ELSE None]
 
-\* R7. The slots of n once its log ends at a new entry with index `last`. Truncated entries are demoted to slots, not dropped.
+\* R7. The slots of n once its log ends at a new entry with index `last`. Truncated entries move into slots instead of being lost.
 SlotsAbove(n, last) ==
   [k \in Index |->
     IF k <= last \/ n \notin FastPath THEN None
@@ -139,8 +139,8 @@ Binding(c, Q, k) ==
   LET heard == IF Without("M14") THEN voters[c] ELSE Q
   IN {x \in Reported(c, Q, k) : 2 * Cardinality({v \in Q : role[c].grants[v][k] = x}) > Cardinality(heard)}
 
-\* R10. The sequences of values that c may recover from index k on. If no value is binding at an index, c may adopt any reported value or
-\* stop there.
+\* R10. The sequences of values that c may recover from index k on. If no value has a majority at an index, c may adopt any reported value
+\* or stop there.
 RECURSIVE Recoveries(_, _, _)
 Recoveries(c, Q, k) ==
   LET reported == Reported(c, Q, k)
@@ -173,7 +173,8 @@ ClassicCommit(l) ==
   Highest({commit[l]} \cup {k \in commit[l] + 1..Len(log'[l]) :
     log'[l][k].term = term'[l] /\ ClassicQuorum({l} \cup {n \in Server : role'[l].match[n] >= k}, voters[l])})
 
-\* R3, R14. The fast track opens once the leader's no-op, and the barrier after the last membership change, are classically committed.
+\* R3, R14. A leader may commit on the fast track only after the classic track has committed its no-op, and also the first entry that it
+\* appended after applying the last membership change (the entry at index `barrier`).
 LeaderGate(l, committed) ==
   /\ (\E k \in 1..committed : log'[l][k].value = Noop(term'[l])) \/ Without("M3") \/ Without("M3a")
   /\ committed >= barrier[l] \/ Without("M18")
@@ -198,7 +199,7 @@ Matching(n) ==
   ELSE IF n \in Late THEN 0
   ELSE Highest({0} \cup {role[l].match[n] : l \in {m \in Server : Leads(m) /\ term[m] = term[n]}})
 
-\* `commits` and `fasts` are the frontiers that the servers learned in the step itself.
+\* Applies the consequences of a step. `commits` and `fasts` are the classic and fast commit indexes that each server learned in the step.
 Follow(commits, fasts) ==
   /\ sent' = [t \in Term |->
        IF \E l \in Server : Leads(l)' /\ term'[l] = t
@@ -206,7 +207,7 @@ Follow(commits, fasts) ==
                 committed == ClassicCommit(l)
             IN [log |-> log'[l], commit |-> committed, fast |-> FastCommit(l, committed)]
        ELSE IF \A n \in Server : term'[n] > t THEN Unsent ELSE sent[t]]
-  \* R15. Both frontiers are clamped to the match index.
+  \* R15. A follower advances its classic and fast commit indexes only as far as its log is known to match the leader's.
   /\ commit' = [n \in Server |-> Max(commits[n], Min(sent'[term'[n]].commit, Matching(n)'))]
   /\ fast' = [n \in Server |->
        Highest({commit'[n], fasts[n], Min(sent'[term'[n]].fast, IF Without("M22c") THEN Len(log'[n]) ELSE Matching(n)')})]
@@ -239,8 +240,8 @@ Insert(n, k, value) ==
 \* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
 \* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
 \* proposals are modeled that way, and so is E1, where the leader appends a proposal as soon as it arrives.
-\* E2. A vote may carry only the value's content ID. It counts all the same, but the leader can only append a value whose payload it has.
-\* R14. It appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
+\* E2. A vote may carry only the value's content ID. Such a vote counts, but the leader can only append a value whose payload it has.
+\* R14. The leader appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
 Decide(l, value) ==
   /\ Leads(l)
   /\ IsChange(value) => /\ \E k \in 1..commit[l] : log[l][k].value = Noop(term[l])
@@ -281,7 +282,7 @@ Campaign(n) ==
   /\ FollowUp
 
 \* Voter v answers candidate c. A granted vote includes v's hints (R9).
-\* R12. It rejects a candidate whose log ends below v's compacted index, because it could not report the compacted entries.
+\* R12. The voter rejects a candidate whose log ends below v's compacted index, because v could not report the compacted entries.
 Answer(v, c) ==
   LET grants == UpToDate(c, v) /\ (Last(c) >= compacted[v] \/ Without("M16")) IN
   /\ IsCandidate(c) /\ v \in voters[c] \ {c}
@@ -313,8 +314,8 @@ Win(c, Q) ==
 Starts(n, last) == 0..last
 
 \* Server n receives an append from the leader of term t, with the entries after `previous` up to `last`.
-\* R15. An append that starts below the classic frontier is acknowledged without a check. That is only safe for `commit`, because terms
-\* above it may still change.
+\* R15. An append that starts below `commit` is acknowledged without the log consistency check. Using `fast` for this shortcut would be
+\* unsafe, because the terms of entries above `commit` may still change.
 Accept(n, t, previous, last) ==
   LET entries == sent[t].log
       known == IF Without("M22") \/ Without("M22b-append") THEN fast[n] ELSE commit[n]
@@ -442,10 +443,10 @@ ReportsBind ==
     \A r \in chosen : r.index > Last(c) /\ r.term < term[c] /\ ClassicQuorum(granted, voters[c]) =>
       2 * Cardinality({v \in granted : role[c].grants[v][r.index] = r.value}) > Cardinality(granted)
 
-\* R17. With the fast path off, no fast-track state is ever used.
+\* R17. With the fast track off, no fast-track state is ever used.
 ClassicRaft == FastPath = {} => slots = NoVotes /\ votes = [l \in Server |-> NoVotes] /\ fast = commit
 
-\* R16. Once its no-op is committed and a classic quorum has confirmed it, a leader knows of every commit and may serve reads.
+\* R16. Once a leader's no-op is committed and a classic quorum has confirmed its leadership, it knows of every commit and may serve reads.
 ReadsSeeAll ==
   \A l \in Server :
     /\ Leads(l)

@@ -12,7 +12,7 @@ CONSTANTS
 
 VARIABLES
   at,                          \* The number of schedule steps taken so far.
-  moved                        \* Whether the proposer of x2 has given up index 2 for index 3. See `Moving`.
+  moved                        \* Whether the proposer of x2 has lost index 2 and retries at index 3. See `Moving`.
 
 -----------------------------------------------------------------------------
 (* The values that may be proposed at each index. *)
@@ -41,7 +41,7 @@ OneStart(n, last) == {Min(commit[n], last)}
 TwoStarts(n, last) == {Min(commit[n], last), Min(Max(fast[n] - 1, 0), last)}
 
 -----------------------------------------------------------------------------
-(* Prefixes for mutants whose counterexamples are too deep to reach from Init. Server a leads term 1. *)
+(* Fixed opening steps, for mutants whose counterexamples are too deep for a search from Init. Server a leads term 1. *)
 
 Schedule ==
   CASE Prefix = "none" -> <<>>

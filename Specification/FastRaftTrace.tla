@@ -132,7 +132,7 @@ ConfAt(entries, k) ==
   ELSE LET i == F!Highest(changes)
        IN CHOOSE new \in {IF Fits(old, entries[i].value) THEN Changed(old, entries[i].value.change) ELSE old : old \in {ConfAt(entries, i - 1)}} : TRUE
 
-\* The indexes of changes that were passed to the application but have not taken effect yet.
+\* The indexes of membership changes that were passed to the application but have not taken effect yet.
 Due == {k \in me.configured + 1..me.applied : Fits(me.conf, chosen[k].value)}
 HasPendingChange(last) == Due # {} \/ \E k \in me.applied + 1..F!Min(last, Last) : IsChange(me.log[k].value)
 
@@ -151,7 +151,7 @@ Bootstrap ==
 -----------------------------------------------------------------------------
 (* Disks and applications *)
 
-\* A restart loses everything that is not on disk. Without the fast path, applied entries are known to be classically committed (R15).
+\* A restart loses everything that is not on disk. Without the fast track, applied entries are known to be classically committed (R15).
 Start ==
   LET applied == e.prop.applied
       commit == IF HasFastPath THEN me.disk.commit ELSE F!Max(me.disk.commit, applied)
@@ -337,7 +337,7 @@ AnswerRead ==
 GotEnd == me.got.index + Len(me.got.entries)
 HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
 
-\* R7. Entries truncated beyond the new ones are demoted to slots.
+\* R7. If an append truncates the log, the removed entries above the append's last index move into slots.
 Accept ==
   /\ Demand(Got("MsgApp") /\ Has(me.got.index, me.got.logTerm), "R7: entries are appended only after a matching entry")
   /\ Demand(me.got.index >= me.commit /\ ~HasGot, "R7: a log is truncated only at a conflict above the commit index")
@@ -352,7 +352,8 @@ Install ==
 
 Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: a demoted entry is stored in a slot") /\ Only(me)
 
-\* R15. Both frontiers are clamped to the matching part of the log. For a heartbeat, the leader has already clamped them.
+\* R15. A follower advances its classic and fast commit indexes only as far as its log is known to match the leader's. In a heartbeat, the
+\* leader has already applied that limit.
 Learn ==
   LET Learned(frontier) == CASE Got("MsgApp") -> F!Min(frontier, GotEnd) [] Got("MsgSnap") -> GotEnd [] OTHER -> frontier IN
   /\ Demand((Got("MsgApp") \/ Got("MsgSnap") \/ Got("MsgHeartbeat")) /\ HasGot, "R15: a follower learns of commits from its leader")
@@ -369,7 +370,8 @@ Acknowledge ==
 
 IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
 
-\* R11. A content ID is only sent once its incarnation is durable.
+\* R11. A content ID includes the proposer's incarnation, which increases at each restart. The proposal is sent only once that number is
+\* on disk, so that the ID cannot be reused after a crash.
 FastPropose ==
   /\ Demand(HasFastPath /\ \A x \in Range(m.entries) : IsOwn(x.value), "a proposer names a value by itself and its incarnation")
   /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce ELSE SendAfterWrite(me)

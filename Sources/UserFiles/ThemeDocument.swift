@@ -44,7 +44,8 @@ struct ThemeDocument {
   private func warnings(usedColors: Set<String>, base: ThemeDocument) -> [UserFileError] {
     var warnings: [UserFileError] = []
     if inherits == nil && roles.count < StyleRole.allCases.count / 2 {
-      let problem: String = "without inherits, every role that this theme leaves out is monochrome; add inherits = \"dark\" or \"mono\""
+      let problem: String =
+        "the theme has no inherits key, so every role that it leaves out is monochrome; add inherits = \"dark\" or \"mono\""
       warnings.append(UserFileError(file: file, problem: problem))
       if usedColors.isEmpty { return warnings }
     }

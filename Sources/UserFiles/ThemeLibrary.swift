@@ -40,7 +40,7 @@ public struct ThemeLibrary: Sendable {
     throw UserFileError(problem: "unknown theme \(SourceText.excerpt(name)); \(Keyword.hint(for: name, in: names, otherwise: fallback))")
   }
 
-  /// Like ``load(named:)``, without the warnings.
+  /// Loads a theme as ``load(named:)`` does, but discards the warnings about its file.
   public func theme(named name: String) throws(UserFileError) -> Theme { try load(named: name).theme }
 
   package static func read(_ text: String, file: String) throws(UserFileError) -> Theme { try load(text, file: file).theme }

@@ -12,7 +12,7 @@ enum CompletionScript {
 
   private static func lines(for line: String) -> [String] {
     if let bash = bashLine(line) { return [bash, "        __fastraft_add_completions -f"] }
-    // Let bash complete file names itself, because `Completions` returns none for bash.
+    // Let bash complete file names itself, because `Completions` suggests no file names when the shell is bash.
     if line.contains("__fastraft_custom_complete ---completion ") { return [line, "        __fastraft_add_completions -f"] }
     if line.hasPrefix("            'help:") {
       return [line] + BuiltInScenario.all.map { "            '\(quoted("\($0.name):\($0.title)"))'" }

@@ -37,7 +37,11 @@ struct RunScenario: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The format of the trace. (default: etcd if it supports the cluster, otherwise full)", valueName: "form"))
+    help: ArgumentHelp(
+      """
+      The format that --trace writes: etcd covers only classic Raft, and full covers every feature. (default: etcd if it supports the \
+      cluster, otherwise full)
+      """, valueName: "form"))
   var traceForm: TraceForm?
 
   func run() throws {
@@ -94,7 +98,7 @@ struct RunScenario: ParsableCommand {
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .diverged = error else { throw error }
-      Output.error("fastraft: \(file): the trace comes from a different run of the same commands: \(error)")
+      Output.error("fastraft: \(file): the run could not be traced exactly, so its commands were run again for the trace: \(error)")
       return try StateTrace.text(ofCommandsIn: scenario)
     }
   }

@@ -40,8 +40,8 @@ struct Subcommands: ParsableCommand {
     position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names"].contains(arguments[position - 1])
   }
 
-  /// Rewrites near misses into arguments that the parser accepts: a pasted share token, a lesson name without the `lesson` subcommand, or a
-  /// capitalized subcommand.
+  /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token, a lesson name without
+  /// the `lesson` subcommand, and a capitalized subcommand.
   ///
   /// - Throws: ``Failure`` with a suggestion, if the first argument is probably a typo.
   private static func interpreting(_ typed: [String]) throws -> [String] {
@@ -50,7 +50,7 @@ struct Subcommands: ParsableCommand {
     var arguments: [String] = []
     for argument in typed {
       let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
-      // The screen copies the whole command `fastraft TOKEN`, so the user may paste both words.
+      // Sharing a run from the screen copies `fastraft TOKEN` to the clipboard, so the user may paste both words after typing `fastraft`.
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
       arguments.append(token ?? (arguments.contains("--") ? argument : respelledOption(argument)))
     }

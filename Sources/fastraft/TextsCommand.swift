@@ -12,7 +12,8 @@ struct TextsCommand: ParsableCommand {
     abstract: "Print the text of the help, glossary, lessons, scenarios and events, or check its readability.",
     discussion: """
       Each line begins with the text's location. The check rejects semicolons that join two ideas, sentences of more than 32 words, \
-      roundabout phrases and unquoted values, and suggests a fix for each. Event lines may have several parts and unquoted values.
+      roundabout phrases and unquoted values, and suggests a fix for each. Lines of the event log are allowed to contain semicolons and \
+      unquoted values.
 
       Exit status: 0 all texts pass the check; 1 a text fails it; 2 a file is unusable.
       """,
@@ -38,7 +39,7 @@ struct TextsCommand: ParsableCommand {
     }
     guard check else { return }
     if problemCount > 0 { throw ExitCode(1) }
-    try Output.line("\(texts.count) texts are plain")
+    try Output.line("\(texts.count) texts pass the readability check")
   }
 
   /// The texts of a lesson or scenario, from a file or built in.

@@ -2,7 +2,8 @@ import NcursesTerminal
 import RaftSession
 import TerminalUI
 
-/// Generates random actions. It never inspects the screen, so the sequence stays the same when actions are skipped to shrink a failure.
+/// Generates random actions. It never inspects the screen, so a seed always yields the same actions, even when some of them are skipped to
+/// minimize a failing run.
 struct ActionGenerator {
   var random: SeededGenerator
   /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.

@@ -9,6 +9,6 @@ enum MonkeyAction {
   case paste(String)
   case resize(Size)
   case wait(milliseconds: Int)
-  /// Renders a frame, so that clicks have targets.
+  /// Renders a frame, which lays out the elements that later mouse clicks can hit.
   case draw
 }

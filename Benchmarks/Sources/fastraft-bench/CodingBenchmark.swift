@@ -31,7 +31,7 @@ struct CodingBenchmark: ParsableCommand {
           + format(write / copy, 9) + format(read / copy, 9) + format(written, 13, digits: 2) + format(found, 12, digits: 2))
       if isLimited { holds = holds && min(written, found) >= Self.gigabytesMin }
     }
-    print("\(holds ? "holds" : "FAILS") entries of 1,024 bytes at \(format(Self.gigabytesMin, 0)) GB/s either way")
+    print("\(holds ? "holds" : "FAILS") 1,024-byte entries encode and decode at \(format(Self.gigabytesMin, 0)) GB/s or more")
     if !holds { throw ExitCode(1) }
   }
 
@@ -61,7 +61,7 @@ struct CodingBenchmark: ParsableCommand {
     let meter = Meter()
     for _ in 0..<rounds { sum &+= try work() }
     let nanoseconds = Double(meter.nanoseconds)
-    precondition(sum > 0, "keeps the work alive")
+    precondition(sum > 0, "the sum is checked so that the optimizer keeps the measured work")
     return max(nanoseconds, 1) / Double(rounds)
   }
 }

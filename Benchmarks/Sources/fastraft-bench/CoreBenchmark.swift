@@ -10,7 +10,7 @@ struct CoreBenchmark: ParsableCommand {
   @Option(name: .long, help: "Scale the number of entries, as a percentage of the default.")
   var scale = 100
 
-  @Option(name: .long, help: "Only cells whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")
+  @Option(name: .long, help: "Run only the cases whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")
   var only = ""
 
   @Flag(name: .long, help: "Enable eager append, stall avoidance, votes by content ID and merged messages.")

@@ -19,10 +19,10 @@ struct FrameBenchmark: ParsableCommand {
       as long as one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 4,000 at p99.
       """)
 
-  @Option(name: .long, help: "Measure one cluster with this many log entries instead of the usual two.")
+  @Option(name: .long, help: "Measure a single cluster with this many log entries, instead of the two default clusters.")
   var entries: Int?
 
-  @Option(name: .long, help: "How many nodes that cluster has.")
+  @Option(name: .long, help: "The number of nodes in the cluster that --entries selects.")
   var nodes = 5
 
   @Option(name: .long, help: "How many times each script of keys is played.")
@@ -124,9 +124,10 @@ struct FrameBenchmark: ParsableCommand {
     var holds = verdict(
       "scrolling key to painted frame, CPU time at p99", scrolling.processor.percentile(99), Self.millisecondsMax, "ms")
     holds =
-      verdict("after any key the frame is drawn and painted, p99", all.painting.percentile(99), Self.millisecondsMax, "ms") && holds
+      verdict("time to draw and paint a frame after any key, p99", all.painting.percentile(99), Self.millisecondsMax, "ms") && holds
     return verdict(
-      "a jump and its frame, p99", jumps.processor.percentile(99), Self.replayMillisecondsMax + Self.millisecondsMax, "ms") && holds
+      "time to jump to an event and paint it, p99", jumps.processor.percentile(99), Self.replayMillisecondsMax + Self.millisecondsMax, "ms")
+      && holds
   }
 
   private func sum(_ name: String, of results: [FrameResult], _ names: [String]) -> FrameResult {
@@ -141,8 +142,8 @@ struct FrameBenchmark: ParsableCommand {
     let limit: Double = size == Size(width: 120, height: 36) ? 5 : Self.millisecondsMax
     var holds = verdict("key to painted frame, CPU time at p99", all.processor.percentile(99), limit, "ms")
     if size == Size(width: 120, height: 36), let steps = results.first {
-      holds = verdict("a step writes, median", steps.stepBytes.median, Self.bytesMax.median, "bytes") && holds
-      holds = verdict("a step writes, p99", steps.stepBytes.percentile(99), Self.bytesMax.p99, "bytes") && holds
+      holds = verdict("terminal output per step, median", steps.stepBytes.median, Self.bytesMax.median, "bytes") && holds
+      holds = verdict("terminal output per step, p99", steps.stepBytes.percentile(99), Self.bytesMax.p99, "bytes") && holds
     }
     return holds
   }

@@ -16,7 +16,7 @@ enum FrameRunner {
   private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {
     var application = ClusterScreen(run: run)
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))
-    // The first event copies the run, which the scripts share (copy-on-write). The real program has no such cost, so trigger the copy
+    // The scripts share one copy-on-write run, so the first new event copies it. The real program has no such cost, so trigger the copy
     // before measuring.
     application.handle(.character("."))
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))

@@ -15,13 +15,13 @@ struct JournalBenchmark: ParsableCommand {
   @Option(name: .long, help: "How many events the run has.")
   var events = 100_000
 
-  @Option(name: .long, help: "How many entries the logs of the long-log run hold.")
+  @Option(name: .long, help: "The number of log entries in the run with long logs.")
   var entries = 10_000
 
   @Option(name: .long, help: "How many random jumps are made in each run.")
   var jumps = 1000
 
-  /// The time limit for a seek, per 100,000 events. It scales because checkpoints are further apart in longer runs.
+  /// The time limit for a seek, per 100,000 events. The limit grows with the run, because longer runs have checkpoints further apart.
   private static let millisecondsMax = 50.0
   private static let bytesMax = 1000.0
 

@@ -32,8 +32,8 @@ struct JournalCase {
   /// The number of committed entries.
   var logLength: Int { Int(run.cluster.commits.lastIndex) }
 
-  /// Generates the run. Proposes in bursts whenever the network is idle until the log is long enough, occasionally crashes and restarts a
-  /// node, and otherwise plays the next scheduled event.
+  /// Generates the run. Until the log is long enough, it proposes a burst of entries whenever the network is idle. It also crashes and
+  /// restarts a node occasionally. The rest of the time, it plays the next scheduled event.
   mutating func play(jumpCount: Int) throws {
     let randomness = Randomness(seed: 5)
     // Choose the seek targets while the run is generated, because it may end up with more events than requested.

@@ -19,7 +19,7 @@ struct MotionResult {
 
   /// The result as a table row.
   var line: String {
-    "motion".padding(24) + "\(pictureCount) pictures in \(format(duration / 1000, 0, digits: 1)) s of motion, "
+    "motion".padding(24) + "\(pictureCount) frames in \(format(duration / 1000, 0, digits: 1)) s of animation, "
       + "\(format(processor / Double(max(pictureCount, 1)), 0, digits: 2)) ms and \(byteCount / max(pictureCount, 1)) bytes each"
   }
 }

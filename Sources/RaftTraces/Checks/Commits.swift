@@ -9,8 +9,8 @@ struct Commits: Sendable {
   }
 
   private(set) var byIndex: [Int: Commit] = [:]
-  /// The trace positions at which a node raised its commit index above that of every other node. Only a leader can do that, so the node
-  /// cannot have been acting as a follower there.
+  /// The trace positions at which a leader raised its commit index above that of every other node. A follower never learns of a commit
+  /// first, so the node must have decided these commits itself.
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
@@ -90,7 +90,8 @@ struct Commits: Sendable {
     }
   }
 
-  /// Checks leader completeness. By log matching, it is enough to look for the last entry that was committed before each term.
+  /// Checks that each new leader has the entries committed in earlier terms (leader completeness). It is enough to look for the last of
+  /// those entries, because log matching then implies that the leader has the rest.
   func checkLeaders(_ elections: Elections, _ replay: Replay, _ findings: inout Findings) {
     var lastByTerm: [Int: Int] = [:]
     for (index, commit) in byIndex { if let term = commit.term { lastByTerm[term] = max(lastByTerm[term] ?? 0, index) } }

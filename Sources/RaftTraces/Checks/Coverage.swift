@@ -19,7 +19,7 @@ extension Replay {
     let logs: [String] = need(reported.contains(.entryTerms), "log with the term of each entry")
     let commits: [String] = need(reported.contains(.commit), "state.commit")
     let votes: [String] = hasVotes ? [] : need(reported.contains(.vote), "state.vote") + terms
-    let grants: [String] = need(hasGrants, "send with granted")
+    let grants: [String] = need(hasGrants, "send.granted")
     let restarts: [String] = need(reported.contains(.restart), "restart")
     let needs: [(TraceRule, [String])] = [
       (.durableVote, votes + grants + restarts), (.upToDateVote, votes + logs), (.truncateOnConflict, logs + (hasAppends ? [] : terms)),
@@ -27,7 +27,7 @@ extension Replay {
       (.electionQuorum, leaders + grants), (.commitQuorum, leaders + terms + logs + commits), (.termsIncrease, terms), (.oneVote, votes),
       (.oneLeader, leaders), (.leaderAppendOnly, need(reported.contains(.role), "state.role") + terms + logs), (.logMatching, logs),
       (.leaderCompleteness, leaders + terms + logs + commits), (.committedEntries, logs + commits),
-      (.appliedValues, need(reported.contains(.appliedValues), "apply with value")),
+      (.appliedValues, need(reported.contains(.appliedValues), "apply.value")),
     ]
     return needs.compactMap { (rule: TraceRule, missing: [String]) -> SkippedCheck? in
       if isFast && [.commitOwnTerm, .commitMatchedEntries, .commitQuorum].contains(rule) {
@@ -50,7 +50,7 @@ extension Replay {
     let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
     var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in
       let silent: [Node] = allNodes.filter { !self[$0].reported.contains(kind) }
-      return reported.contains(kind) && !silent.isEmpty ? "No \(word) from \(silent.map(name).joined(separator: ", "))." : nil
+      return reported.contains(kind) && !silent.isEmpty ? "No \(word) is reported by \(silent.map(name).joined(separator: ", "))." : nil
     }
     let forgetful: [Node] = allNodes.filter(omitsLogAfterRestart)
     if !forgetful.isEmpty {
@@ -59,7 +59,7 @@ extension Replay {
     }
     let ambiguous: [Int32: Int] = messages.ambiguousReceives
     if let first = ambiguous.keys.min() {
-      notes.append("Receives that match several sends, and are not assigned to one: \(ambiguous.count), first at \(place(first)).")
+      notes.append("Receive events that match several sends, so their message is unknown: \(ambiguous.count), first at \(place(first)).")
     }
     if messages.unmatchedCount > 0 && reported.contains(.send) { notes.append("Receives that match no send: \(messages.unmatchedCount).") }
     return notes

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// The leader of each term. Building this also checks that no term has two.
+/// The leader of each term. The initializer also checks that no term has two leaders.
 struct Elections: Sendable {
   struct Election: Sendable {
     let node: Node
@@ -89,7 +89,7 @@ extension Replay {
   struct QuorumVerdict {
     var isReached: Bool
     var certainty: Finding.Certainty
-    /// The size of the group, worded as the end of a sentence, such as `2 of 5 voters.`
+    /// How many of the voters were counted, worded as the end of a sentence, such as `2 of 5 voters.`
     var text: String
   }
 

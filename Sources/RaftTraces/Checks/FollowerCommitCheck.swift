@@ -5,7 +5,8 @@ struct FollowerCommitCheck {
     /// The term of the latest leader that the follower has heard from.
     var term: Int = 0
     var index: Int?
-    /// How far the log was known to match the previous leader's. This bound still applies until the follower next sends a message.
+    /// The index up to which the follower's log was known to match the previous leader's log. The follower may still commit up to this
+    /// index until it next sends a message.
     var earlierIndex: Int?
 
     var bound: Int? { index.map { max($0, earlierIndex ?? 0) } }
@@ -38,7 +39,8 @@ struct FollowerCommitCheck {
     if let message, let kind = message.kind, kind != .snapshot {
       let details: SendReport.Details = message.details
       guard message.isAppend || details.commit ?? 0 > 0 else { return }
-      // A heartbeat may have no log position, as in etcd/raft. The leader then caps its commit index at the follower's match index.
+      // A heartbeat may carry no previous index, as in etcd/raft. The leader then sends a commit index no higher than the follower's match
+      // index, so the logs are known to match up to that commit index.
       let hasPosition: Bool = message.isAppend && (details.prevIndex ?? 0 > 0 || details.entryCount ?? 0 > 0)
       reach = isRejected(message, node, line) ? 0 : (hasPosition ? details.endIndex : details.commit) ?? .max
     }

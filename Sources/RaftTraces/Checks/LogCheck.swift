@@ -33,7 +33,8 @@ struct LogCheck {
   private mutating func checkMatching(_ node: Node, _ line: Int, from first: Int, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let window: NodeHistory.Window = replay.window(of: node, from: line)
-    // Skip a single-node cluster if a crash may have lost this log change, because the node can then lead the same term again.
+    // In a single-node cluster, skip a log change that a crash may have lost. After restarting, the node can lead the same term again and
+    // legally write a different entry at the same index.
     if window.isCutShort && replay.membership(of: history[line])?.value.voters.count == 1 { return }
     let settled: NodeLog = history[window.lines.upperBound].log
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {

@@ -11,7 +11,8 @@ struct TermCheck {
 
   private func checkTerms(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    // `floor` is the lowest term that the node may legally be in. A restart lowers it to `revealed`, the highest term in a sent message.
+    // `floor` is the lowest term that the node may legally be in. A restart may lose a term that the node never sent to anyone, so it
+    // lowers `floor` to `revealed`, the highest term in a message that the node sent.
     var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
     for line in history.lines.indices.dropFirst() {
       let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])

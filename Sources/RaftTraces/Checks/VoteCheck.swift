@@ -28,7 +28,7 @@ struct VoteCheck {
   private var campaigns: [Campaign: LogEnd] = [:]
   /// Whether the program uses pre-votes but its pre-vote responses cannot be told apart from real votes.
   private let hasHiddenPreVotes: Bool
-  /// The vote in each term of the node that is being checked.
+  /// The votes of the node that is being checked, keyed by term.
   private var ballots: [Int: Ballot] = [:]
   private var lastOutput: Int = 0
 
@@ -45,7 +45,7 @@ struct VoteCheck {
       for line in history.lines.indices.dropFirst() {
         guard let term = history[line].term, term != history[line - 1].term else { continue }
         for other in [line, replay.window(of: node, from: line).lines.upperBound] {
-          // Ignore entries from the term itself, which were appended after the campaign.
+          // Ignore a log that ends in the election's own term, because those entries were appended after the node campaigned.
           if let end = end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
         }
       }

@@ -28,7 +28,7 @@ struct ClientCalls: Sendable {
     if !isWhole {
       skipReason = "a call is missing, or its line is damaged"
     } else if !isOneFile && moments.contains(where: { $0.time == nil }) {
-      skipReason = "needs the calls and returns of all clients in one file, or a time on each"
+      skipReason = "needs the calls and returns of all clients in one file, or a timestamp on each of them"
     } else {
       // With several files, a failure is only a warning, because the clocks of different processes may disagree.
       check(replay, certainty: isOneFile ? .violation : .warning, &findings)

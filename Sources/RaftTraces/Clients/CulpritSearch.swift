@@ -1,7 +1,7 @@
 /// Shrinks a history that is not linearizable until no operation can be removed, or until its work budget is used up.
 ///
-/// A write is kept as long as a remaining get may have seen it. Otherwise any get on its own would look like a violation. With this rule,
-/// shrinking never makes a linearizable history non-linearizable, so the result proves the violation by itself.
+/// A write is never removed while a remaining get may have read its value, because that get would then look like a violation. With this
+/// rule, shrinking never makes a linearizable history non-linearizable, so the remaining operations prove the violation by themselves.
 struct CulpritSearch {
   private var budget: Int = 3_000_000
 

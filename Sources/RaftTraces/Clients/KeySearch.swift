@@ -6,8 +6,9 @@ import RaftSimulation
 /// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
 /// 4).
 struct KeySearch {
-  /// A value of the key, represented by its length and by the range of sorted get results that have the value as a prefix. All values that
-  /// no get could have observed share the empty range, so the search treats them as one state.
+  /// A compact representation of a value of the key: its length, and which gets returned a result that starts with the value. The gets'
+  /// results are sorted, so those results form a range. All values that no get could have observed share the empty range, so the search
+  /// treats them as one state.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -98,7 +99,8 @@ struct KeySearch {
     return (.linearizable, nil)
   }
 
-  /// Returns the states reachable by applying any of the other pending operations and then `target`. Nil if there are too many.
+  /// Returns the states that result from applying any sequence of the other pending operations, followed by the operation `target`. Returns
+  /// nil if there are too many states.
   private func complete(_ target: Int, from states: Set<State>, budget: inout Int) -> [State]? {
     var (seen, stack, complete): (Set<State>, [State], [State]) = (states, Array(states), [])
     var cost: Int = 0
@@ -110,7 +112,7 @@ struct KeySearch {
         budget -= Self.stateCountMax
         return nil
       }
-      // Linearize every get that can return now. Doing so early never rules out a valid order.
+      // Linearize every pending get whose result matches the current value. Doing so as early as possible never rules out a valid order.
       state.done += pending.filter { !state.done.contains($0) && isResult(operations[$0], of: state.value) }
       state.done.sort()
       if state.done.contains(target) {

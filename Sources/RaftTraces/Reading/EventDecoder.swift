@@ -31,8 +31,8 @@ enum EventDecoder {
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
     event.time = microseconds(fields, .time, unit: 1000)
-    // If the incarnation is not a number, use its symbol number instead. Symbols are numbered in order of first appearance, so later
-    // incarnations get higher numbers.
+    // An incarnation identifies one lifetime of a node, from start to crash. If the trace gives it as text, use the text's symbol number.
+    // Symbols are numbered in order of first appearance, so later incarnations get higher numbers.
     if let span = fields[.incarnation] {
       event.incarnation = fields.scanner.integer(span) ?? Int(symbols.intern(span, in: fields.scanner).number)
     }

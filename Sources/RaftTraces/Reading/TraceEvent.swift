@@ -104,7 +104,7 @@ struct Membership<Member: Hashable & Sendable>: Hashable, Sendable {
   var voters: [Member]
   var outgoing: [Member] = []
 
-  /// Whether the nodes include a majority of the voters, and of the outgoing voters too.
+  /// Whether the nodes that satisfy `isIncluded` are a majority of the voters and, in a joint configuration, also of the outgoing voters.
   func hasQuorum(_ isIncluded: (Member) -> Bool) -> Bool {
     [voters, outgoing].allSatisfy { $0.isEmpty || 2 * $0.count(where: isIncluded) > $0.count }
   }

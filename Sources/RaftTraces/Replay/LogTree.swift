@@ -20,7 +20,8 @@ struct LogTree: Sendable {
     let entry: TraceEntry
     /// The preceding entry. An entry whose predecessors are unknown is a root of the tree, and is its own parent.
     let parent: Cell
-    /// A distant ancestor, chosen as in a skew-binary list (Myers, 1983), which makes lookups logarithmic.
+    /// A skip pointer to an earlier entry of the same log. It is chosen as in a skew-binary list (Myers, 1983), so that looking up an index
+    /// takes logarithmic time.
     let jump: Cell
   }
 

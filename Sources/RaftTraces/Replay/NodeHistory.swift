@@ -64,8 +64,9 @@ struct Reported: OptionSet, Sendable {
 
 /// The events of one node, each with the node's state after it.
 struct NodeHistory: Sendable {
-  /// The trace lines at which a node's step may end. A step is the handling of one input. A trace does not mark the end of a step, so a
-  /// rule counts as violated only if it is violated at every line in this range.
+  /// The range of trace lines at which a node may have finished a step, that is, the handling of one input. A trace does not mark where a
+  /// step ends, and a rule may be broken temporarily within a step. A rule therefore counts as violated only if it is violated at every
+  /// line in this range.
   struct Window {
     var lines: ClosedRange<Int>
     /// Whether a crash or the end of the input may have interrupted the step.
@@ -133,7 +134,8 @@ struct NodeHistory: Sendable {
 }
 
 extension RandomAccessCollection where Index == Int {
-  /// The first index whose element satisfies a predicate that is false up to some point and true after it.
+  /// Returns the index of the first element that satisfies `isAfter`, using binary search. All elements that satisfy the predicate must
+  /// come after all those that don't.
   func partitionPoint(where isAfter: (Element) -> Bool) -> Int {
     var (low, high): (Int, Int) = (startIndex, endIndex)
     while low < high {

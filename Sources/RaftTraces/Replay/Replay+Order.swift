@@ -1,6 +1,6 @@
 extension Replay {
-  /// Whether the node ever prints a send or an apply before a state change or receive that it depends on. If so, its sends do not mark the
-  /// ends of its steps.
+  /// Whether the node ever prints a send or an apply before printing the state change or receive that caused it. If so, a send in the trace
+  /// does not prove that the node has finished handling its input.
   func printsLate(_ node: NodeHistory) -> Bool {
     var unanswered: [Int] = nodes.map { _ in 0 }
     // Do not pair replies with requests in Fast Raft, where one message can have several replies.

@@ -11,13 +11,15 @@ extension Replay {
     }
   }
 
-  /// Whether a condition holds at every point where the line's step may end. False if the step may be incomplete.
+  /// Whether `condition` holds at every line at which the node may have finished handling the input that produced `line`. False if a crash
+  /// or the end of the trace may have interrupted the node.
   func holds(_ node: Node, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     let window: NodeHistory.Window = window(of: node, from: line)
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
   }
 
-  /// Like ``window(of:from:)``, but looks past a send that carries no term, because such a send does not show that the term is final.
+  /// Like ``window(of:from:)``, but does not end the window at a send that carries no term, because the node may still print a new term
+  /// after such a send.
   func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
     let window: NodeHistory.Window = window(of: node, from: line)
     guard self[node].lines[window.lines.upperBound].kind == .send, message(node, at: window.lines.upperBound)?.details.term == nil else {

@@ -15,7 +15,7 @@ struct Replay: Sendable {
   /// Whether the whole run has been read. False while more events may arrive.
   let isComplete: Bool
 
-  /// Tracks a node's restarts, so that events printed late by the threads of a crashed instance can be ignored.
+  /// One lifetime of a node, from start to crash. It is tracked so that events printed late by a crashed node's threads can be ignored.
   private struct Incarnation {
     var number: Int?
     /// Whether the incarnation began without a `restart` event, which may still follow.

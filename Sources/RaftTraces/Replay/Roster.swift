@@ -6,7 +6,7 @@ struct Roster {
   private(set) var eventCounts: [Int] = []
   /// For each node, whether its first `log` event starts at index 1, which implies that its log was empty until then.
   private(set) var startsEmpty: [Bool] = []
-  /// The positions of the crashes that a `restart` event follows.
+  /// The trace positions of the crashes that are followed by a `restart` event.
   private(set) var crashesWithRestart: Set<Int> = []
 
   private struct Survey {

@@ -16,7 +16,7 @@ struct RunEvents: RandomAccessCollection, Sendable {
 }
 
 extension RunEvents {
-  /// The events of one file between two resets.
+  /// The events of one file between two `reset` events, each of which starts a new run.
   private struct Segment {
     var title: Symbol?
     var order: [Int32] = []

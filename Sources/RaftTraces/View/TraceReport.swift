@@ -47,9 +47,9 @@ public struct TraceReport {
     let violations: [Finding] = run.findings.filter { $0.certainty == .violation }
     add("First step that breaks a rule:", Array(violations.prefix(1)), isDetailed: true)
     add(
-      "Possibly earlier, but the run does not report enough to be sure:", run.findings.filter { $0.certainty == .suspicion },
+      "A possible earlier violation (the trace does not report enough to be sure):", run.findings.filter { $0.certainty == .suspicion },
       isDetailed: true)
-    add("Later, possibly as a consequence:", Array(violations.dropFirst()), isDetailed: false)
+    add("Later violations, possibly caused by the first:", Array(violations.dropFirst()), isDetailed: false)
     add("Warnings:", run.findings.filter { $0.certainty == .warning }, isDetailed: true)
     return lines.isEmpty ? [] : lines + [""]
   }
@@ -68,7 +68,7 @@ public struct TraceReport {
 
   private static func coverageLines(of run: TraceRun) -> [String] {
     let skipped: [SkippedCheck] = run.skippedChecks
-    // A lost log entry is only ever reported as a suspicion, so it is not listed as a check.
+    // Don't list `durableLog` as checked, because a trace can only suggest that a restart lost an entry and can never prove it.
     let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule != .durableLog && !skipped.contains { $0.rule == rule } }
     return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map(\.rawValue).joined(separator: ", "))]
       + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)

@@ -2,7 +2,8 @@ import ClusterView
 import Raft
 
 extension TraceRun {
-  /// The number of indexes beyond the longest log that are searched for self-approved entries.
+  /// How many indexes past the end of the longest log to search for self-approved entries (fast-track proposals that a node has stored
+  /// outside its log).
   private static let slotWindow: Int = 64
 
   /// Returns the view of the cluster after event number `step`.

@@ -70,6 +70,6 @@ extension Directive {
     return number
   }
 
-  /// Returns the error message suffix that names the actual value, or an empty string if there is none.
+  /// Returns the end of an error message, which quotes the value that was found. Returns an empty string if the value is empty.
   private func but(_ value: String) -> String { value.isEmpty ? "" : ", not \(value)" }
 }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Config {
-  /// Returns the configuration with the fast path on or off. With it off, the node matches etcd/raft exactly, even where this library is
+  /// Returns the configuration with the fast track on or off. With it off, the node matches etcd/raft exactly, even where this library is
   /// stricter by default.
   func transcribed(fast: Bool) -> Config {
     var config = self

@@ -2,8 +2,8 @@ import Raft
 
 /// Runs configuration change transcripts. Each directive is a change, and its output is the resulting configuration.
 struct ConfChangeInterpreter: TranscriptInterpreter {
-  /// Applies the changes. Its `lastIndex` is incremented after every directive, even a rejected one, so a member's `next` index shows which
-  /// directive added the member.
+  /// The `Changer` that applies the configuration changes. Its `lastIndex` is incremented after every directive, even a rejected one, so a
+  /// member's `next` index shows which directive added the member.
   private var changer = Changer(tracker: ProgressTracker(inflightMessagesMax: 10), lastIndex: 0)
 
   mutating func run(_ directive: Directive) throws(TranscriptError) -> String {

@@ -107,7 +107,7 @@ package struct TOMLParser {
   }
 }
 
-// Strings.
+// Parsing of string literals.
 extension TOMLParser {
   private mutating func singleLineString() throws(TOMLError) -> String? {
     let closers: [Unicode.Scalar]
@@ -168,7 +168,7 @@ extension TOMLParser {
   }
 }
 
-// Scanning.
+// Low-level helpers that scan the input.
 extension TOMLParser {
   private mutating func take(_ text: String) -> Bool {
     guard rest.starts(with: text.unicodeScalars) else { return false }

@@ -81,7 +81,7 @@ public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible 
   case isDirectory
   /// The path is a dangling symbolic link.
   case danglingSymlink
-  /// A system call failed.
+  /// The file could not be opened or written, for example because of its permissions or a full disk.
   case refused
 
   public var description: String {

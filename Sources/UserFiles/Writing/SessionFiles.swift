@@ -1,6 +1,7 @@
 import Platform
 
-/// The autosave files: one scenario file per branch in `$XDG_STATE_HOME/fastraft`, so that a crash or a closed terminal loses no work.
+/// The autosave files in `$XDG_STATE_HOME/fastraft`, which ensure that a crash or a closed terminal loses no work. Each branch of the
+/// session's history is saved as one scenario file.
 ///
 /// Each file is locked while its process runs, so an unlocked file must be left over from an earlier session.
 public struct SessionFiles {

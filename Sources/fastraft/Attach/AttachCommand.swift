@@ -19,13 +19,18 @@ struct AttachCommand: ParsableCommand {
       with --allow-faults.
       """)
 
-  @Argument(help: ArgumentHelp("The observer port of each node.", valueName: "host:port"))
+  @Argument(
+    help: ArgumentHelp(
+      "The address at which each node streams its events (its observer port), as printed by fastraft serve.", valueName: "host:port"))
   var addresses: [String]
 
   @Flag(name: .long, help: "Print events as lines of text until interrupted, instead of opening the screen.")
   var plain = false
 
-  @Option(help: ArgumentHelp("An address at which nodes accept fault injection commands. Repeatable.", valueName: "host:port"))
+  @Option(
+    help: ArgumentHelp(
+      "Send fault commands, such as crashes and partitions, to the real nodes at this address. The option may be repeated.",
+      valueName: "host:port"))
   var orders: [String] = []
 
   @Option(help: ArgumentHelp("The file that contains the secret token for fault commands.", valueName: "path"), completion: .file())

@@ -77,7 +77,7 @@ struct LiveFeed {
     failures[position] = reason
   }
 
-  /// Waits until the cluster can be shown.
+  /// Waits until the nodes have sent enough of their state for the cluster to be shown.
   ///
   /// - Returns: the run with the events so far.
   /// - Throws: ``Failure`` if no node responds.

@@ -26,7 +26,7 @@ struct NodeConnection {
   private static let byteCountMax = 1 << 20
 
   let address: HostAddress
-  /// The helper program, and its options, that relays the connection if the node requires TLS.
+  /// The path and options of the helper program that relays the connection over TLS, or nil if the node does not use TLS.
   private let relay: (program: String, options: [String])?
   private var state = State.waiting(until: 0)
   private var attemptCount = 0
@@ -75,7 +75,7 @@ struct NodeConnection {
     }
   }
 
-  /// Returns the error message for a reply that does not start like a recording.
+  /// Returns the error message for a reply that lacks a recording's header, which means that the address is not a node's observer port.
   private static func refusal(_ bytes: [UInt8]) -> String {
     let line = String(decoding: bytes.prefix { $0 != 10 && $0 != 13 }.prefix(200), as: UTF8.self)
     return line.hasPrefix("refused: ") ? line : "not an observer port; it replied \"\(line)\""

@@ -17,7 +17,10 @@ struct ServeCommand: ParsableCommand {
 
   private static let noScreen = "--no-screen"
 
-  @Argument(parsing: .allUnrecognized, help: ArgumentHelp("The options of fastraft-node.", valueName: "option"))
+  @Argument(
+    parsing: .allUnrecognized,
+    help: ArgumentHelp(
+      "Options to pass to fastraft-node, the program that runs the nodes. To list them, run fastraft-node --help.", valueName: "option"))
   var options: [String] = []
 
   func run() throws {

@@ -27,19 +27,22 @@ struct ChaosCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The maximum number of requests per second.", valueName: "count"))
   var rate = 100
 
-  @Option(name: .long, help: ArgumentHelp("The seed for faults and requests.", valueName: "number"))
+  @Option(name: .long, help: ArgumentHelp("The random seed that determines the faults and the client requests.", valueName: "number"))
   var seed: UInt64 = 1
 
   @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @Option(name: .long, help: ArgumentHelp("A new directory for the data.", valueName: "directory"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The directory to create for the nodes' data and recordings. It must not exist yet.", valueName: "directory"))
   var data = "fastraft-chaos"
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The base port. Each node uses the base plus its ID, and the ports 100, 200 and 300 above that.", valueName: "number"))
+      "The base port number. Each node listens on four ports: the base plus its ID, and the ports 100, 200 and 300 above that one.",
+      valueName: "number"))
   var port = 7500
 
   func validate() throws {
@@ -76,7 +79,8 @@ struct ChaosCommand: ParsableCommand {
       requestsPerSecond: rate,
       seed: seed, clients: ChaosClients(count: 64, nodes: addresses, seed: seed), counter: ChaosCounter(nodes: addresses))
     do {
-      // Check the token before writing any data, to make sure that these ports belong to the nodes we started.
+      // Before writing any data, check that the nodes accept our authentication token. This proves that the ports belong to the nodes that
+      // this process started, and not to another cluster.
       try faultSender.check()
       _ = try chaos.states()
       try chaos.run(for: .seconds(time))
@@ -110,7 +114,8 @@ struct ChaosCommand: ParsableCommand {
     try Output.line("all \(nodes) nodes hold the same keys and values")
     let count: String = try chaos.get("/keys/\(ChaosCounter.key)", at: chaos.addresses[0]) ?? "0"
     if count != "\(chaos.counter.successCount)" {
-      throw Failure.failed("the counter is \(count) after \(counted(chaos.counter.successCount, "acknowledged increment"))")
+      throw Failure.failed(
+        "the test counter has the wrong value: it is \(count) after \(counted(chaos.counter.successCount, "acknowledged increment"))")
     }
   }
 
@@ -141,7 +146,7 @@ struct ChaosCommand: ParsableCommand {
     let gapCount: Int = report.nodes.reduce(0) { $0 + $1.gaps.count }
     try Output.line(
       "the recordings agree with the protocol: \(counted(report.matchedCount, "message")) arrived as sent, "
-        + "with \(counted(gapCount, "gap")) for restarts and rotated files")
+        + "with \(counted(gapCount, "gap")) caused by restarts and file rotation")
   }
 
   private func print(_ count: Int, _ words: String) throws { try Output.line("\(count)".padded(toColumns: 9, .right) + " " + words) }

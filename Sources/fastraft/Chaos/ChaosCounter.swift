@@ -1,7 +1,7 @@
 /// Clients that increment one counter by compare-and-swap, which checks conditional writes and idempotency keys.
 ///
-/// Each write is retried until its outcome is known, and a successful one is then sent once more. The counter must end up equal to the
-/// number of successes.
+/// Each write is retried until its outcome is known. A successful write is then sent once more, to test that the cluster deduplicates it.
+/// The counter must end up equal to the number of successful writes.
 struct ChaosCounter {
   private struct Write {
     let value: Int

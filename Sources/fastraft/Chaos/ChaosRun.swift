@@ -148,7 +148,9 @@ extension ChaosRun {
     damaged[start + bit / 8] ^= 1 << (bit % 8)
     try damaged.write(to: log)
     try expectExit(of: node, printing: "is damaged", after: "a damaged log")
-    if try Data(contentsOf: log) != damaged { throw Failure.failed("node \(node) changed its damaged log") }
+    if try Data(contentsOf: log) != damaged {
+      throw Failure.failed("node \(node) modified its damaged log file instead of leaving it untouched")
+    }
     try intact.write(to: log)
   }
 
@@ -169,7 +171,7 @@ extension ChaosRun {
   private mutating func addUnreachableMember(besides dead: NodeID) throws {
     let position: Int = Int(dead) % addresses.count
     let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
-    // Polling is what sends the request, once the connection is established, so poll once right away.
+    // The request is only sent when the exchange is polled after connecting, so poll once right away.
     var outcome: HTTPExchange.Outcome? = exchange.poll()
     try work(
       until: {

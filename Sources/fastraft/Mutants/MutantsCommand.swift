@@ -18,14 +18,18 @@ struct Mutants: ParsableCommand {
       Exit status: 0 every unsafe mutant was caught; 1 some were not; 2 a program cannot be run; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("Only these mutants, by number or name, separated by commas.", valueName: "names"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "Test only the mutants in this comma-separated list. Give each by its name or its number, such as M2.", valueName: "names"))
   var only: String?
 
   @Option(
     name: .long, help: ArgumentHelp("The number of random schedules to run with the fast track, and again without it.", valueName: "count"))
   var seeds = 300
 
-  @Option(name: .long, help: ArgumentHelp("How many events of each random schedule run with faults enabled.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))
@@ -43,7 +47,7 @@ struct Mutants: ParsableCommand {
   @Flag(name: .long, help: "Print the table in Markdown.")
   var markdown = false
 
-  @Flag(name: .long, help: "List the mutants and their consequences, without running them.")
+  @Flag(name: .long, help: "List each mutant (the protocol with one rule disabled) and its expected effect, without running any checks.")
   var list = false
 
   /// A hidden option that makes this process run a single check on one mutant. The parent process passes it to its children.

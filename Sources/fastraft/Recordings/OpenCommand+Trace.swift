@@ -68,8 +68,8 @@ extension OpenCommand {
         if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
         let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
         guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
-        // The checks look ahead in the trace, so new input means rerunning them from the start. Delay the next run so that checking takes
-        // at most 20% of the elapsed time.
+        // A check's result for one line can depend on later lines, so new input means rerunning all checks from the start. Delay the next
+        // check so that checking takes at most 20% of the elapsed time.
         let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
         (runs, warnings) = try input.check(isComplete: isQuiet)
         (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)

@@ -20,7 +20,8 @@ struct RecordingCheck {
     }
     for problem in report.problems { Output.error("fastraft: \(problem)") }
     if !report.agrees { throw ExitCode(1) }
-    // Safety properties are only checked for clusters that the simulation can represent.
+    // Checking the safety properties requires loading the recordings into the simulation. If it cannot represent this cluster, skip the
+    // check.
     let violations = (try? RecordedSession(recordings))?.run.cluster.violations ?? []
     for violation in violations.prefix(Self.violationCountMax) {
       Output.error("fastraft: event \(violation.event) breaks \(violation.checker): \(violation.explanation)")

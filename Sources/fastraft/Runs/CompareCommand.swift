@@ -11,9 +11,9 @@ struct Compare: ParsableCommand {
     abstract: "Compare classic Raft, the fast track and eager append using the same seeds, networks and loss rates.",
     discussion: """
       Simulates five nodes with S1 as the leader. First each follower proposes on its own, then the leader does, and then all followers \
-      propose at once. The row "follower" pools the results of the four followers. In the track "eager", the leader appends a proposal \
-      without waiting for votes, unlike in the published protocol. The track "tuned" also adds stall avoidance, votes by content ID and \
-      merged messages.
+      propose at once. The row "follower" pools the results of the four followers. The rows "classic" and "fast" are classic Raft and Fast \
+      Raft. In the variant "eager", the leader appends a proposal without waiting for votes, unlike in the published protocol. The variant \
+      "tuned" also adds stall avoidance, votes by content ID and merged messages.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
       reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
@@ -22,7 +22,9 @@ struct Compare: ParsableCommand {
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("The number of seeds.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The number of times to repeat each measurement, each time with a different random seed.", valueName: "count"))
   var seeds = 5
 
   @Option(name: .long, help: ArgumentHelp("The number of proposal rounds per seed.", valueName: "count"))
@@ -31,10 +33,16 @@ struct Compare: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The message loss rates to test, as percentages separated by commas.", valueName: "percents"))
   var loss = "0,1,5,10"
 
-  @Option(name: .long, help: ArgumentHelp("Simulate only this network: datacenter, regions or far. (default: all)", valueName: "network"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      """
+      Simulate only this network: datacenter (all nodes close together), regions (five regions around the world) or far (one distant \
+      node). (default: all)
+      """, valueName: "network"))
   var network: String?
 
-  @Flag(name: .long, help: "Measure a cluster in which only a classic quorum of nodes is alive.")
+  @Flag(name: .long, help: "Measure clusters in which only a bare majority of the nodes is up.")
   var degraded = false
 
   @Flag(name: .long, help: "Print JSON.")

@@ -54,7 +54,7 @@ enum CompareReport {
 
   /// Prints the mean latency of each follower and of all of them together.
   private static func writeFollowers(_ single: [TrackComparison], pooled: [TrackComparison]) throws {
-    try Output.line("each follower alone: mean milliseconds until it learns of the commit")
+    try Output.line("one follower proposing at a time: mean milliseconds until it learns of the commit")
     var table: [[String]] = [["loss", "proposer"] + TrackMode.allCases.map(\.rawValue)]
     for all in pooled {
       for row in single.filter({ $0.lossPermille == all.lossPermille }) + [all] {
@@ -75,7 +75,8 @@ enum CompareReport {
             tuned: $0[.tuned])
         })
     }
-    try Output.line("a bare majority alive, 10 ms apart: milliseconds until a follower learns of its commit, median/99th percentile")
+    try Output.line(
+      "only a bare majority up, 10 ms between nodes: milliseconds until a follower learns of its commit, median/99th percentile")
     var table: [[String]] = [
       ["nodes", "down", "window", "committed"] + TrackMode.allCases.map(\.rawValue) + ["fast extra", "eager extra"]
     ]

@@ -70,14 +70,17 @@ struct ExportCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Export only one part of the screen, as svg or text. The parts are \(ScreenPart.allCases.map(\.rawValue).joined(separator: ", ")).",
+      "Export only one part of the screen, as svg or text. The race part compares the run's proposals on the fast and classic tracks.",
       valueName: "part"))
   var part: ScreenPart?
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The event at which asciicast, mermaid or --part messages begins. (default: the start, or only recent messages)", valueName: "event"))
+      """
+      The first event to include. Applies to the formats asciicast and mermaid, and to --part messages. (default: the start of the run, or \
+      only recent messages for --part messages)
+      """, valueName: "event"))
   var from: Int?
 
   @Option(

@@ -14,8 +14,9 @@ struct LessonCommand: ParsableCommand {
     commandName: "lesson",
     abstract: "Open a lesson beside a live cluster, list all lessons, or check every claim in a lesson.",
     discussion: """
-      A lesson is a text file: a scenario with pages of text. fastraft runs the lesson and checks its claims: inline claims such as \
-      {two|delays}, expectations, and the answers to its questions. The first false claim is reported with its file and line.
+      A lesson is a text file: a scenario with pages of text. fastraft runs the lesson and checks its expectations, the answers to its \
+      questions, and its inline claims. For example, the inline claim {S1|leader} prints S1 and checks that S1 is the leader. The first \
+      false claim is reported with its file and line.
       """)
 
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)

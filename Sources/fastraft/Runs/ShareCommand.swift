@@ -10,18 +10,21 @@ struct ShareCommand: ParsableCommand {
     usage: "fastraft share <file> [--at <event>] | fastraft share --open <token>",
     discussion: """
       The line is called a token, and has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
-      fastraft <token> opens a token on the screen. --open prints the token as a scenario. The scenario's title gives the shared event and \
-      a hash of the cluster's state at that event.
+      fastraft <token> opens a token on the screen. --open prints the token as a scenario. The scenario's title gives the number of the \
+      shared event and a hash of the cluster's state at that event.
       """)
 
   @Argument(
     help: ArgumentHelp("A scenario file, or the name of a built-in scenario.", valueName: "file"), completion: Completions.scenarios)
   var file: String?
 
-  @Option(name: .long, help: ArgumentHelp("The event at which the shared run opens. (default: the last)", valueName: "event"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The number of the event that is shown when the token is opened. (default: the last)", valueName: "event"))
   var at: Int?
 
-  @Option(name: .long, help: ArgumentHelp("Print the scenario encoded in this token, a line from fastraft share.", valueName: "token"))
+  @Option(
+    name: .long, help: ArgumentHelp("Decode a token that fastraft share printed, and print its run as a scenario.", valueName: "token"))
   var open: String?
 
   func validate() throws {

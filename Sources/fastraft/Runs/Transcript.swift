@@ -13,13 +13,15 @@ struct Transcript: ParsableCommand {
     discussion: "Prints a unified diff for each directive whose output differs. The kind of test is inferred from the file's commands.",
     shouldDisplay: true)
 
-  @Argument(help: ArgumentHelp("Transcript files.", valueName: "file"), completion: .file())
+  @Argument(help: ArgumentHelp("Test files in etcd/raft's data-driven format.", valueName: "file"), completion: .file())
   var files: [String] = []
 
   @Flag(name: .long, help: "Replace the expected output in the files with the actual output.")
   var rewrite = false
 
-  @Flag(name: .long, help: "Step through one interaction file on the screen, with the expected output, the actual output and the cluster.")
+  @Flag(
+    name: .long,
+    help: "Open one interaction test on the screen and step through it, showing the cluster and the expected and actual output.")
   var open = false
 
   @OptionGroup var look: DisplayOptions

@@ -26,13 +26,20 @@ struct WhyCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The event to explain, or one of its lines. (default: the first safety violation; with --not or no violation, the last event)",
+      """
+      The number of the event to explain, such as 41, or 41.2 for its second line in the event log. (default: the first safety violation, \
+      or the last event with --not or if there is no violation)
+      """,
       valueName: "event"))
   var at: String?
 
   @Option(
     name: .long,
-    help: ArgumentHelp("What has not happened: commit, elect, read, lag or fast, optionally followed by a number.", valueName: "subject"))
+    help: ArgumentHelp(
+      """
+      Explain why something has not happened yet. The subject is commit, elect, read, lag or fast, optionally followed by an index, node \
+      or read number.
+      """, valueName: "subject"))
   var not: String?
 
   @Flag(name: .long, help: "Print JSON, one object per line.")

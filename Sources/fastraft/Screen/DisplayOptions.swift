@@ -17,7 +17,8 @@ struct DisplayOptions: ParsableArguments {
   var theme: String?
 
   @Option(
-    name: .long, help: ArgumentHelp("The colour depth: \(colorNames). auto respects NO_COLOR. (default: auto)", valueName: "when"),
+    name: .long,
+    help: ArgumentHelp("The colour depth: \(colorNames). With auto, setting NO_COLOR turns colour off. (default: auto)", valueName: "when"),
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 

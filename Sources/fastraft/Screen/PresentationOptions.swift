@@ -10,7 +10,7 @@ struct PresentationOptions: ParsableArguments {
 
   @Flag(
     name: .long,
-    help: "Play a scenario or a lesson automatically, with pauses. Without a file, play the scenario first-steps.")
+    help: "Play a scenario or a lesson automatically, with pauses. If no file is given, play the built-in scenario first-steps.")
   var autoplay = false
 
   @Flag(name: .long, help: "Turn off the animation of messages.")
@@ -23,7 +23,7 @@ struct PresentationOptions: ParsableArguments {
 }
 
 extension ClusterScreen {
-  /// Applies the options and the saved lesson progress.
+  /// Applies the presentation options to the screen, and loads the user's saved progress in the lessons.
   mutating func begin(with options: PresentationOptions, _ configuration: Configuration) throws {
     isAnimationEnabled = !options.noMotion
     if let names = try options.naming.with(configuration) { use(names) }

@@ -10,9 +10,9 @@ struct Explore: ParsableCommand {
     commandName: "explore",
     abstract: "Model-check the Raft core: search every schedule within bounds for a safety violation.",
     discussion: """
-      A schedule is a sequence of macro steps. In one step, a node receives a proposal, starts an election, answers a candidate, wins an \
-      election, receives part of a leader's log, crashes, or compacts its log. The resulting votes, acknowledgements and commits are part \
-      of the same step. Any message may arrive at any time, more than once, or never.
+      A schedule is a sequence of coarse steps, called macro steps. In one step, a node receives a proposal, starts an election, answers a \
+      candidate, wins an election, receives part of a leader's log, crashes, or compacts its log. The resulting votes, acknowledgements \
+      and commits are part of the same step. Any message may arrive at any time, more than once, or never.
 
       Schedules are printed in a short notation. "P(S2,3x)" means that S2 receives a proposal of value x for index 3, and "S1+3x" that the \
       leader S1 appends it without waiting for votes. "S3→S2" means that S3 answers S2's vote request, and "win S2{S2 S3}" that S2 wins \
@@ -23,8 +23,9 @@ struct Explore: ParsableCommand {
 
       With --change, leaders may make one membership change. Joining nodes start as learners, and are included in --nodes.
 
-      With --ticks, --pre-vote or --check-quorum, the search starts from the same state but uses the steps of fastraft onward. Clients \
-      then propose one value for each index that --user-indexes allows. With --reads, they also read once. Logs are not compacted.
+      With --ticks, --pre-vote or --check-quorum, the search starts from the usual initial state, but explores the full simulation as \
+      fastraft onward does. Clients then propose one value for each index that --user-indexes allows. With --reads, they also read once. \
+      Logs are not compacted.
 
       With --slow-disks, storage writes are asynchronous. Writes become durable in order, at any time, and the messages that depend on a \
       write are sent only then. A crash loses the pending writes. Messages from before the crash may still arrive. A node that has \
@@ -51,14 +52,22 @@ struct Explore: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Switch a rule off. fastraft explore --mutants lists the rules. The option may be repeated.", valueName: "rule"))
+    help: ArgumentHelp(
+      """
+      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
+      be repeated.
+      """, valueName: "rule"))
   var `break`: [String] = []
 
-  @Flag(name: .long, help: "List the rules that can be switched off.")
+  @Flag(name: .long, help: "List the protocol rules that --break can disable.")
   var mutants = false
 
   @Flag(
-    name: .long, help: "Switch off each rule in turn, or each rule given with --break, search for a violation, and print a Markdown table.")
+    name: .long,
+    help: """
+      Run one search for each protocol rule, with that rule disabled, and print the results as a Markdown table. Use --break to choose the \
+      rules.
+      """)
   var eachMutant = false
 
   @Option(
@@ -78,15 +87,18 @@ struct Explore: ParsableCommand {
   @Flag(
     name: .long,
     help: """
-      Make each step a single message delivery or node action, instead of a macro step. Use it with small bounds, or limit the search with \
-      --steps or --states.
+      Search in finer steps, each a single message delivery or node action. This visits many more states, so use small bounds, or limit \
+      the search with --steps or --states.
       """)
   var fine = false
 
-  @Option(name: .long, help: ArgumentHelp("Stop after this many distinct states.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("Stop the search after visiting this many distinct states.", valueName: "count"))
   var states: Int?
 
-  @Option(name: .long, help: ArgumentHelp("Check these properties only, separated by commas.", valueName: "names"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("Check only the safety properties in this comma-separated list, such as one-value,log-matching.", valueName: "names")
+  )
   var properties: String?
 
   @Option(
@@ -121,15 +133,16 @@ struct Explore: ParsableCommand {
     }
     if eachMutant && (limits.classic || limits.slowDisks) {
       throw ValidationError(
-        "--each-mutant: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), since each of its searches sets that itself")
+        "--each-mutant: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), since it chooses that for each rule"
+      )
     }
     if limits.bounds.change != nil && (fine || from != nil) {
       throw ValidationError(
-        "\(limits.joining ? "--joining" : "--change"): cannot be used with \(fine ? "--fine" : "--from"), which has no configuration changes"
+        "\(limits.joining ? "--joining" : "--change"): cannot be used with \(fine ? "--fine" : "--from"), which has no membership changes"
       )
     }
     if from != nil && (mutants || eachMutant) {
-      throw ValidationError("--from: cannot be used with \(mutants ? "--mutants" : "--each-mutant"), which chooses its own start")
+      throw ValidationError("--from: cannot be used with \(mutants ? "--mutants" : "--each-mutant"), which does not start from a scenario")
     }
     _ = try chosenProperties()
     try validateCombinations()
@@ -242,7 +255,7 @@ struct Explore: ParsableCommand {
     }
     var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
     _ = runner.runToEnd()
-    if markdown == nil { try Output.line("The same schedule in the simulation (values may have other names):") }
+    if markdown == nil { try Output.line("The same schedule in the simulation (the proposed values may be named differently):") }
     let find = FoundViolation(run: runner.run, text: scenario.text)
     try find.report(output: output, isSilent: markdown != nil)
     if options.open { try find.open() }

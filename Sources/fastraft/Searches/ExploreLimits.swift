@@ -10,7 +10,8 @@ struct ExploreLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The highest index at which clients propose. Index 1 holds the first leader's no-op.", valueName: "index"))
+    help: ArgumentHelp(
+      "The highest log index at which clients may propose values. Index 1 holds the first leader's no-op.", valueName: "index"))
   var userIndexes = 3
 
   @Option(
@@ -22,14 +23,15 @@ struct ExploreLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The highest term that a node may reach.", valueName: "term"))
   var terms = 3
 
-  @Option(name: .long, help: ArgumentHelp("The number of values that compete for an index.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The number of different values that clients may propose for the same log index.", valueName: "count"))
   var values = 2
 
   @Option(
-    name: .long, help: ArgumentHelp("The maximum number of times that a node crashes and restarts in a schedule.", valueName: "count"))
+    name: .long, help: ArgumentHelp("The maximum number of node crashes in a schedule. Each crashed node restarts.", valueName: "count"))
   var crashes = 1
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of compactions in a schedule.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of log compactions in a schedule.", valueName: "count"))
   var compactions = 1
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of steps in a schedule. (default: any number)", valueName: "count"))
@@ -38,11 +40,12 @@ struct ExploreLimits: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Let leaders make a membership change. " + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
+      "Let leaders make one membership change of the given kind. "
+        + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
       valueName: "kind"))
   var change: PlannedChange?
 
-  @Flag(name: .long, help: "The same as --change promote.")
+  @Flag(name: .long, help: "Let the last node join the cluster during the search. This is short for --change promote.")
   var joining = false
 
   @Flag(name: .long, help: "Let clients read from leaders, and check that no read is stale.")

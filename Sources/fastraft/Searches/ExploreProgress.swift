@@ -5,7 +5,8 @@ import RaftVerification
 /// Reports the progress and the result of a search.
 struct ExploreProgress {
   let isQuiet: Bool
-  /// Whether the whole search runs in this process's memory. Otherwise its speed and coverage are unknown.
+  /// Whether the whole search runs in this process's memory. If it uses a checkpoint directory instead, other processes may have done part
+  /// of the work, so its speed and coverage are not reported.
   let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds

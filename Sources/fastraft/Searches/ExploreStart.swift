@@ -11,10 +11,11 @@ struct ExploreStart {
   var bounds: ExplorationBounds
   /// The mutants given on the command line, plus those that the scenario enables.
   var mutants: [Mutant]
-  /// Describes a violation that the starting scenario already causes and that macro steps can't reproduce, if there is one.
+  /// Describes a safety violation in the starting scenario itself, if the search's coarse steps (macro steps) cannot reproduce it.
   var violation: String?
 
-  /// Loads the scenario, if one is given, and converts it to macro steps.
+  /// Loads the scenario, if one is given, and converts its commands to macro steps. A macro step is one action of a node together with the
+  /// votes, acknowledgements and commits that result from it.
   ///
   /// - Throws: ``Failure`` if the scenario can't be expressed in macro steps, or conflicts with `--nodes`.
   init(from file: String?, limits: ExploreLimits, mutants: [Mutant]) throws {

@@ -16,7 +16,7 @@ struct ExploreTable {
   ]
 
   let bounds: ExplorationBounds
-  /// Whether each step is a single message.
+  /// Whether the search ran with `--fine`, in which each step is a single message delivery or node action.
   let isFine: Bool
 
   /// Prints the result of a search that took `seconds` of CPU time.

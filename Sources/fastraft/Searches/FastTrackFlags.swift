@@ -3,18 +3,22 @@ import RaftSimulation
 
 /// The flags that enable the extensions of the fast track.
 struct FastTrackFlags: ParsableArguments {
-  @Flag(name: .long, help: "Make leaders append a fast proposal as soon as it arrives, without waiting for votes.")
+  @Flag(name: .long, help: "Make leaders append a fast-track proposal as soon as it arrives, instead of waiting for a majority to vote.")
   var eager: Bool = false
 
   @Flag(
     name: .long,
-    help: "Let a lagging proposer learn from rejections whether its proposal committed, and make leaders fill log gaps at once.")
+    help: """
+      Keep fast proposals from stalling after faults. A lagging node sends new proposals through the leader, and learns from other nodes \
+      whether its earlier proposals committed. A leader immediately fills any gap in its log below a proposal.
+      """)
   var avoidStalls: Bool = false
 
-  @Flag(name: .customLong("votes-by-id"), help: "Make fast votes carry the value's ID instead of the value itself.")
+  @Flag(
+    name: .customLong("votes-by-id"), help: "Save bandwidth by sending only a value's ID in fast-track votes, instead of the whole value.")
   var votesByID: Bool = false
 
-  @Flag(name: .long, help: "Merge messages of the same kind that a node sends to the same peer at the same time.")
+  @Flag(name: .long, help: "Send fewer messages by merging those of the same kind that a node sends to the same peer at the same time.")
   var mergeMessages: Bool = false
 
   var options: FastTrackOptions {

@@ -5,7 +5,7 @@ import RaftSession
 import TerminalUI
 import UserFiles
 
-/// A counterexample as a run, with the cursor at the violation.
+/// A counterexample that has been replayed in the simulation. The run is positioned at the event that violates safety.
 struct FoundViolation {
   let run: Run
   /// The text of a scenario file that reproduces the violation.

@@ -33,11 +33,17 @@ struct OnwardCommand: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Switch a rule off. fastraft explore --mutants lists the rules. The option may be repeated.", valueName: "rule"))
+    help: ArgumentHelp(
+      """
+      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
+      be repeated.
+      """, valueName: "rule"))
   var `break`: [String] = []
 
   @Option(
-    name: .long, help: ArgumentHelp("Where to write the whole schedule as a scenario file.", valueName: "path"), completion: .file())
+    name: .long,
+    help: ArgumentHelp("Save a counterexample to this scenario file, including the events before the search started.", valueName: "path"),
+    completion: .file())
   var output: String?
 
   @OptionGroup var options: SearchOptions

@@ -8,25 +8,28 @@ struct OnwardLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Stop after this many distinct states. (default: 200000, or no limit with --checkpoints)", valueName: "count"))
+    help: ArgumentHelp(
+      "Stop the search after visiting this many distinct states. (default: 200000, or no limit with --checkpoints)", valueName: "count"))
   var states: Int?
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of new terms.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The maximum number of new terms that elections may start during the search.", valueName: "count"))
   var terms = OnwardBounds().termsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of new proposals.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of values that clients may propose during the search.", valueName: "count"))
   var proposals = OnwardBounds().proposalsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of times that a node crashes and restarts.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The maximum number of node crashes in a schedule. Each crashed node restarts.", valueName: "count"))
   var crashes = OnwardBounds().crashesMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are already down.", valueName: "count"))
   var restarts = OnwardBounds().restartsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of heartbeat rounds.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of heartbeat rounds in a schedule.", valueName: "count"))
   var heartbeats = OnwardBounds().heartbeatsMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of linearizable reads.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of linearizable reads in a schedule.", valueName: "count"))
   var reads = OnwardBounds().readsMax
 
   @Option(

@@ -14,7 +14,7 @@ struct SearchOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Store the search in this directory instead of in memory. Rerun the same command to resume it.",
+      "Store the search's states in this directory instead of in memory. Rerun the same command to resume an interrupted search.",
       valueName: "directory"),
     completion: .directory)
   var checkpoints: String?
@@ -22,11 +22,14 @@ struct SearchOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Run one shard of the search, on one core. All shards share the --checkpoints directory, and each prints the combined result.",
+      """
+      Split the search into n shards, and run shard i on one core. All shards must share the --checkpoints directory, and each prints the \
+      combined result.
+      """,
       valueName: "i/n"))
   var shard: String?
 
-  @Flag(name: .long, help: "Open a counterexample on the screen, at the event that breaks the property.")
+  @Flag(name: .long, help: "If the search finds a counterexample, open it on the screen at the event that violates safety.")
   var open = false
 
   @Flag(name: .shortAndLong, help: "Print the result only.")

@@ -26,10 +26,11 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of random schedules to run, one per seed.", valueName: "count"))
   var seeds = 1000
 
-  @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
+  @Option(name: .long, help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt64 = 1
 
-  @Option(name: .long, help: ArgumentHelp("How many events of each random schedule run with faults enabled.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The number of nodes, from 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
@@ -54,13 +55,19 @@ struct Soak: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Switch a rule off. fastraft explore --mutants lists the rules. The option may be repeated.", valueName: "rule"))
+    help: ArgumentHelp(
+      """
+      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
+      be repeated.
+      """, valueName: "rule"))
   var `break`: [String] = []
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Continue after a violation of this property, to see its consequences. The option may be repeated.", valueName: "property"))
+      """
+      Keep running after this safety property (such as log-matching) is violated, to see the consequences. The option may be repeated.
+      """, valueName: "property"))
   var passOver: [String] = []
 
   @Option(name: .long, help: ArgumentHelp("The directory in which to save failing schedules.", valueName: "directory"))

@@ -49,7 +49,8 @@ enum TextFile {
     do { try file.replace(with: text) } catch { throw failure(name, error) }
   }
 
-  /// Creates a file, or replaces one that is empty or that `isPredecessor` recognizes as earlier output of the same kind.
+  /// Creates a file. An existing file is replaced only if it is empty, or if `isPredecessor` recognizes its contents as earlier output of
+  /// the same kind.
   static func write(_ name: String, _ text: String, overAny isPredecessor: (String) -> Bool) throws {
     let file = try output(name)
     guard file.obstacle == .exists else { return try writeNew(name, text) }

@@ -19,10 +19,12 @@ struct TracesCommand: ParsableCommand {
     help: ArgumentHelp("Traces, scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
   var files: [String] = []
 
-  @Option(name: .long, help: ArgumentHelp("Check this many random schedules, as fastraft soak generates them.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("Generate this many random schedules, as fastraft soak does, and validate their traces.", valueName: "count"))
   var seeds = 0
 
-  @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
+  @Option(name: .long, help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt32 = 1
 
   @Option(name: .long, help: ArgumentHelp("The number of events per schedule.", valueName: "count"))
@@ -33,7 +35,10 @@ struct TracesCommand: ParsableCommand {
 
   @OptionGroup var fastTrack: FastTrackFlags
 
-  @Option(name: .long, help: ArgumentHelp("Switch a rule off in the random schedules.", valueName: "rule"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "Disable a rule of the protocol in the random schedules. To list the rules, run fastraft explore --mutants.", valueName: "rule"))
   var `break`: String?
 
   /// The number of trace lines to check in one run of TLC. Batching amortizes TLC's slow startup, and the limit bounds its memory use.

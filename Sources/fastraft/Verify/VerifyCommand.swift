@@ -17,13 +17,18 @@ struct VerifyCommand: ParsableCommand {
       """)
 
   @Option(
-    name: .long, help: ArgumentHelp("A directory with etcd/raft's test files, such as a checkout of it.", valueName: "directory"),
+    name: .long,
+    help: ArgumentHelp(
+      "Also run etcd/raft's test files from this directory, such as a checkout of the etcd/raft repository.", valueName: "directory"),
     completion: .directory)
   var etcd: String?
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The number of random schedules per track (fast and classic). TLC checks a tenth as many.", valueName: "count"))
+    help: ArgumentHelp(
+      """
+      The number of random schedules to run with the fast track, and again without it. The TLC model checker validates a tenth as many.
+      """, valueName: "count"))
   var seeds = 100
 
   func validate() throws {
@@ -49,8 +54,10 @@ struct VerifyCommand: ParsableCommand {
   }
 
   private func transcripts() throws -> VerifyCheck {
-    let claim = "etcd/raft's outputs, byte for byte"
-    guard let etcd else { return VerifyCheck(claim: claim, arguments: [], obstacle: "pass the directory of its test files with --etcd") }
+    let claim = "outputs match etcd/raft's exactly"
+    guard let etcd else {
+      return VerifyCheck(claim: claim, arguments: [], obstacle: "pass the directory of etcd/raft's test files with --etcd")
+    }
     let paths = ((try? FileManager.default.subpathsOfDirectory(atPath: etcd)) ?? []).filter { $0.hasSuffix(".txt") }.map { "\(etcd)/\($0)" }
     let files = paths.sorted().filter {
       (try? TextFile.read($0, expected: ""))?.split(whereSeparator: \.isNewline).contains("----") == true

@@ -14,7 +14,7 @@ struct CoreCell {
       + "track=\(isFast ? "fast" : "classic")"
   }
 
-  /// Returns the same benchmark case with or without the optional settings.
+  /// Returns a copy of this benchmark case with `isTuned` set to the given value.
   func tuned(_ isTuned: Bool) -> CoreCell {
     var cell: CoreCell = self
     cell.isTuned = isTuned

@@ -1,7 +1,7 @@
 import Raft
 
-/// Drives a cluster of `RawNode`s in rounds. In each round, every node steps its whole inbox and handles each `Ready`. The messages that it
-/// sends arrive in the next round.
+/// Drives a cluster of `RawNode`s in rounds. In each round, every node processes all messages in its inbox and handles each `Ready`. The
+/// messages that a node sends arrive in the next round.
 struct CoreDriver<Store: MeasuredStorage> {
   private(set) var nodes: [RawNode<Store>] = []
   private var inboxes: [[Message]]

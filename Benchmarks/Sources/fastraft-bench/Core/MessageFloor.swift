@@ -1,9 +1,9 @@
 /// The cost of moving the same messages in the same rounds with no protocol logic. This is a lower bound for any implementation in this
 /// driver.
 ///
-/// The loop mirrors the driver's. Each node steps through its inbox in order and reads every field of each message. On each turn it queues
-/// as many messages, to the same receivers, as the real node did. They are drained like the messages of a `Ready` and copied into inboxes
-/// that grow as the driver's do.
+/// The loop mirrors `CoreDriver`'s. Each node reads every field of each message in its inbox, in order. Wherever the real node handled its
+/// `Ready`s, the dummy node queues the same number of messages for the same receivers. These messages are drained like those of a `Ready`,
+/// and copied into inboxes that grow as the driver's do.
 enum MessageFloor {
   /// An 80-byte message, about the size of a typical Raft message without entries.
   private struct DummyMessage {
@@ -65,7 +65,7 @@ enum MessageFloor {
       swap(&inboxes, &outboxes)
     }
     let nanoseconds = meter.nanoseconds
-    precondition(nodes.reduce(0) { $0 &+ $1.sum } != 1, "keeps the sums alive")
+    precondition(nodes.reduce(0) { $0 &+ $1.sum } != 1, "the sums are checked so that the optimizer keeps the reads")
     return max(nanoseconds, 1)
   }
 }

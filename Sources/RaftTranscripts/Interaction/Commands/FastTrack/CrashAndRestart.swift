@@ -14,7 +14,7 @@ extension InteractionEnvironment {
   }
 
   /// `restart 2 fast=false`: restarts the node from its disk, crashing it first if it is running. The application's state survives. `fast`
-  /// overrides the fast path setting.
+  /// overrides whether the node uses the fast track.
   mutating func restart(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive, mayBeDown: true)
     if !nodes[position].isDown { try crash(directive) }

@@ -38,7 +38,7 @@ extension InteractionEnvironment {
 }
 
 extension FastTrackClosedReason {
-  /// A description that includes the relevant indexes.
+  /// Why the fast track is closed, as text that includes the relevant log indexes.
   fileprivate var reason: String {
     switch self {
     case .notLeader: "not the leader"
