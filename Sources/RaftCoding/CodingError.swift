@@ -23,7 +23,7 @@ extension CodingError: CustomStringConvertible {
     case .truncated: "the input ends in the middle of a value"
     case .unknownVersion(let version):
       "format version \(version) is unknown; this library reads version \(CodingFormat.version)"
-    case .otherKind(let found, let expected): "a value of kind \(found) where \(expected) was expected"
+    case .otherKind(let found, let expected): "expected \(expected), found a value with type tag \(found)"
     case .wrongEncoding(let field, let kind): "field \(field) of \(kind) has the wrong wire type"
     case .malformed(let what): what
     case .unknownCase(let number, let kind): "\(number) is not a valid \(kind)"

@@ -1,6 +1,7 @@
 import Raft
 
-/// Accumulates a message's rarely used fields during decoding, because each change to a message's attachments copies all of them.
+/// Collects a message's rarely used fields during decoding, so that they can be set together at the end. `Message` stores these fields as
+/// one group (its attachments), and each change to one of them copies the whole group.
 struct WireAttachments {
   private var hasAny = false
   private var snapshot: Snapshot?
@@ -50,7 +51,7 @@ struct WireAttachments {
   }
 
   private static func part(_ number: UInt64) throws(CodingError) -> UInt32 {
-    guard let part = UInt32(exactly: number) else { throw .malformed("part \(number) of the hints exceeds 32 bits") }
+    guard let part = UInt32(exactly: number) else { throw .malformed("vote response part number or count \(number) exceeds 32 bits") }
     return part
   }
 }

@@ -38,6 +38,6 @@ struct AppliedRecord {
 
   private func compare(_ state: [UInt8], at index: LogIndex, by node: NodeID, _ kind: StateMachineFlaw.Kind) throws(Flaw) {
     guard let other = states[index], other != state else { return }
-    throw Flaw(kind: kind, node: node, detail: "the state at \(index) is \(Self.text(of: state)), expected \(Self.text(of: other))")
+    throw Flaw(kind: kind, node: node, detail: "the state at index \(index) is \(Self.text(of: state)), expected \(Self.text(of: other))")
   }
 }

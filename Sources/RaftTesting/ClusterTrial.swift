@@ -71,7 +71,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
       let hasLeader = nodes.contains { $0.raw.basicStatus.softState.role == .leader }
       if hasLeader && nodes.allSatisfy({ $0.appliedIndex == record.lastIndex }) { return }
     }
-    throw convergenceFailure("but another node has applied up to \(record.lastIndex)")
+    throw convergenceFailure("but another node has applied up to index \(record.lastIndex)")
   }
 
   /// Delivers messages until none are in flight. The loop is bounded, because nodes that lost acknowledged data can exchange messages
@@ -89,6 +89,6 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
 
   private func convergenceFailure(_ reason: String) -> AppliedRecord.Flaw {
     let slowest = nodes.min { $0.appliedIndex < $1.appliedIndex } ?? nodes[0]
-    return AppliedRecord.Flaw(kind: .noRest, node: slowest.id, detail: "it has applied up to \(slowest.appliedIndex), \(reason)")
+    return AppliedRecord.Flaw(kind: .noRest, node: slowest.id, detail: "it has applied up to index \(slowest.appliedIndex), \(reason)")
   }
 }

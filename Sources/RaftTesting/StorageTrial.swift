@@ -136,7 +136,7 @@ extension StorageTrial {
       let state = try storage.initialState()
       if state.hardState != model.hardState { return (.wrongRead, "the hard state is \(state.hardState), not \(model.hardState)") }
       if state.slots != model.slots {
-        return (.wrongRead, "the slots are at \(state.slots.map(\.index)), not at \(model.slots.map(\.index))")
+        return (.wrongRead, "the slots are at indexes \(state.slots.map(\.index)), not at \(model.slots.map(\.index))")
       }
       if state.confState != model.initialState().confState {
         return (.wrongRead, "the membership differs from that of the latest snapshot")
@@ -150,7 +150,7 @@ extension StorageTrial {
     }
     let (first, last) = (model.firstIndex(), model.lastIndex())
     if storage.firstIndex() != first || storage.lastIndex() != last {
-      return (.wrongRead, "the log is from \(storage.firstIndex()) to \(storage.lastIndex()), not from \(first) to \(last)")
+      return (.wrongRead, "the log spans indexes \(storage.firstIndex()) to \(storage.lastIndex()), not \(first) to \(last)")
     }
     return termDifference(from: model) ?? entryDifference(from: model)
   }
@@ -162,8 +162,8 @@ extension StorageTrial {
       switch (found, expected) {
       case (.success(let term), .success(let other)) where term == other: continue
       case (.failure(let error as StorageError), .failure(let other as StorageError)) where error == other: continue
-      case (.success, .success): return (.wrongRead, "the term at \(index) is \(found), not \(expected)")
-      default: return (.wrongError, "reading the term at \(index) gives \(found), not \(expected)")
+      case (.success, .success): return (.wrongRead, "the term at index \(index) is \(found), not \(expected)")
+      default: return (.wrongError, "reading the term at index \(index) gives \(found), not \(expected)")
       }
     }
     return nil
@@ -172,7 +172,7 @@ extension StorageTrial {
   private func entryDifference(from model: MemoryStorage) -> Difference? {
     let (first, last) = (model.firstIndex(), model.lastIndex())
     if first > 1, (try? storage.entries(from: first - 1, to: first, sizeInBytesMax: .max)) != nil {
-      return (.wrongError, "the entry at \(first - 1) was compacted, but can still be read")
+      return (.wrongError, "the entry at index \(first - 1) was compacted, but can still be read")
     }
     guard first <= last else { return nil }
     for limit: UInt64 in [0, 30, .max] {

@@ -23,7 +23,7 @@ import RaftStorage
   @Option(help: "Start one node with this id.", transform: node) var id: NodeID?
   @Option(help: "The initial members, as 1=HOST:PORT,2=HOST:PORT. Give every node the same list.") var members: String?
   @Option(help: "Join a running cluster: listen at HOST:PORT and wait to be added.") var join: String?
-  @Option(help: "The client address, as HOST:PORT. (default: 127.0.0.1 and the node's port plus 100)") var clients: String?
+  @Option(help: "Serve HTTP clients at HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
   @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
   @Option(help: "The data directory.") var data: String = "fastraft-data"
   @Option(help: "With --nodes: the base port. Node N uses base+N for peers, base+100+N for clients and base+200+N for observers.")
@@ -36,9 +36,9 @@ import RaftStorage
   @Flag(help: "Use classic Raft without the fast track. This is fixed for the life of the cluster.") var classic: Bool = false
   @Flag(help: "Always try the fast track, for demonstrations. By default a node measures both tracks and uses the faster one.")
   var fast: Bool = false
-  @Option(help: "What the node records for replay with fastraft open: everything, hashes in place of keys and values, or nothing.")
+  @Option(help: "Choose what to record for replay with fastraft open: all data, hashes in place of keys and values, or nothing.")
   var record: RecordingMode = .all
-  @Option(help: "Connect to this observer address and write the node's recording to standard output.") var observe: String?
+  @Option(help: "Connect to a running node's observer port at HOST:PORT, and write its recording to standard output.") var observe: String?
   @Option(help: "The log size, in bytes, that triggers a snapshot. (default: 64 MiB)") var logBytes: Int?
   @Option(help: "Refuse writes that would make the stored keys and values exceed this many bytes.") var quotaBytes: Int = 1_000_000_000
   @Option(help: "With --id: write a backup of the stopped node's directory to this new file, and exit.") var backup: String?
@@ -55,10 +55,12 @@ import RaftStorage
       throw ValidationError("expected --nodes N for a cluster on this machine, --id N for one node, or --observe HOST:PORT")
     }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("expected --nodes from 1 to 9, found \(nodes)") }
-    if backup != nil && (id == nil || restore != nil) { throw ValidationError("with --backup, expected --id and no --restore") }
-    if restore != nil && (id == nil || members == nil) { throw ValidationError("with --restore, expected --id and --members") }
+    if backup != nil && (id == nil || restore != nil) {
+      throw ValidationError("--backup requires --id and cannot be combined with --restore")
+    }
+    if restore != nil && (id == nil || members == nil) { throw ValidationError("--restore requires --id and --members") }
     if id != nil && backup == nil && (members == nil) == (join == nil) {
-      throw ValidationError("with --id, expected --members for a new cluster, or --join")
+      throw ValidationError("--id requires either --members (for a new cluster) or --join (for a running one)")
     }
     if !(1...65_000).contains(port) { throw ValidationError("expected --port from 1 to 65000, found \(port)") }
     if nodes != nil && observers != nil {
@@ -67,7 +69,7 @@ import RaftStorage
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }
-    if tokenFile != nil && !allowFaults { throw ValidationError("--token-file is for fault commands; expected --allow-faults too") }
+    if tokenFile != nil && !allowFaults { throw ValidationError("--token-file requires --allow-faults") }
     if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes of at least 1024, found \(logBytes)") }
     if fast && classic { throw ValidationError("expected --fast or --classic, not both") }
     if quotaBytes < 1 { throw ValidationError("expected a positive --quota-bytes, found \(quotaBytes)") }

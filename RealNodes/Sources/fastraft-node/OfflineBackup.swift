@@ -9,7 +9,9 @@ struct OfflineBackup {
   let directory: String
 
   func write(to path: String) throws {
-    guard FileManager.default.fileExists(atPath: "\(directory)/log") else { throw NodeError("\(directory): there is no log") }
+    guard FileManager.default.fileExists(atPath: "\(directory)/log") else {
+      throw NodeError("\(directory): contains no Raft log to back up")
+    }
     let log: WriteAheadLog = try WriteAheadLog(directory: directory, node: id)
     if log.truncatedByteCount > 0 { print("truncated \(log.truncatedByteCount) bytes of an incomplete last record") }
     let bytes: [UInt8] = try Backup(salvaging: log, stateMachine: KeyValueMachine()).encoded

@@ -39,7 +39,7 @@ struct KeyValueStore: StateMachine {
       let key = String(request.path.dropFirst())
       do {
         if request.method == "PUT" {
-          // Strings merge equivalent spellings and replace invalid UTF-8, so accept only what they store exactly.
+          // `String` treats canonically equivalent keys as equal and replaces invalid UTF-8, so require an ASCII key and a UTF-8 value.
           guard key.utf8.allSatisfy({ $0 < 0x80 }), String(validating: request.body, as: UTF8.self) != nil else {
             return .init(status: 400, text: "expected a percent-encoded key and a UTF-8 value")
           }

@@ -15,10 +15,11 @@ enum PayloadHash {
 }
 
 extension Entry {
-  /// Applies `change` to the payload if it is application data, and redacts its digest.
+  /// Applies `change` to the payload if it is application data. If the entry carries a digest instead of its payload, replaces the digest
+  /// with a placeholder.
   mutating func changePayload(_ change: (inout [UInt8]) -> Void) {
     if kind == .normal && !data.isEmpty { change(&data) }
-    // A replay cannot compute the digest of a redacted payload.
+    // A replay has only redacted payloads, so it could not reproduce the real digest.
     if lacksPayload { payloadDigest = PayloadDigest.placeholder }
   }
 }

@@ -19,7 +19,7 @@ extension MergeReport {
 extension MergeReport {
   /// A human-readable summary of the results.
   public var lines: [String] {
-    var lines = nodes.flatMap { [$0.line] + $0.gaps.map { "    unknown: \($0)" } }
+    var lines = nodes.flatMap { [$0.line] + $0.gaps.map { "    unknown (not recorded): \($0)" } }
     lines.append("\(Self.counted(matchedCount, "message")) arrived as sent")
     if repeatedCount > 0 { lines.append("\(Self.counted(repeatedCount, "message")) arrived more than once") }
     if strangerCount > 0 {

@@ -24,7 +24,7 @@ struct NodeTimeline: Sendable {
   /// The sender and fingerprint of the message, if the next event is a receive.
   private(set) var nextArrival: (sender: NodeID, key: UInt64)?
   private(set) var report: MergeReport.NodeReport
-  /// Whether a recording covers the current position.
+  /// Whether the node's state at the current position is known, which is the case only if a recording covers that position.
   private(set) var isKnown = false
   /// Whether a live stream has been fully consumed and is waiting for data. Stored because computing it would copy the timeline.
   private(set) var isDrained = false

@@ -22,7 +22,7 @@ package struct RecordingMerge: Sendable {
   /// The (sender, receiver) pairs for which a received message has matched a send while both nodes were being recorded. From then on, every
   /// message between the pair must match a recorded send.
   private var connectedPairs: Set<[NodeID]> = []
-  /// Live nodes whose streams have been idle for so long that the merge no longer waits for them.
+  /// The live nodes that have sent no records for so long that the merge no longer waits for them.
   package var silent: Set<NodeID> = []
 
   /// Creates a merge of recordings, which may be given in any order.

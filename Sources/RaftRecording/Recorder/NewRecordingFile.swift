@@ -31,7 +31,7 @@ final class NewRecordingFile: Sendable {
   func wait() { queue?.sync {} }
 
   static func tooLarge(_ byteCount: Int, bytesMax: Int) -> String {
-    "the node's state takes \(byteCount) bytes, more than half of the limit of \(bytesMax)"
+    "the node's state takes \(byteCount) bytes, more than half of the limit of \(bytesMax) bytes for its recordings"
   }
 
   private static func write(_ header: RecordingHeader, ring: RecordingRing?, directory: String, bytesMax: Int) -> Outcome {

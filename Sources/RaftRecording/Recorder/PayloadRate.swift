@@ -1,6 +1,6 @@
 import Raft
 
-/// Detects that payloads arrive faster than ``RecorderOptions/payloadBytesPerSecondMax``, with a leaky bucket.
+/// A leaky bucket that detects when payloads arrive faster than ``RecorderOptions/payloadBytesPerSecondMax``.
 struct PayloadRate {
   /// The bucket's capacity, in seconds at the maximum rate.
   private static let burstSeconds: Double = 3

@@ -46,7 +46,7 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // A state that the encoder didn't request comes from a different or restarted node, so the existing streams can't continue.
+    // If the encoder didn't request this state, it comes from a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)

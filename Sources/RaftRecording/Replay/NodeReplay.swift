@@ -21,7 +21,7 @@ package struct NodeReplay: Sendable {
   package mutating func take(_ input: NodeInput) throws(RecordingError) -> Ready? {
     let ready: Ready?
     do throws(BrokenInvariant) { ready = try node.follow(input) } catch { throw impossible(error.description) }
-    // Nothing reads the decisions of a replay, and they would accumulate for as long as a live node is watched.
+    // Discard the replayed node's `Decision` records. Nothing reads them, and they would accumulate while a live node is observed.
     _ = node.takeDecisions()
     if !input.isReading { inputCount += 1 }
     guard let ready else { return nil }

@@ -2,7 +2,8 @@
   import Raft
 
   extension ReplicatedNode {
-    /// Why the node is paused, or nil. A paused node behaves as if it were down, so the others continue without it.
+    /// The disk problem that has paused this node, or nil if it is not paused. A paused node behaves as if it were down, so the other nodes
+    /// continue without it.
     var diskProblem: String? {
       if let error: StorageError = writes.rejection { return "the disk rejects writes: \(error)" }
       return writes.isHanging(since: now - 10 * config.raft.electionTicks) ? "the disk has not finished a write for a long time" : nil
@@ -54,7 +55,7 @@
       for message in delayedMessages.release() where failure == nil { receive(message) }
     }
 
-    /// Writes what is still queued, so that the next start knows the latest commit index, and closes the storage.
+    /// Performs the queued writes and closes the storage. The writes ensure that the node restarts with the latest commit index.
     func closeDisk() async {
       let remaining: [WriteQueue.Batch] = failure == nil ? writes.batches : []
       let metadata: [UInt8]? = failure == nil && hasUnsavedIdentity ? identity.encoded : nil

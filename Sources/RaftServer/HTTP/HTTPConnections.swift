@@ -6,7 +6,7 @@
   final class HTTPConnections: Sendable {
     private struct Connection {
       let channel: any Channel
-      /// Nil while a request is being handled.
+      /// When the connection became idle, or nil while a request is being handled.
       var idleSince: NIODeadline?
     }
 

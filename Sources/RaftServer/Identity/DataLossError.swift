@@ -6,18 +6,18 @@
     /// What happened and what to do about it.
     public let description: String
 
-    /// This node's storage is empty or older than what it has acknowledged.
+    /// The error for a node whose storage is empty, or lacks state that the node has already acknowledged.
     static func ownState(of node: NodeID, evidence: String) -> DataLossError {
       DataLossError(
         description: "node \(node) has lost acknowledged state: \(evidence). If its real data directory still exists, start the node from "
-          + "that. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory")
+          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory")
     }
 
-    /// The leader lacks an entry that this node knows to be committed.
+    /// The error for a node that finds that the leader lacks a committed entry.
     static func clusterState(leader: NodeID, index: LogIndex) -> DataLossError {
       DataLossError(
         description:
-          "the log of leader \(leader) conflicts with entries up to \(index) that were committed here, so other members have lost "
+          "the log of leader \(leader) conflicts with entries up to index \(index) that were committed here, so other members have lost "
           + "acknowledged writes. Keep this data directory: it may hold the only copy")
     }
   }

@@ -37,7 +37,7 @@
     private func checkLegacy(_ peer: NodeID) throws {
       if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 {
         throw PeerRejection(
-          "node \(peer) runs a release with peer protocol 1, but it or the cluster has been upgraded; upgrade node \(peer)")
+          "node \(peer) has gone back to peer protocol 1, or the cluster no longer supports that protocol; upgrade node \(peer)")
       }
       legacyPeers.insert(peer)
     }
@@ -74,7 +74,8 @@
       peerLevels[peer] = credentials.level
     }
 
-    /// Saves the identity in the background. Watermark updates are not synced, because losing them only weakens the detection of data loss.
+    /// Saves the identity in the background. A write that only updates the peers' ``Watermark``s is not synced, because losing it only
+    /// weakens the detection of data loss.
     func saveIdentity() {
       guard hasUnsavedIdentity, !isSavingIdentity else { return }
       isSavingIdentity = true
@@ -130,7 +131,7 @@
     @discardableResult
     private func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
-      // Ignore a failure of this write, because the peers will reject this node after a restart anyway.
+      // Ignore a failure to save the evidence of data loss, because the peers will reject this node after a restart anyway.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
       let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
       fail(error)

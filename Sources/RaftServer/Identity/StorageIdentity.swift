@@ -54,7 +54,7 @@
       let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)
       if memory.identity.runNumber < firstRunNumber { return nil }
       guard let position: Int = runs.firstIndex(where: { $0.id == memory.identity.runID }) else {
-        return "node \(peer) remembers a start that this directory does not record, so the directory is an old copy"
+        return "node \(peer) remembers a run of this node that the data directory has no record of, so the directory is an old copy"
       }
       guard position + 1 < runs.count, runs[position + 1].start < memory.watermark else { return nil }
       let (seen, found): (Watermark, Watermark) = (memory.watermark, runs[position + 1].start)
@@ -72,7 +72,7 @@
       return true
     }
 
-    /// Raises the sender's watermark. Returns whether it changed.
+    /// Raises the ``Watermark`` that this node remembers for the sender of `message`. Returns whether the watermark changed.
     mutating func observe(_ message: Message) -> Bool {
       guard let proven: Watermark = Watermark(provenBy: message), let known: Watermark = peers[message.from]?.watermark, known < proven
       else {

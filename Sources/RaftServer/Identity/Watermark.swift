@@ -1,7 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// A node's durable term and last index. On intact storage the pair never decreases: a log is only truncated in a later term.
+  /// A node's durable term and last log index, compared by term first. The pair never decreases unless the storage loses data, because a
+  /// node truncates its log only after moving to a later term.
   struct Watermark: Hashable, Comparable {
     var term: UInt64 = 0
     var index: LogIndex = 0

@@ -63,7 +63,7 @@
 
     mutating func heard(from member: NodeID, at tick: Int) { lastHeard[member] = tick }
 
-    /// Whether a member responds, but lags by more than an election timeout.
+    /// Whether a member is responding, but still lacks entries that were committed an election timeout ago.
     func isCatchingUp(_ member: NodeID, match: LogIndex, at tick: Int) -> Bool {
       lastHeard[member, default: .min] >= tick - 2 * electionTicks && match < recentCommits.first ?? 0
     }

@@ -10,7 +10,7 @@
 
     init(request: RequestID = .unset, cluster: ClusterInfo) { (self.request, self.cluster) = (request, cluster) }
 
-    /// The context is empty when a leader leaves a joint configuration automatically.
+    /// Decodes a change's context. It may be empty, as it is when a leader leaves a joint configuration automatically.
     init(decoding bytes: [UInt8]) {
       self.init(request: RequestID(prefixOf: bytes) ?? .unset, cluster: ClusterInfo(decoding: bytes.dropFirst(RequestID.byteCount)))
     }

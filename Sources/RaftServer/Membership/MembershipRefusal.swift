@@ -27,7 +27,7 @@
       Message(kind: .readIndexResponse, to: origin, from: leader, entries: [Entry(data: request.bytes + [reason.code] + description.utf8)])
     }
 
-    /// Unwraps a refusal. A real read response carries only a request ID.
+    /// Extracts the refusal from a read response. Returns nil for an ordinary read response, which carries only a request ID.
     static func unwrap(_ message: Message) -> (request: RequestID, refusal: MembershipRefusal)? {
       guard message.kind == .readIndexResponse, let data: [UInt8] = message.entries.first?.data, data.count > RequestID.byteCount,
         let request: RequestID = RequestID(prefixOf: data)

@@ -24,7 +24,8 @@
       }
     }
 
-    /// Sends local requests to the leader's ``MembershipGate``. On the leader, it also executes the gate's decisions.
+    /// Sends this node's pending membership changes to the leader, whose ``MembershipGate`` checks that they are safe. If this node is the
+    /// leader, it also proposes or refuses the changes that have been checked.
     func submitMembershipChanges(leader: NodeID) {
       for change in changes.takeDue(at: now, interval: config.raft.electionTicks) {
         if leader == config.raft.id {
@@ -63,7 +64,7 @@
         return true
       }
       guard message.kind == .propose, message.entries.contains(where: { $0.kind != .normal }) else { return false }
-      // Any other node drops the change, and the requesting node resubmits it.
+      // Only the leader handles a forwarded change. Any other node drops it, and the requesting node resubmits it later.
       if node.basicStatus.softState.role == .leader, let change: AnyConfChange = try? message.entries[0].confChange() {
         gate.submit(change.asV2, from: message.from, at: now)
       }
@@ -77,7 +78,7 @@
         let former: ClusterInfo = state.cluster
         state.changeMembers(to: try node.applyConfChange(change), by: change.asV2, note.cluster, at: entry.index)
         updateTransport(since: former)
-        logger.info("members are \(state.members.voters), learners \(state.members.learners)")
+        logger.info("the voters are \(state.members.voters) and the learners are \(state.members.learners)")
         gate.applied(note.request)
         changes.applied(note.request, session: session, isJoint: !state.members.votersOutgoing.isEmpty)
       } catch {

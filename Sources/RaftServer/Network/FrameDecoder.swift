@@ -8,10 +8,10 @@
     struct FrameTooLong: Error, CustomStringConvertible {
       var byteCount: Int
       var byteCountMax: Int
-      var description: String { "a frame of \(byteCount) bytes, but the limit is \(byteCountMax)" }
+      var description: String { "received a frame of \(byteCount) bytes, but the limit is \(byteCountMax)" }
     }
 
-    /// The first frame is the handshake, which has a much lower limit.
+    /// Whether the first frame, the handshake, has been read. That frame has a much lower size limit than later ones.
     private var hasHandshake = false
     private let byteCountMax: Int
 

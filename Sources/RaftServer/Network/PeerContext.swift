@@ -10,7 +10,7 @@
     let options: TCPTransport.Options
     let logger: Logger
     var founders: String = ""
-    /// Without a verifier, the transport uses only version 1 of the handshake.
+    /// Checks the peers' credentials. If it is nil, the transport uses only version 1 of the handshake, which has no credentials.
     var verifier: (any PeerVerifier)?
 
     init(node: NodeID, address: NetworkAddress, options: TCPTransport.Options, logger: Logger) {

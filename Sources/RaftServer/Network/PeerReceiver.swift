@@ -85,7 +85,7 @@
       let isForwarded: Bool = message.kind == .propose || message.kind == .readIndex || message.kind == .transferLeader
       let isSenderValid: Bool = message.from == peer || (isForwarded && !message.from.isLocalThread)
       guard message.to == shared.node, isSenderValid, !message.kind.isLocal, message.kind != .forgetLeader else {
-        throw PeerRejection("node \(peer) sends \(message.kind) from \(message.from) to \(message.to)")
+        throw PeerRejection("node \(peer) sent an unexpected \(message.kind) from node \(message.from) to node \(message.to)")
       }
       return message
     }

@@ -10,7 +10,7 @@
     /// Must be called on the channel's event loop.
     init(_ channel: any Channel) throws { connection = try NIOAsyncChannel(wrappingChannelSynchronously: channel) }
 
-    /// The caller must close the connection.
+    /// Transfers ownership of the connection to the caller, which must close it.
     func take() -> NIOAsyncChannel<Inbound, Outbound> {
       isTaken.store(true, ordering: .relaxed)
       return connection

@@ -49,7 +49,7 @@
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
       for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
-      // Upgrade entries depend on the membership, so a temporary Raft node is used to apply the membership changes.
+      // An upgrade entry takes effect only for the membership that it names, so track the membership with a temporary Raft node.
       let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
       var scratch: RawNode<MemoryStorage> = try RawNode(
         config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))
@@ -95,7 +95,7 @@
         ByteSource(snapshot).prefixed(with: cluster.snapshotHeader), at: 1, inlineByteCountMax: SnapshotStore.inlineByteCountMax)
       let first: Snapshot = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
       try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
-      // Saving metadata also raises the log's format version, so that older releases refuse to open it.
+      // Saving metadata also raises the log's format version, so that older releases refuse to open the log.
       try storage.saveMetadata(StorageIdentity().encoded, mustSync: true)
     }
   }

@@ -25,7 +25,8 @@
 
     init(_ addresses: [NodeID: String] = [:], founders: String = "") { (self.addresses, self.founders) = (addresses, founders) }
 
-    /// Skips malformed fields. That is safe, because a node whose address is unknown announces it when it connects.
+    /// Decodes the text form, skipping malformed fields. Losing an address this way is safe, because a node announces its address when it
+    /// connects.
     init(decoding bytes: some Collection<UInt8>) {
       for part in bytes.split(separator: UInt8(ascii: ",")) {
         let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }

@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// Messages that have arrived too early. Delaying a message is always safe.
+  /// A bounded queue of incoming messages that the node cannot process yet. Raft tolerates delays, so holding a message is always safe.
   struct HeldMessages {
     private static let byteCountMax: Int = 64 << 20
 

@@ -24,7 +24,7 @@
     private var inFlightCount: Int = 0
     /// Why the queued proposals have not been submitted.
     var lastRefusal: String = "there is no leader"
-    /// At `tick`, pending proposals that were sent to a leader of a term before `term` fail with an unknown outcome.
+    /// A scheduled failure: at `tick`, the pending proposals that were sent to a leader before `term` fail with an unknown outcome.
     private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
@@ -64,7 +64,7 @@
       proposals[number]?.isInFlight = true
       inFlightCount += 1
       if case .fast = receipt { proposals[number]?.term = nil } else { proposals[number]?.term = term }
-      // A forwarded proposal is recognized by its request ID when it is applied.
+      // Don't pass a forwarded proposal to `tracker`. The node recognizes such a proposal by its request ID when it is applied.
       if case .forwarded = receipt { return }
       tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
     }

@@ -13,7 +13,7 @@
     private struct Batch {
       var reads: [Read]
       let requestedAt: Int
-      /// Nil until the leader has answered.
+      /// The read index, or nil until the leader has answered.
       var index: LogIndex?
     }
 
@@ -24,7 +24,7 @@
 
     mutating func add(_ waiter: Waiter, deadline: Int) { unrequested.append(Read(waiter: waiter, deadline: deadline)) }
 
-    /// Records that request `number` covers all reads so far.
+    /// Records that ReadIndex request `number` was sent on behalf of all reads that did not have a request yet.
     mutating func requested(_ number: UInt64, at tick: Int) {
       batches[number] = Batch(reads: unrequested, requestedAt: tick)
       unrequested = []

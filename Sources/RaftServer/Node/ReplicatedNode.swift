@@ -25,9 +25,9 @@
     let transport: any Transport
     let logger: Logger
     let recorder: FlightRecorder?
-    /// The first half of this server's request IDs.
+    /// The first half of every ``RequestID`` that this server issues. It is the Raft seed, which by default is random for each start.
     let session: UInt64
-    /// Whether the storage keeps metadata.
+    /// Whether the storage supports metadata, and can therefore save the node's ``StorageIdentity``.
     let hasIdentity: Bool
     let disk: Disk<Store>
     let snapshots: SnapshotStore
@@ -110,7 +110,7 @@
       }
       let identity: StorageIdentity = try Self.beginRun(on: storage, config: config)
       let latest: Snapshot = try storage.snapshot()
-      // The log may start before the snapshot, which already includes those entries.
+      // The log may still hold entries that the snapshot includes. Mark them as applied, so that they are not applied again.
       config.raft.applied = latest.index
       let snapshots: SnapshotStore = SnapshotStore(directory: storage.snapshotDirectory)
       let state: ReplicatedState<Machine> =
@@ -166,7 +166,8 @@
       if let failure { throw failure }
     }
 
-    /// Alternates between a peer's address in the log and a different configured one, so that a cluster survives moving to new addresses.
+    /// If a peer's configured address differs from its address in the log, switches to the other one of the two. Trying both lets a cluster
+    /// reconnect after its nodes have moved to new addresses.
     private func tryOtherAddress(of peer: NodeID) {
       guard let configured: String = config.members[peer], let stored: String = state.cluster.addresses[peer], configured != stored else {
         return
@@ -238,7 +239,8 @@
         node.reportUnreachable(peer)
         tryOtherAddress(of: peer)
       case .snapshotSent(let peer, let succeeded):
-        // For a snapshot file, only the reference has been sent so far, so don't report success yet.
+        // If the snapshot is a file, only a reference to it has been sent and the follower still has to download it, so don't report
+        // success yet.
         if !succeeded || transfers.outgoing[peer] == nil { node.reportSnapshot(peer, succeeded: succeeded) }
       }
       scheduleWork()
@@ -277,7 +279,7 @@
       }
     }
 
-    /// Runs work that waits for another thread. The storage stays open until all jobs have finished.
+    /// Starts an asynchronous job, such as one that waits for a background thread. The storage stays open until all jobs have finished.
     func startJob(_ job: @escaping @Sendable (isolated ReplicatedNode) async -> Void) {
       if phase == .ended { return }
       jobCount += 1

@@ -23,7 +23,7 @@
     public var trailingEntries: Int = 10_000
     /// How many proposals may be in flight. Further ones wait.
     public var proposalsMax: Int = 4_096
-    /// The timeout of proposals, reads and membership changes.
+    /// The timeout of proposals, reads and membership changes, in ticks.
     public var requestTimeoutTicks: Int = 100
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.

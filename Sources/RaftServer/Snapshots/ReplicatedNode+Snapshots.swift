@@ -26,7 +26,7 @@
       }
     }
 
-    /// Asks the other members to postpone their snapshots.
+    /// Announces that this node is taking a snapshot, so that the other members postpone theirs.
     func announceSnapshot() {
       let peers: [NodeID] = state.members.all.filter { peerLevels[$0, default: 0] >= 1 }
       send(peers.map { SnapshotSignal.busy.message(from: config.raft.id, to: $0) })
@@ -56,7 +56,7 @@
       snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
       // Stop trying if a newer snapshot from the leader is installed in the meantime.
       while phase != .ended && failure == nil && snapshot.index > node.storage.snapshot().index {
-        // Rule R12: the index must be committed on the classic track, and only then is its term final.
+        // Rule R12: wait until the snapshot's index is committed on the classic track, because only then is the term at that index final.
         guard storedCommit >= snapshot.index, schedule.backoff.allowsAttempt(at: now) else {
           try await Task.sleep(for: config.tick / 4)
           continue
@@ -104,7 +104,7 @@
       logger.error("could not save a snapshot, will retry: \(error)")
     }
 
-    /// How many entries up to `index` fit within both limits of ``ServerConfig/trailingEntries``.
+    /// How many entries ending at `index` to retain after compaction, given the count and size limits of ``ServerConfig/trailingEntries``.
     private func trailingEntryCount(before index: LogIndex) throws(StorageError) -> Int {
       let first: LogIndex = max(node.storage.firstIndex(), index + 1 - min(LogIndex(config.trailingEntries), index))
       if first > index { return 0 }
@@ -124,7 +124,7 @@
       }
     }
 
-    /// Restores the state from the leader's snapshot, which is durable. Raft hands out no entries to apply in the meantime.
+    /// Restores the state from the leader's snapshot, which is already on disk. Raft delivers no committed entries until this has finished.
     func install(_ snapshot: Snapshot) async throws {
       didStore(snapshot)
       guard snapshot.index > state.appliedIndex else { return }

@@ -32,7 +32,7 @@
         transfers.outgoing[peer] = now
         return transport.send([message])
       }
-      // An older release needs the whole state in the message.
+      // A peer on an older release cannot download snapshot files, so send it the whole state in the message.
       startJob { [snapshots] server in
         do {
           let data: [UInt8] = try await server.transferWorker.run {
@@ -68,8 +68,8 @@
       }
     }
 
-    /// Aborts the upload to each follower for which `isOver`, given the tick of its last request, returns true. Raft offers them a snapshot
-    /// again if they still need one.
+    /// Aborts the snapshot uploads that `isOver` selects. The closure receives the tick of the follower's last request. Raft offers a
+    /// snapshot again to any follower that still needs one.
     func abortUploads(where isOver: (Int) -> Bool) {
       for peer in transfers.outgoing.filter({ isOver($0.value) }).keys.sorted() {
         transfers.outgoing[peer] = nil

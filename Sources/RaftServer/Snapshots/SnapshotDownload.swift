@@ -1,5 +1,5 @@
 #if RealNodes
-  /// Tracks which chunks of a snapshot file to request. They may be lost, duplicated and reordered.
+  /// Tracks which chunks of a snapshot file to request. Chunks may be lost, duplicated or reordered in transit.
   struct SnapshotDownload {
     enum Event: Sendable {
       case tick

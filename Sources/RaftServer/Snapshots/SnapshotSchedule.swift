@@ -12,8 +12,8 @@
     /// How many ticks a peer counts as busy after it announces that it is taking a snapshot. The peer repeats the announcement every tick.
     private static let busyTicks: Int = 4
 
-    /// Whether to take a snapshot regardless of the log's size. It is set when a new member needs a snapshot, because Raft asks only once,
-    /// and after a failed attempt.
+    /// Whether to take a snapshot regardless of the log's size. It is set after a failed attempt, and when a new member needs a snapshot.
+    /// Raft reports that need only once, so the flag has to remember it.
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?

@@ -17,7 +17,7 @@
 
     init(directory: String?) { self.directory = directory }
 
-    /// Makes all saving and loading throw, now and later.
+    /// Cancels any save or load in progress, and all later ones, by making them throw.
     func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
     /// Returns the data for the snapshot at `index`: either the state itself, or a reference to a file that is already durable.

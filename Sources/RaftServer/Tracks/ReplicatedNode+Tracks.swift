@@ -22,7 +22,8 @@
       if config.raft.enableFastPath { recorder?.report(TrackReport(isFast: track.isFast, reason: track.reason)) }
     }
 
-    /// Proposes a batch on the better track. The choice is an input of the Raft node, so a recording replays it.
+    /// Proposes a batch on the track that ``TrackChooser`` selects. The choice is recorded as an input to the Raft node, so a replay uses
+    /// the same track.
     func proposeOnBestTrack(_ payloads: [[UInt8]], waitingCount: Int) throws(RaftError) -> [ProposalReceipt] {
       guard config.raft.enableFastPath, !config.forcesFastTrack, node.basicStatus.softState.role != .leader else {
         return try node.propose(batch: payloads)

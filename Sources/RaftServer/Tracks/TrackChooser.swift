@@ -1,12 +1,12 @@
 #if RealNodes
-  /// Chooses the track for a follower's proposals from their measured latency. It reads no clock itself.
+  /// Chooses the track for a follower's proposals from their latency. The caller measures the latency, so this type never reads a clock.
   struct TrackChooser {
     private enum Basis { case warmingUp, measured, queue, largeValue }
 
     /// A track's latency is the median of this many recent samples.
     private static let sampleCountMax: Int = 11
     private static let sampleCountMin: Int = 3
-    /// One in this many samples is taken on the slower track.
+    /// One in this many samples is taken on the track that is not preferred, to keep that track's latency up to date.
     private static let probeInterval: Int = 128
     /// With more pending proposals than this, use the classic track. Throughput then matters most, and that track needs fewer messages and
     /// syncs.
@@ -51,7 +51,7 @@
       if isFast { fast = samples } else { classic = samples }
       samplesSinceProbe += 1
       guard let fastLatency: Duration = Self.median(fast), let classicLatency: Duration = Self.median(classic) else { return }
-      // The fast track costs more, so it must be 10% faster to be chosen. It is then kept until it is slower.
+      // The fast track needs more messages and syncs, so switch to it only if it is 10% faster. Switch back only once it is slower.
       prefersFast = prefersFast ? fastLatency <= classicLatency : fastLatency * 10 < classicLatency * 9
     }
 

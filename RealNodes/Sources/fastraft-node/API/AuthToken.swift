@@ -20,7 +20,7 @@ struct AuthToken {
     else { throw NodeError("\(path): expected a file with a token, one word of at least \(Self.lengthMin) letters and digits") }
     var status = stat()
     guard stat(path, &status) == 0, status.st_mode & 0o077 == 0, [0, geteuid()].contains(status.st_uid) else {
-      throw NodeError("\(path): others can read or change the token; expected a file of your own, after chmod 600")
+      throw NodeError("\(path): other users can read or change the token; use a file that you own, and run chmod 600 on it")
     }
     header = Array("Bearer \(text)".utf8)
   }

@@ -83,7 +83,7 @@ struct ClientAPI {
     default: return .methodNotAllowed("PUT, DELETE")
     }
     do { try await node.changeMembership([step]) } catch ServerError.notRunning {
-      // The node may have stopped after it had submitted the change.
+      // The outcome is unknown, because the node may have stopped after it had submitted the change.
       throw HTTPError(503, "\(ServerError.notRunning)", outcome: "unknown")
     }
     return Response(text: "ok")

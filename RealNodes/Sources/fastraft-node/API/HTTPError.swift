@@ -1,7 +1,7 @@
 import Raft
 import RaftServer
 
-/// A request that failed, and whether it may have had an effect. Clients see that in the header `Raft-Outcome`.
+/// A failed request. Its `outcome` says whether the request may have had an effect, and is sent in the `Raft-Outcome` header.
 struct HTTPError: Error {
   let status: Int
   let message: String

@@ -16,7 +16,7 @@ final class PrometheusMetrics: MetricsFactory {
 
   private struct Family {
     let type: String
-    /// Keyed by the rendered labels.
+    /// The metric's time series, keyed by their labels in text form, such as `node="1"`.
     var series: [String: Series] = [:]
   }
 
@@ -32,7 +32,8 @@ final class PrometheusMetrics: MetricsFactory {
     }.joined(separator: "\n")
   }
 
-  /// Label values are numbers and identifiers, so they need no escaping.
+  /// Returns the series with this name and these labels, creating it if necessary. Label values are only numbers and identifiers, so they
+  /// need no escaping.
   private func series(_ name: String, _ dimensions: [(String, String)], type: String) -> Series {
     let labels: String = dimensions.map { "\($0)=\"\($1)\"" }.joined(separator: ",")
     return families.withLock { families in

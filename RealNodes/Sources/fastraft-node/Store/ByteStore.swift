@@ -8,7 +8,7 @@ struct ByteStore {
     var revision: UInt64
   }
 
-  /// The result of a command with an idempotency key.
+  /// The saved result of a command with an idempotency key. A retry gets this result instead of being executed again.
   private struct Receipt {
     var commandHash: UInt64
     /// The revision that the command created, or 0 if its condition failed.

@@ -20,7 +20,7 @@ struct KeyValueCommand: Hashable {
   }
 
   var key: [UInt8]
-  /// Nil deletes the key.
+  /// The value to store, or nil to delete the key.
   var value: ArraySlice<UInt8>?
   var ifMatch: Revisions?
   var ifNoneMatch: Revisions?

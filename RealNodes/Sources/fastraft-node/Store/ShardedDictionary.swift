@@ -1,4 +1,5 @@
-/// A dictionary that is split into shards. Copy-on-write during a snapshot then copies only one shard at a time, and so does rehashing.
+/// A dictionary that is split into shards to avoid long pauses. A write during a snapshot triggers a copy-on-write of only one shard, and
+/// growth rehashes only one shard at a time.
 struct ShardedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   private var shards: [[Key: Value]] = Array(repeating: [:], count: 1024)
 
