@@ -30,7 +30,7 @@ import Testing
   @Test("Invalid bounds are rejected", arguments: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"])
   func refused(option: String) throws { #expect(try Fastraft.run(["explore", option]).status == 64) }
 
-  @Test("A directory with other files is left alone") func foreign() throws {
+  @Test("A checkpoint directory that contains other files is rejected and not modified") func foreign() throws {
     let files = try TemporaryFiles()
     try files.write("mine", to: "shard-1")
     #expect(try Fastraft.run(search + ["--checkpoints", files.directory.path]).errors.contains("expected a new or empty directory"))

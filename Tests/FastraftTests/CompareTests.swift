@@ -24,7 +24,7 @@ import Testing
     }
   }
 
-  @Test("Everything commits with a bare majority") func degraded() throws {
+  @Test("Every proposal commits when only a bare majority is alive") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
     #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64 64/64") } == 3)

@@ -28,7 +28,7 @@ struct ConfigurationTests {
     #expect(result.status == 0)
   }
 
-  @Test("It sets defaults, which options override")
+  @Test("The file sets defaults, which command-line options override")
   func defaults() throws {
     let own = "nodes = 3\nseed = 9\n"
     #expect(try run(own).output == Fastraft.run(["--plain", "--nodes", "3", "--seed", "9"]).output)

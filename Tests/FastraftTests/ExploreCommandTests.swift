@@ -26,7 +26,7 @@ struct ExploreCommandTests {
     }
   }
 
-  @Test("Exits with 0 if exhausted, 1 on a violation and 3 if incomplete, and reports coverage")
+  @Test("Exits with 0 after an exhaustive search, 1 on a violation and 3 if incomplete, and reports coverage")
   func status() throws {
     let safe = try Fastraft.run(["explore"] + Self.small)
     #expect(safe.status == 0 && safe.output.hasSuffix("\nexhausted: no violation\n"))

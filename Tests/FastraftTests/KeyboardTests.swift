@@ -121,7 +121,7 @@ struct KeyboardTests {
     try screen.terminal.press("Q")
   }
 
-  @Test("Ctrl-\\ and Ctrl-S are keys")
+  @Test("Ctrl-\\, Ctrl-S, Ctrl-Q and Ctrl-V reach the program instead of the terminal driver")
   func controlKeys() throws {
     let terminal = try LiveScreen().terminal
     for (key, name) in [("C-\\", "Ctrl-\\"), ("C-s", "Ctrl-s"), ("C-q", "Ctrl-q"), ("C-v", "Ctrl-v")] {

@@ -18,7 +18,7 @@ struct OpenTraceTests {
     ("PASS\n", 2, "has no trace events"), ("@raft {oops}\n", 2, "stdin:1: invalid JSON"),
   ]
 
-  @Test("The exit status is 0, 1, or 2 for unusable input", arguments: statuses)
+  @Test("Exits with 0 for a valid trace, 1 on a violation and 2 for unusable input", arguments: statuses)
   func status(input: String, status: Int32, words: String) throws {
     let result = try Fastraft.run(["open", "-", "--check"], input: input)
     #expect(result.status == status && (result.output + result.errors).contains(words), "\(result)")
@@ -44,7 +44,8 @@ struct OpenTraceTests {
     #expect(!check.output.contains("match no send"))
   }
 
-  @Test("The Go emitter", .enabled(if: program("go") != nil, "go is not installed")) func go() throws {
+  @Test("The Go emitter writes a readable trace", .enabled(if: program("go") != nil, "go is not installed"))
+  func go() throws {
     let files = try TemporaryFiles()
     try files.write(try SourceTree.text("Documentation/emitters/trace.go").replacing("package raft", with: "package main"), to: "trace.go")
     try files.write(
@@ -65,7 +66,10 @@ struct OpenTraceTests {
       Invocation(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory).run())
   }
 
-  @Test("The Python emitter", .enabled(if: program("python3") != nil, "python3 is not installed")) func python() throws {
+  @Test(
+    "The Python emitter writes a readable trace",
+    .enabled(if: program("python3") != nil, "python3 is not installed")) func python() throws
+  {
     let script = """
       from raft_trace import *
       trace_log("a", 1, [(1, b"bytes")])

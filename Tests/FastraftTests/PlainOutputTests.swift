@@ -51,7 +51,7 @@ struct PlainOutputTests {
     #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
   }
 
-  @Test("A key that cannot work is rejected in the configuration, with the reason")
+  @Test("A binding to a reserved or ambiguous key is rejected with the reason")
   func deadKeys() throws {
     let files = try TemporaryFiles()
     try FileManager.default.createDirectory(at: files.file("fastraft"), withIntermediateDirectories: true)

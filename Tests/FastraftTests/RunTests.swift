@@ -3,7 +3,7 @@ import Testing
 
 @Suite("fastraft run checks scenarios without a screen")
 struct RunTests {
-  @Test("every built-in scenario holds")
+  @Test("Every built-in scenario passes")
   func builtIn() throws {
     let list = try Fastraft.run(["run", "--list"])
     #expect(list.status == 0)

@@ -24,13 +24,13 @@ import Testing
     return try command.run()
   }
 
-  @Test("If it is missing, one line says how to install it") func missing() throws {
+  @Test("If fastraft-node is missing, a one-line error says how to install it") func missing() throws {
     let result = try serve(["--nodes", "3"])
     #expect(result.status == 2 && result.output.isEmpty)
     #expect(result.errors == "fastraft: serve needs fastraft-node, which was not found; run Packaging/install in the source directory\n")
   }
 
-  @Test("It gets all options, and its output and status are passed on") func handOver() throws {
+  @Test("fastraft-node receives all options, and its output and exit status are passed through") func handOver() throws {
     let result = try serve(["--nodes", "3", "--classic", "--data", "a b"], script: "#!/bin/sh\nprintf '%s|' \"$@\"\nexit 7\n")
     #expect(result.output == "--nodes|3|--classic|--data|a b|" && result.errors.isEmpty && result.status == 7)
   }

@@ -53,7 +53,7 @@ struct StoryTests {
     #expect(try terminal.unrestoredState() == [])
   }
 
-  @Test("Acts in the past, which keeps the old branch")
+  @Test("Rewinds and acts, which starts a new branch and keeps the old one")
   func branches() throws {
     let screen = try LiveScreen()
     let end = try screen.events().last

@@ -1,7 +1,7 @@
 import Testing
 
 @Suite("fastraft texts") struct TextsTests {
-  @Test("The hidden command still lists the program's texts") func listing() throws {
+  @Test("The command is hidden from --help, and lists the program's texts") func listing() throws {
     #expect(try !Fastraft.run(["--help"]).output.contains("\n  texts "))
     let all = try Fastraft.run(["texts"]).output
     let places = [
@@ -13,7 +13,7 @@ import Testing
     }
   }
 
-  @Test("A user's text is rejected with its line and a suggestion") func own() throws {
+  @Test("--check reports style problems in a user's file, with the line and a suggestion") func own() throws {
     let files = try TemporaryFiles()
     try files.write("# Whoever leads decides; x wins\ncluster nodes=3\n", to: "own.fastraft")
     let path = files.file("own.fastraft").path

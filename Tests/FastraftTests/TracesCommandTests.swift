@@ -150,7 +150,7 @@ struct TracesCommandTests {
   }
 
   @Test(
-    "Passes only plain values to the model checker",
+    "Rejects malformed or out-of-range values before they reach the model checker",
     arguments: [
       #"{"name":"a\" \\o"}"#, #"{"x |-> 1, y":1}"#, #"{"term":-1}"#, #"{"term":99999999999}"#, #"{"index":900000}"#, "{}", #"{"name":"#,
       "null",

@@ -38,7 +38,8 @@ import Testing
     #expect(result.output.hasPrefix("Index 4 is not committed."), "\(result.output)")
   }
 
-  @Test("Every subject works without a number", arguments: ["commit", "elect", "read", "lag", "fast"]) func subjects(
+  @Test("--not accepts every subject without an index, node or read number", arguments: ["commit", "elect", "read", "lag", "fast"])
+  func subjects(
     name: String
   ) throws {
     let result = try Fastraft.run(["why", "fast-commit", "--not", name])

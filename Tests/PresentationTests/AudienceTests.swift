@@ -3,7 +3,7 @@ import TerminalUI
 import Testing
 
 @Suite("Presentations are accurate") struct AudienceTests {
-  @Test("The result of a contended race is the sum of its rows, in both units", arguments: ["vFPL", "vFPLa"])
+  @Test("A contended race shows the same winner overall and in its row, in either time unit", arguments: ["vFPL", "vFPLa"])
   func lostRace(keys: String) throws {
     let driver = try ScreenDriver()
     driver.type(keys)
@@ -11,7 +11,7 @@ import Testing
     #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
-  @Test("A presented race shows its messages or its logs") func raceDiagrams() throws {
+  @Test("In presenter mode, a race shows either its messages or its logs") func raceDiagrams() throws {
     let driver = try ScreenDriver()
     driver.type("vFL")
     #expect(driver.picture(100, 30).contains("S2→all propose") && !driver.picture(100, 30).contains("x t1"))
@@ -44,7 +44,7 @@ import Testing
     #expect(driver.picture(120, 60).contains("quorum  3") && !driver.shows("approved") && !driver.shows(" fast "))
   }
 
-  @Test("A share token is displayed without anything between its lines") func token() throws {
+  @Test("A wrapped share token has no borders or padding between its lines") func token() throws {
     let driver = try ScreenDriver()
     driver.type("PLLLLy")
     guard case .copy(let line)? = driver.effects().first else { throw CancellationError() }
@@ -68,7 +68,7 @@ import Testing
     #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●·× ]+elected/), "\(driver.picture(120, 36))")
   }
 
-  @Test("Each node has a lane") func lanes() throws {
+  @Test("The message diagram has a column for each node") func lanes() throws {
     let (six, nine) = (try ScreenDriver(nodes: 6), try ScreenDriver(nodes: 9))
     for driver in [six, nine] { driver.command("propose 2 x") }
     #expect(six.picture(120, 36).contains(/S5 +S6/))

@@ -51,7 +51,7 @@ import Testing
     #expect(faults(after: keys).isEmpty && driver.shows(reason), "\(driver.picture(120, 36))")
   }
 
-  @Test("In the past or while paused, keys act on a simulation", arguments: ["hx", " x"]) func past(keys: String) {
+  @Test("While rewound or paused, keys act on a simulation instead of the real nodes", arguments: ["hx", " x"]) func past(keys: String) {
     #expect(faults(after: keys).isEmpty && driver.application.run.branch == 1)
   }
 
@@ -65,7 +65,7 @@ import Testing
     #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])
   }
 
-  @Test("A paused node sends nothing, so the first line reports that it is paused") func paused() {
+  @Test("The status line reports a paused node, since the node itself sends nothing") func paused() {
     driver.application.faultApplied(.node(3, .pause))
     #expect(driver.picture(80, 24).contains("live, S3 paused"))
     driver.application.faultApplied(.node(3, .crash))

@@ -73,7 +73,7 @@ import Testing
     #expect(driver.shows("Committed, and this node knows it") && !driver.shows("A partition"))
   }
 
-  @Test("Y shows the events and hides them again, and a large terminal has them anyway") func events() throws {
+  @Test("Y toggles the events pane, which a large terminal shows by default") func events() throws {
     let driver = try ScreenDriver()
     #expect(!driver.shows("─ Events") && driver.picture(180, 50).contains("─ Events"))
     driver.type("Y")

@@ -17,7 +17,7 @@ import Testing
     application.frame(size: Size(width: width, height: height), glyphs: .unicode).picture() + "\n"
   }
 
-  @Test("pages follow each other, a question waits for its answer, and the next stop shows both")
+  @Test("Enter advances to a question, and answering it shows the question again with the right answer marked")
   func reading() throws {
     var application = try application("the-fast-track")
     for _ in 0..<3 { application.handle(.enter) }
@@ -36,7 +36,7 @@ import Testing
     #expect(page.contains("One more vote arrives") && page.contains("vote x (S2,S5 in flight)"), "\(page)")
   }
 
-  @Test("Everything that a built-in lesson points at is marked, even at 80x24", arguments: BuiltInLesson.all.map(\.name))
+  @Test("Everything that a built-in lesson points at is highlighted, even at 80x24", arguments: BuiltInLesson.all.map(\.name))
   func pointers(name: String) throws {
     var application = try application(name)
     for stop in try #require(application.lesson.pane).stops {

@@ -34,7 +34,9 @@ import Testing
     #expect(driver.shows("older events were discarded"))
   }
 
-  @Test("The past, a paused view and a dialog are left alone until the user returns", arguments: ["hh", " ", "w"]) func away(keys: String) {
+  @Test("No events are discarded while the view is rewound or paused, or a dialog is open", arguments: ["hh", " ", "w"]) func away(
+    keys: String
+  ) {
     write(5)
     driver.type(keys)
     write(200)

@@ -100,7 +100,7 @@ private struct Pointer {
     #expect(pointer.picture().contains("─ Events"))
   }
 
-  @Test("tabs, the hint beside them, and the status line")
+  @Test("Tabs, the key hint beside them and the status line are clickable")
   func tabs() throws {
     var pointer = try pointer()
     pointer.size = Size(width: 80, height: 24)
@@ -236,7 +236,7 @@ private struct Pointer {
     #expect(pointer.picture().contains("One more vote arrives"))
   }
 
-  @Test("race mode and transcripts have their hints too")
+  @Test("Key hints and nodes are clickable in race mode")
   func race() throws {
     let pointer = try pointer("F")
     pointer.click("p propose")

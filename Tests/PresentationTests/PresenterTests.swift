@@ -67,7 +67,7 @@ import Testing
     #expect(driver.shows("end of the run;"))
   }
 
-  @Test("Space pauses and resumes autoplay, a user action pauses it, and an overlay holds it")
+  @Test("Space toggles autoplay, a user action pauses it, and an overlay suspends it until closed")
   func pausing() throws {
     let driver = try opened("fast-commit")
     driver.type("A ")
@@ -90,7 +90,7 @@ import Testing
     #expect(driver.application.wakeAfterMilliseconds == 400)
   }
 
-  @Test("the same times give the same screens")
+  @Test("The same sequence of elapsed times produces the same screen")
   func deterministic() throws {
     let stages = try [opened("contention"), opened("contention")]
     for driver in stages {
@@ -135,7 +135,7 @@ import Testing
     #expect(other.shows("there are no events to play"))
   }
 
-  @Test("a joint configuration shows both halves, and an ordinary one takes no line")
+  @Test("A joint configuration shows both halves, and an ordinary configuration is not shown")
   func membership() throws {
     let driver = try ScreenDriver()
     driver.command("present")

@@ -223,7 +223,7 @@ import UserFiles
     }
   }
 
-  @Test("each moment matches its recorded screen, status line and footer")
+  @Test("Each UI state matches its golden screen, status line and footer")
   func golden() throws {
     let screens = try Moment.allCases.flatMap { try self.screens(of: $0) }
     for (name, record) in screens { try Recording.expect(record.text, as: name) }

@@ -7,7 +7,7 @@ import TerminalUI
 import Testing
 
 @Suite("A session at the keyboard") struct SessionTests {
-  @Test("p, Enter, l…: a follower's proposal is self-approved, voted for and committed fast")
+  @Test("After p, Enter and a few steps, a follower's proposal is self-approved and then fast-committed")
   func fastCommit() throws {
     let driver = try ScreenDriver()
     driver.type("p")
@@ -18,7 +18,7 @@ import Testing
     #expect(driver.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes have it, and a fast quorum is 4."))
   }
 
-  @Test("f sends proposals the classic way, f again the fast way")
+  @Test("f switches proposals between the classic track and the fast track")
   func classicSwitch() throws {
     let driver = try ScreenDriver()
     driver.type("fp")
@@ -209,7 +209,7 @@ import Testing
     #expect(text.hasPrefix("sequenceDiagram") || text.contains("sequenceDiagram"))
   }
 
-  @Test(":export svg, text and asciicast ask for a picture in the size and the theme of the screen")
+  @Test(":export svg, text and asciicast use the screen's size and theme")
   func pictures() throws {
     let driver = try ScreenDriver()
     driver.type("p")

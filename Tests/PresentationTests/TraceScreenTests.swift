@@ -28,7 +28,7 @@ struct TraceScreenTests {
     return screen.frame(size: Size(width: width, height: height), glyphs: .unicode).picture()
   }
 
-  @Test("It opens at the first wrong step, with the program's own names") func opening() throws {
+  @Test("A trace opens at its first violation, with the traced program's node and message names") func opening() throws {
     let text = picture(try screen(Self.twoLeaders))
     for words in ["event 4/5", "VIOLATED: one-leader", "ann→bob Ping", "bob became leader in term 2"] { #expect(text.contains(words)) }
     #expect(!text.contains("Msg"))
@@ -67,7 +67,7 @@ struct TraceScreenTests {
     #expect(try picture(screen(text, keys: "Bk\n")).contains("run 1/2 TestA"))
   }
 
-  @Test("A file with only clients has a picture too") func onlyClients() throws {
+  @Test("A trace with only client events is drawn too") func onlyClients() throws {
     let text = #"{"event":"call","id":1,"client":"c","op":"get","key":"k"}"# + "\n" + #"{"event":"return","id":1,"value":"ghost"}"#
     for keys in ["jU", "iq\tU"] { #expect(try picture(screen(text, keys: keys)).contains("[!! get k→ghost]")) }
   }

@@ -142,7 +142,7 @@ import Testing
     #expect(driver.application.run.view().flow.allSatisfy { $0.from != 2 || $0.to != 1 && $0.to != 3 })
   }
 
-  @Test("a joint configuration shows both halves and how it ends, with learners and the fast barrier")
+  @Test("A joint configuration shows both halves and the command that leaves it")
   func membership() throws {
     let driver = try ScreenDriver()
     driver.command("joint add 6 remove 2 explicit")
@@ -158,7 +158,7 @@ import Testing
     #expect(driver.shows("not a member"))
   }
 
-  @Test("a learner and the barrier after a change are visible at every size")
+  @Test("Learners and the index that the fast track waits for after a membership change are visible at every size")
   func learnerAndBarrier() throws {
     for (width, height) in ScreenTests.sizes {
       let driver = try ScreenDriver()

@@ -64,13 +64,13 @@ import Testing
     #expect(wrong.filter { $0.holds(in: cluster) } == [])
   }
 
-  @Test("A joint configuration whose exit is already in the log does not need another leave") func leaving() throws {
+  @Test("The answer stops suggesting the leave command once that change is in the log") func leaving() throws {
     let joint = "campaign 1; settle; joint add 4 explicit; settle"
     #expect(try Self.run("nodes=3 fast", joint).whyNot(.fastTrack).headline.contains("until you run `leave`"))
     #expect(try !Self.run("nodes=3 fast", joint + "; leave").whyNot(.fastTrack).headline.contains("`leave`"))
   }
 
-  @Test("A row cites only replies that would count") func unrelatedReplies() throws {
+  @Test("An obstacle cites only replies that would count towards the quorum") func unrelatedReplies() throws {
     let reads = try Self.run("nodes=3 classic", "campaign 1; settle; read 1 k; deliver 1>2; read 1 k").whyNot(.read(2))
     #expect(reads.obstacles.first?.text.hasPrefix("MsgHeartbeat ") == true, "\(reads.lines)")
     let votes = try Self.run("nodes=3 classic prevote", "campaign 1; deliver all; deliver 2>1").whyNot(.elect(1))
@@ -85,7 +85,7 @@ import Testing
     #expect(statements.first { $0.kind == "fault" }?.fields == ["fix": .text("`restart 3`")])
   }
 
-  @Test("The state decides which questions are open") func openQuestions() throws {
+  @Test("The why-not questions on offer depend on the cluster's state") func openQuestions() throws {
     #expect(try Self.run("nodes=3 classic", "campaign 1; settle").openQuestions(about: 2) == [.elect(2)])
     #expect(
       try Self.run("nodes=3 fast", "campaign 1; settle; propose 1 x; read 3 k").openQuestions(about: 2) == [

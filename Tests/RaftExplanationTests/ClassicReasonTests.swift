@@ -200,7 +200,7 @@ import Testing
     #expect(run.cluster.commits[2]?.tag == "x")
   }
 
-  @Test("An uncommitted no-op cites the leader's gate, not the membership rule") func closedByNoop() throws {
+  @Test("A commit that waits for the leader's no-op cites rule R3, not the membership rule") func closedByNoop() throws {
     let run = try run("nodes=3 fast", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp")
     #expect(run.whyNot(.commit(index: 2, content: nil)).rule == .r3)
   }

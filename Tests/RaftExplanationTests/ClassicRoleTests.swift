@@ -94,12 +94,12 @@ import Testing
     #expect(try story.line { $0.hasPrefix("no candidate can win") }.text.contains("S1 has \(votes), S2 has \(votes)"))
   }
 
-  @Test("No split vote is reported while a deciding vote is left") func noTie() throws {
+  @Test("No split vote is reported while a remaining vote could still decide the election") func noTie() throws {
     let story = try Story("nodes=5 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
     #expect(!story.texts.contains { $0.hasPrefix("no candidate can win") })
   }
 
-  // MARK: - Members without a leader
+  // MARK: - Membership while there is no leader
 
   @Test("Committed membership changes are shown while there is no leader") func members() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nadd 4\nsettle\nadd 5\nsettle\nremove 2\nsettle\ncrash 1")
@@ -108,7 +108,7 @@ import Testing
     #expect(view.rows.map(\.standing) == [.voter, .none, .voter, .voter, .voter])
   }
 
-  // MARK: - Words and rules
+  // MARK: - Terminology and rule citations
 
   @Test("A classic cluster is explained without the terms and rules of the fast track") func classicWords() throws {
     var cited: Set<Rule> = []
@@ -152,9 +152,9 @@ import Testing
     #expect(why.rule == line.rule && why.rule?.name == mutant.rule && why.paragraph.contains(mutant.consequence))
   }
 
-  // MARK: - Messages to the user
+  // MARK: - Error messages
 
-  @Test("Command errors use the terms of the command") func mistakes() throws {
+  @Test("Command errors list only network message kinds, and count only the requested kind") func mistakes() throws {
     #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic") }
     do { _ = try Command.parse("deliver 1>2 MsgFoo") } catch {
       #expect(error.description.hasPrefix("unknown message kind \"MsgFoo\"; expected one of MsgProp, MsgApp, MsgAppResp, "))

@@ -85,7 +85,7 @@ import Testing
     #expect(stopped.paragraph.hasPrefix("S1 detected something that cannot happen"))
   }
 
-  @Test("A node rejects entries from a leader that was elected through a lost log") func committedDiffers() throws {
+  @Test("A node rejects conflicting entries from a leader that was elected after a disk rollback") func committedDiffers() throws {
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\nbackup 2\nisolate 3\npropose 1 a\nsettle\ncrash 2\nrollback 2\nheal\ncut 1-2 1-3\nrestart "
@@ -95,7 +95,7 @@ import Testing
     #expect(why.paragraph.contains("every leader has all committed entries. But S2's disk"))
   }
 
-  @Test("A lying disk is reported with the event of the lie, and the crash loses those writes") func lying() throws {
+  @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
     let lie = try why(story, "S2's disk lost writes that it had acknowledged (event \(accepted.event - 1));")

@@ -95,7 +95,7 @@ import Testing
     #expect(isUnsent == isSlow)
   }
 
-  @Test("A general statement is not guaranteed once its rule is switched off or its disk has failed") func assumptions() throws {
+  @Test("A guarantee no longer holds once its rule is disabled or a disk that it relies on loses data") func assumptions() throws {
     let claim = EventClaim.guaranteed(assumptions: Assumptions(.oneVote, disks: .of(2)))
     #expect(try Self.transition("nodes=3 classic", "campaign 1").holds(claim))
     #expect(try !Self.transition("nodes=3 classic break=voteForgotten", "campaign 1").holds(claim))

@@ -70,7 +70,7 @@ extension EventContextTests {
       cluster: "nodes=4 classic message=0", lines: "campaign 1; settle; remove 1; settle",
       line: "ignores the reply: it is no longer the leader of term 1",
       present: ["Only a leader uses these replies"], absent: ["is not the leader"]),
-    // Forgetting the leader, with and without a lease.
+    // A node is told to forget its leader, with and without a lease.
     Case(
       lines: "campaign 1; settle; forget-leader 2", line: "forgets that S1 is the leader",
       present: ["It only forgets where to send proposals and reads"], absent: ["lease expired", "may vote"]),
@@ -126,7 +126,7 @@ extension EventContextTests {
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
       lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",
       present: ["are committed but not applied", "(fix: `apply 1 on`)"], absent: ["uncommitted"]),
-    // Compaction.
+    // Explanations of log compaction.
     Case(
       lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", present: ["covered by a snapshot"],
       absent: ["gets the snapshot from S2"]),

@@ -34,7 +34,7 @@ import Testing
     #expect(story.run.cluster.violations.allSatisfy { $0.diskFault != nil })
   }
 
-  @Test("With a rule switched off, the disk alone is not to blame") func diskAndRule() throws {
+  @Test("With a rule disabled, a violation is not blamed on a wiped disk alone") func diskAndRule() throws {
     let story = try Story(
       "nodes=3 classic break=logsNotCompared",
       "campaign 1\nsettle\ncrash 3\nwipe 3\nrestart 3\ncampaign 3")
@@ -68,7 +68,7 @@ import Testing
     #expect(throws: CommandFailure.self) { try Story("nodes=3 classic", "crash 2\nrollback 2") }
   }
 
-  // MARK: - Filters and old leaders
+  // MARK: - Blocked message kinds and deposed leaders
 
   @Test("cut can block one kind of message") func filtered() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>3 MsgApp\npropose 1 a\nplay 40")

@@ -34,7 +34,7 @@ import Testing
     arguments: ["transfer 1", "transfer 3 from 3; deliver 3>1", "transfer 1 from 3; deliver 3>1"])
   func endedTransfer(lines: String) throws { #expect(try story("transfer 2; \(lines)").texts.contains("abandons the transfer to S2")) }
 
-  @Test("A heartbeat does not catch up a node in a higher term") func laterTerm() throws {
+  @Test("A node's higher term is given as the reason that it cannot catch up") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))
     #expect(answer.obstacles.first?.text.contains("is already in term 2, which is higher than term 1") == true)
   }

@@ -90,7 +90,8 @@ struct RandomRun {
     print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }
 
-  @Test("Every claim of every answer holds, and removing the named obstacles unblocks the cluster", arguments: RandomRun.Kind.allCases)
+  @Test(
+    "Every claim of every why-not answer holds, and removing the named obstacles unblocks the cluster", arguments: RandomRun.Kind.allCases)
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)

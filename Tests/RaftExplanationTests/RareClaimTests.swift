@@ -16,7 +16,7 @@ import Testing
     #expect(results == [true] + wrong.map { _ in false }, "\(right)", sourceLocation: sourceLocation)
   }
 
-  @Test("A rejected request must be one that the core rejects, with that error") func refused() throws {
+  @Test("A claim that a request was rejected holds only if the core rejects it with that error") func refused() throws {
     let dropped = RaftError.proposalDropped(.noLeader).description
     expect(
       try transition(Story("nodes=3 classic", "propose 2 x").run), right: .fact(.refused(2, reason: dropped)),
@@ -25,7 +25,7 @@ import Testing
     #expect(!isAccepted)
   }
 
-  @Test("A failed read must have paused the node's reads for that long") func readFailed() throws {
+  @Test("A claim that a storage read failed holds only for the right node and retry delay") func readFailed() throws {
     let event = try transition(Story("nodes=3 classic", "campaign 1\nsettle\ntick").run)
     var paused = event.after
     paused.nodes[0].raft?.raw.replica.log.readPause.begin(.unavailable, ticksMax: 10)

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Set `FASTRAFT_SEEDS=1000` to run 1000 seeds for each cluster configuration.
-@Suite("Rendered text against an independent witness") struct TextWitnessTests {
+@Suite("Rendered text is checked independently against the cluster's state") struct TextWitnessTests {
   enum Kind: CaseIterable {
     case classic, fast, fastSlowDisks, joint, slowDisks, leases
 
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test("Counts, step-downs, split votes and suggested ways are true in random runs", arguments: Kind.allCases) func holds(
+  @Test("Counts, step-downs, split votes and suggested solutions are correct in random runs", arguments: Kind.allCases) func holds(
     kind: Kind
   ) {
     var witness = TextWitness()

@@ -50,7 +50,7 @@ extension Run {
     #expect(view.rows[0].fast <= view.rows[0].commit)
   }
 
-  @Test("After a fast commit the leader shows 1+1, and the others do not know yet") func twoFrontiers() throws {
+  @Test("After a fast commit, only the leader shows a fast commit index above its classic one") func twoFrontiers() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote"])
     let view = run.view()
     #expect(view.rows[0].commit == 1 && view.rows[0].fast == 2 && view.rows[0].applied == 2)

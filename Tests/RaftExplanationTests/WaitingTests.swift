@@ -50,7 +50,7 @@ import Testing
     #expect(run.cluster.leader == 2)
   }
 
-  @Test("With slow disks, every way works, and if there is none, no short schedule commits the index")
+  @Test("With slow disks, every suggested solution works, and if there is none, no short schedule commits the index")
   func slowDisks() throws {
     var wayCount = 0
     var noWayCount = 0

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// A solution (a "way") in a "why not" answer must reach the goal, even if that requires future messages, a new leader or waiting.
-@Suite("Suggested ways reach the goal") struct WhyNotEndTests {
+@Suite("Suggested solutions reach the goal") struct WhyNotEndTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
@@ -97,7 +97,7 @@ import Testing
   ]
 
   @Test(
-    "Every suggested way works, and if none is suggested, none exists",
+    "Every suggested solution works, and if none is suggested, none exists",
     arguments: cases + lookaheadCases + silenceCases + adviceCases + predictionCases + causeCases
   )
   func ends(_ example: Case) throws {

@@ -42,7 +42,7 @@ import Testing
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }
 
-  @Test("A way asks for no more writes than it needs") func severalWrites() throws {
+  @Test("A solution includes no more disk writes than it needs") func severalWrites() throws {
     let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
     let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
     #expect(commit.ways.count == 1 && !text(commit).contains("finish 3 writes"), "\(text(commit))")
@@ -75,14 +75,16 @@ import Testing
 
   // MARK: - Many messages
 
-  @Test("If there are too many sets to try, delivering everything is tried", arguments: [3, 5, 9]) func manyProposals(nodes: Int) throws {
+  @Test("If there are too many sets of messages to try, the search tries delivering all of them", arguments: [3, 5, 9]) func manyProposals(
+    nodes: Int
+  ) throws {
     let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
     let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))
     #expect(!commit.ways.isEmpty, "\(text(commit))")
     #expect(try works("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil)))
   }
 
-  @Test("Seventy sets of four out of eight acknowledgements are summarized as any four") func anyOf() throws {
+  @Test("The 70 ways to pick four of eight acknowledgements are summarized as any four") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
     #expect(commit.waysTitle == "Any 4 of these 8 are enough, and ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
   }
@@ -159,9 +161,9 @@ import Testing
     #expect(story.run.cluster.unsettledReasons.contains("the link from S2 to S1 is cut"), "\(story.run.cluster.unsettledReasons)")
   }
 
-  // MARK: - What time or a command does
+  // MARK: - Obstacles that a timeout or a command removes
 
-  @Test("A leader decides nothing during a transfer, until it times out") func handingOver() throws {
+  @Test("A leader decides no index until its leadership transfer times out") func handingOver() throws {
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
@@ -169,13 +171,13 @@ import Testing
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 
-  @Test("A decision after a timeout is reported as such") func overdue() throws {
+  @Test("If only a timeout can decide an index, the answer gives the number of ticks") func overdue() throws {
     let commit = try answer(
       "nodes=3 fast", "campaign 1; settle; propose 2 x; drop all MsgFastProp; deliver all MsgFastVote", .commit(index: 2, content: nil))
     #expect(commit.ways.isEmpty && commit.ticks == 2, "\(text(commit))")
   }
 
-  @Test("An explicit joint configuration needs leave, and a paused application is named wherever it blocks") func commands() throws {
+  @Test("The answer names the command that ends a joint configuration or resumes a paused application") func commands() throws {
     let joint = try answer("nodes=3 fast", "campaign 1; settle; joint add 4 remove 3 explicit; settle", .fastTrack)
     #expect(joint.headline.hasSuffix("The joint configuration lasts until you run `leave`."))
     let held = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle; read 2 k; settle", .read(1))
@@ -198,7 +200,7 @@ import Testing
     #expect(refusal.obstacles.first { $0.node == 1 }?.text.contains("(vote refused) is in flight") == true, "\(text(refusal))")
   }
 
-  @Test("A voter that observes a lease is reported with that lease") func leases() throws {
+  @Test("A voter that ignores vote requests because of a lease is reported with that lease") func leases() throws {
     let elect = try answer("nodes=3 classic checkquorum", "campaign 1; settle; campaign 2; deliver all", .elect(2))
     #expect(
       elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("ignores vote requests while it is the leader") == true,

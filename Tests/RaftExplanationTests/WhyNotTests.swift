@@ -12,7 +12,7 @@ import Testing
     return run
   }
 
-  @Test("Two votes short of a fast quorum, the ways are the pairs of votes in flight") func twoVotesShort() throws {
+  @Test("When a fast quorum lacks two votes, each pair of votes in flight is a solution") func twoVotesShort() throws {
     let run = try run(
       """
       campaign 1
@@ -84,7 +84,7 @@ import Testing
     #expect(answer.ways.allSatisfy { $0.steps.count == 1 } && answer.ways.count == 3)
   }
 
-  @Test("A past outcome names its event, and an impossible one its reason") func settled() throws {
+  @Test("The answer recognizes an outcome that has already happened, and says why another is impossible") func settled() throws {
     let run = try run(
       """
       campaign 1
@@ -102,7 +102,7 @@ import Testing
     #expect(run.whyNot(.fastTrack).hasHappened)
   }
 
-  @Test("A proposal to a node that has already voted is not listed") func idleProposal() throws {
+  @Test("A proposal to a node that has already voted is not listed as an obstacle or a solution") func idleProposal() throws {
     let run = try run(
       """
       campaign 1
@@ -120,7 +120,7 @@ import Testing
     #expect(answer.ways.allSatisfy { way in way.steps.allSatisfy { $0.link.to != 4 } })
   }
 
-  @Test("In random runs, the ways are sufficient, minimal and complete") func minimalSets() {
+  @Test("In random runs, the suggested solutions are sufficient, minimal and complete") func minimalSets() {
     var wayCount = 0
     var kinds: [String: Int] = [:]
     // With seeds 76 and 430, a deposed leader can still commit.

@@ -75,7 +75,7 @@ import Testing
     }
   }
 
-  @Test("The guard of each recorded decision holds on the record and on the previous state") func guardsHold() {
+  @Test("Each recorded decision meets its precondition, according to both its record and the previous state") func guardsHold() {
     var counts: [String: Int] = [:]
     var before: [String: Int] = [:]
     let seeds = Seeds.count(usual: 100)

@@ -45,7 +45,7 @@ import Testing
     #expect(problem.contains(reason), "\(problem)")
   }
 
-  @Test("a run that does not fit is cut at an event, and the rest can be exported from there")
+  @Test("A run that is too long is truncated at an event, and the rest can be exported from there")
   func tooLong() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 5))
     for line in ["campaign 1", "settle"] { try run.perform(line: line) }

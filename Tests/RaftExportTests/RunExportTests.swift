@@ -110,7 +110,7 @@ import Testing
     #expect(lines[2] == "[1.205,\"m\",\"7 commitFast\"]")
   }
 
-  @Test("Message kinds follow the naming scheme, and a value that looks like one does not", arguments: ExportFormat.allCases)
+  @Test("Message kinds use the chosen naming scheme, and a value that looks like a kind is not renamed", arguments: ExportFormat.allCases)
   func messageNames(format: ExportFormat) throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for line in ["campaign 1", "settle", "propose 2 MsgSnap", "settle"] { try run.perform(line: line) }

@@ -93,7 +93,9 @@ extension Trait where Self == ConditionTrait {
     try expectWholeLogs(of: run, checksRivals: false)
   }
 
-  @Test("Early indexes can be reached, and a busy run says which event its pictures show", .needsBrowser) func longRun() throws {
+  @Test("The logs can be paged back to early indexes, and a page that skips events says which one is drawn", .needsBrowser) func longRun()
+    throws
+  {
     let run = try elected(then: (0..<30).map { "propose 1 v\($0)" } + ["settle", "tick 140"])
     let script = """
       const seen = [text("#logs-range"), text("[data-node=S1]")];
@@ -120,7 +122,7 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  @Test("A view with few tallies has the same first ones, and as many open ones") func limitedTallies() throws {
+  @Test("Limiting a view's tallies changes neither the first tallies nor the number of undecided ones") func limitedTallies() throws {
     var run = try elected(then: (0..<12).map { "propose 2 v\($0)" } + ["settle"])
     var mostSkipped = 0
     for event in stride(from: 1, through: run.eventCount, by: 7) {

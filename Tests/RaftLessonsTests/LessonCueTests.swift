@@ -3,19 +3,19 @@ import RaftLessons
 import RaftSession
 import Testing
 
-@Suite("Lessons choose a pane and point at things") struct LessonCueTests {
+@Suite("Lessons choose a pane and highlight nodes, entries and messages") struct LessonCueTests {
   private func play(_ body: String) throws -> LessonPlayback {
     let text = "# T\nteaches t\ncluster nodes=3 fast\npage P\ncampaign 1\nsettle\npropose 2 x\nexpect leader 1\n" + body
     return try LessonPlayback(Lesson.parse(text, file: "l"), file: "l")
   }
 
-  @Test("A pane choice lasts until the end of the page, and a pointer for one paragraph") func scope() throws {
+  @Test("A pane choice lasts until the end of the page, and a highlight for one paragraph") func scope() throws {
     let stops = try play("show Votes\npoint at S2 index 2\n| one\nsettle\npoint 3\n| two\npage Q\npoint index 2\n| three").stops
     #expect(stops.map(\.pane) == [.votes, .votes, .messages])
     #expect(stops.map(\.highlights) == [[.cell(2, 2)], [.node(3)], [.cell(1, 2), .cell(2, 2), .cell(3, 2)]])
   }
 
-  @Test("A pointer can precede a question, whose wrong answers may be bullets") func question() throws {
+  @Test("A highlight can precede a question, whose wrong answers may be written as bullets") func question() throws {
     let stop = try play("point 1\n? leader: Who?\n• S2\n+ S1\n| one").stops[0]
     #expect(stop.highlights == [.node(1)] && stop.question?.options.map(\.isRight) == [false, true])
   }
@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test(
-    "Pointing at something that is not there is an error with its line",
+    "Highlighting something that does not exist is reported with its line",
     arguments: ["point S7", "point index 3", "point S1 index 9", "point messages MsgSnap", "point", "show cluster"])
   func missing(line: String) {
     let error = #expect(throws: (any Error).self) { try play(line + "\n| text") }

@@ -27,7 +27,7 @@ import Testing
     #expect(comments.map(\.text) == ["One two", "three"] && comments.map(\.place) == ["s:1", "s:5"])
   }
 
-  @Test("A run yields each event and each reason once") func events() throws {
+  @Test("Each event line and each explanation of a run is extracted only once") func events() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 7))
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }
     var known: Set<String> = []
@@ -55,7 +55,7 @@ import Testing
   func refused(sentence: String) { #expect(!PlainEnglish.problems(in: sentence, values: ["a", "x"]).isEmpty) }
 
   @Test(
-    "Plain ones are not",
+    "Plain sentences are accepted",
     arguments: [
       "A node that holds ‘a’ wins: S3.", "S1 has ‘x’ at index 2.",
       "Any two majorities share a node. So every later candidate needs the vote of a node that has ‘x’.",

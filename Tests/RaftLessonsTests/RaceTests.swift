@@ -13,7 +13,7 @@ import Testing
     return race
   }
 
-  @Test("A race repeats on another network, where the result depends on the proposer") func networks() throws {
+  @Test("A race can be rerun on another network, where the result depends on the proposer") func networks() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 5, seed: 7))
     for line in ["campaign 1", "settle", "propose 3 x", "settle"] { try run.perform(line: line) }
     var script = RepeatableRace(replaying: run)
@@ -67,7 +67,7 @@ import Testing
     #expect(row.fast.fallBacks.map(\.kind) == [.leaderProposed])
   }
 
-  @Test("Contenders fall back, each with its reason, and the classic lane may be ahead") func contention() throws {
+  @Test("Competing proposals fall back to the classic track, each with a reason") func contention() throws {
     let race = try race(
       """
       campaign 1

@@ -64,7 +64,7 @@ import Testing
     #expect(row[.fast].fastCount == 0)
   }
 
-  @Test("Contending proposers yield, and are hardly slower than on the classic track", arguments: NetworkPlan.all, [0, 10])
+  @Test("Contending proposers back off, and are hardly slower than on the classic track", arguments: NetworkPlan.all, [0, 10])
   func contended(plan: NetworkPlan, loss: Int) throws {
     let row = compare(plan, .contended, loss: loss, rounds: 12)
     #expect(row[.fast].committedCount == row[.fast].proposalCount)

@@ -109,7 +109,7 @@ import Testing
     #expect(shown.replica.log.committed == node.replica.log.committed)
   }
 
-  @Test("It waits as long as a connected node keeps sending its state") func slowState() throws {
+  @Test("The observer keeps waiting as long as a connected node is sending its state") func slowState() throws {
     var session = LiveSession(names: ["node 1"])
     #expect(session.isWorthWaiting(at: 4 * second) && !session.isWorthWaiting(at: 6 * second))
     session.connect(0, at: second)

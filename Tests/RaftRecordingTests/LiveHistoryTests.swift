@@ -38,7 +38,7 @@ import Testing
     expectSameNodes(run, end)
   }
 
-  @Test("A full run stops growing while the user is in the past, and its successor stays current") func postponed() throws {
+  @Test("A full history stops growing while the user has rewound, and catches up once old events are discarded") func postponed() throws {
     let (steps, end) = try recording(seed: 3)
     var (run, history) = (Run(settings: end.settings), LiveHistory(byteCountMax: 24 << 10))
     for step in steps { history.follow(step, in: &run, staying: run.eventCount >= 5) }
@@ -48,7 +48,7 @@ import Testing
     expectSameNodes(run, end)
   }
 
-  @Test("Large values fill it sooner, even one that exceeds the limit, and cut links stay cut") func payloads() throws {
+  @Test("Large values fill the history sooner, and discarding events keeps cut links cut") func payloads() throws {
     var settings = ClusterSettings(nodeCount: 2)
     settings.isRecorded = true
     var (run, history) = (Run(settings: settings), LiveHistory(byteCountMax: 1 << 20))

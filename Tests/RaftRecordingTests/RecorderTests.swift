@@ -126,7 +126,7 @@ import Testing
     try work(&node, "a")
   }
 
-  @Test("Node is recorded like RawNode")
+  @Test("The Node actor is recorded like a RawNode")
   func actor() async throws {
     let directory = try TemporaryDirectory()
     let recorder = FlightRecorder(directory: directory.path)

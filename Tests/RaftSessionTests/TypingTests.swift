@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test(
-    "A claim about a near miss of a proposed value keeps its meaning and gets a warning",
+    "An expectation that almost matches a proposed value is taken literally and gets a warning",
     arguments: ["[x]", "(x)", "{x}", "\"[x t1]\"", "\"x t1 ✓\"", "\"x t1 ok\"", "x✓", "[x1]!", "[x:1]", "X", "*x*"].map {
       ("committed 2 \($0)", "\"x\"?")
     } + [

@@ -88,7 +88,7 @@ import Testing
     #expect(broken(by: [.slotFilled(1, entry(2, 1, "a", 1)), .appended(2, previousTerm: 1, [entry(2, 2, "a", 1)])]) == [])
   }
 
-  @Test("Frontiers that decrease while a node runs, but not across a restart") func frontiers() {
+  @Test("A commit index may decrease across a restart, but not while the node runs") func frontiers() {
     let ahead = Observation.frontiers(1, commit: 5, fast: 7)
     #expect(broken(by: [ahead, .frontiers(1, commit: 6, fast: 7)]) == [])
     #expect(broken(by: [ahead, .frontiers(1, commit: 4, fast: 7)]) == ["frontiers"])
@@ -102,7 +102,7 @@ import Testing
     #expect(broken(by: [.applied(1, applied, history: 1, frontier: 0)]) == ["applied-bounds"])
   }
 
-  @Test("Sequences that differ, have gaps, or repeat; a snapshot of another state") func appliedAgree() {
+  @Test("Applied sequences that differ, have gaps or repeat entries; a snapshot that does not match them") func appliedAgree() {
     let first = Observation.applied(1, entry(1, 1, "a", 1), history: 10, frontier: 9)
     #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 10, frontier: 9)]) == [])
     #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 11, frontier: 9)]) == ["applied-agree"])
@@ -159,7 +159,7 @@ import Testing
     #expect(broken(by: [.campaigned(2, term: 3, slots: [entry(3, 2, "b", 2)]), request(3)]) == ["durable-promises"], "a slot's value")
   }
 
-  @Test("Leadership, snapshots, content IDs and reports that are not on disk") func durableOthers() throws {
+  @Test("Messages that depend on a term, snapshot, incarnation or reported entry that is not on disk") func durableOthers() throws {
     var disk = MemoryStorage(snapshot: Snapshot(index: 1, term: 1), hardState: HardState(term: 3, vote: 2, incarnation: 1))
     try disk.write(StorageWrite(slotWrites: [.insert(entry(2, 1, "a", 1))]))
     func broken(_ change: (inout Message) -> Void, _ kind: MessageKind, term: Term = 3) -> [String] {

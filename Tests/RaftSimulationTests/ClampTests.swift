@@ -5,7 +5,7 @@ import Testing
 /// A follower clamps the classic and fast commit indexes that it receives in an append. These tests show that clamping them to the append's
 /// last index is equivalent to clamping them to the end of the follower's log.
 @Suite("The end of an accepted append") struct ClampTests {
-  @Test("Any entries after it came from the same term's leader", arguments: 1...UInt64(8))
+  @Test("Any entries beyond the append's last index are from the current term", arguments: 1...UInt64(8))
   func endsWithLog(seed: UInt64) {
     var schedule = RandomSchedule(seed: seed, nodeCount: 3 + Int(seed % 3), fastPath: seed % 4 != 0)
     schedule.run(eventCount: 400)

@@ -69,7 +69,7 @@ import Testing
     #expect(waits[waits.count * 9 / 10] < 30)
   }
 
-  @Test("The bound leaves at most one false alarm in 10¹¹ such waits") func bound() {
+  @Test("The liveness bound causes at most one false alarm in 10¹¹ elections") func bound() {
     // Derive the probability that a round fails. Each of four nodes picks one of ten timeouts, and only two nodes are electable. Two
     // simultaneous candidates compete for the other two votes. Counting every such tie as a failure overestimates the rate.
     var alone = 0.0

@@ -77,7 +77,7 @@ import Testing
     #expect(end.isSettled && end.interventions == [.leaveJoint, .crash(4, .now)], "\(end.interventions)")
   }
 
-  @Test("A leader that missed leaving a joint configuration during a transfer is told to leave it") func missedEnd() throws {
+  @Test("The operator ends a joint configuration that the leader failed to leave during a transfer") func missedEnd() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3, fastPath: false))
     // S3 is down, so the transfer is still in progress when S1 applies the change, and times out later.
     for line in [

@@ -16,7 +16,7 @@ struct ClientTests {
     }
   }
 
-  @Test("The search agrees with trying every order, and its culprits are a minimal proof")
+  @Test("The linearizability check agrees with brute force, and reports a minimal set of offending reads")
   func random() {
     var violations = 0
     for seed in Seeds.range(usual: 600) {

@@ -18,7 +18,7 @@ func read(_ files: String...) throws -> TraceReader {
   return reader
 }
 
-/// Each finding as `line rule`, followed by `?` unless it is certain.
+/// Returns each finding as its line number and rule name, followed by `?` if the finding is uncertain.
 func findings(_ text: String) throws -> [String] {
   try read(text).runs().flatMap { run in
     run.findings.map { "\(run.location(of: $0.step).line) \($0.rule.rawValue)\($0.certainty == .violation ? "" : "?")" }

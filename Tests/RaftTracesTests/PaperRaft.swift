@@ -28,7 +28,7 @@ struct PaperRaft {
   struct Server {
     var currentTerm = 0
     var votedFor: Int?
-    /// Entries up to `snapshotIndex` are kept only as a model of the state machine.
+    /// The whole log. Entries up to `snapshotIndex` count as compacted, and are kept only to model the state machine.
     var log: [Entry] = []
     var snapshotIndex = 0
     var role = "follower"
@@ -42,7 +42,7 @@ struct PaperRaft {
     func term(at index: Int) -> Int { index == 0 ? 0 : log[index - 1].term }
   }
 
-  /// The events of one node's critical section.
+  /// The events that one node produces in a single atomic step.
   struct Step {
     var node: Int
     var before: Server

@@ -1,6 +1,6 @@
 import RaftTraces
 
-/// One of the many ways in which a program can print the same run.
+/// A logging style. Programs can print the same run as many different traces.
 struct PrintStyle {
   enum Order: CaseIterable {
     /// Prints the received message, then the state changes, then the applied entries and sent messages.

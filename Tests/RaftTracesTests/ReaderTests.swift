@@ -43,7 +43,7 @@ struct ReaderTests {
     #expect(reader.cutOffLines == ["f0:10"] && reader.eventCount == 1)
   }
 
-  @Test("A program's own events are notes, with one warning for each kind") func ownEvents() throws {
+  @Test("Unknown events are kept as notes, with one warning for each kind") func ownEvents() throws {
     let text = "0 state term:2\n0 timeout\n0 timeout\n0 state term:1"
     #expect(try read(text).unknownEvents == [#"f0:2: unknown event "timeout" is kept as a note"#])
     #expect(try findings(text) == ["4 terms-never-decrease"])

@@ -12,7 +12,7 @@ struct ExploreTests {
     return explorer.report
   }
 
-  @Test("Three nodes, two terms, a crash and a compaction: exhausted and safe, with coverage")
+  @Test("With three nodes, two terms, a crash and a compaction, an exhaustive search finds no violation")
   func smallBoundsAreSafe() {
     let report = explore(ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1))
     #expect(report.isExhausted)
@@ -42,7 +42,7 @@ struct ExploreTests {
     #expect(again.states == once.states && again.transitions > once.transitions)
   }
 
-  @Test("An application lags while a node joins: exhausted and safe, with coverage")
+  @Test("With an application that lags while a node joins, an exhaustive search finds no violation")
   func slowApplication() {
     var bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, change: .promote)

@@ -40,7 +40,7 @@ import Testing
     #expect(try latency(stall, "eager avoid-stalls votes-by-id merge-messages") ?? .max <= 70)
   }
 
-  @Test("The settings survive the cluster line") func clusterLine() throws {
+  @Test("The settings round-trip through a scenario's cluster line") func clusterLine() throws {
     for (words, options) in [
       ("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)),
       (" eager avoid-stalls votes-by-id merge-messages", .all),
@@ -73,7 +73,7 @@ import Testing
     #expect(trials.map(\.comparedCount).reduce(0, +) > 60)
   }
 
-  @Test("Without stall avoidance the differential check fails, and its scenario can be read") func differentialFails() throws {
+  @Test("Without stall avoidance the differential check fails, and the scenario that it saves replays") func differentialFails() throws {
     let trials = (UInt64(1)...60).lazy.map { DifferentialTrial(seed: $0, nodeCount: 3, options: FastTrackOptions(appendsEagerly: true)) }
     let failed = try #require(trials.first { if case .stalled = $0.failure { true } else { false } })
     var runner = ScenarioRunner(scenario: try Scenario.parse(failed.scenarioText(title: "Stalled"), file: "stalled"), file: "stalled")

@@ -71,7 +71,7 @@ struct OnwardTests {
     for kind in [OnwardChoice.Kind.persist, .crash, .campaign] { #expect(search.report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
-  @Test("Running in slices gives the same result")
+  @Test("Running the search incrementally gives the same result")
   func slicesDoNotMatter() throws {
     let run = try run("break-m6", eventsBefore: 3)
     var whole = OnwardSearch(from: run, bounds: bounds(steps: 3))

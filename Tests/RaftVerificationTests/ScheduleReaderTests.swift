@@ -18,7 +18,7 @@ struct ScheduleReaderTests {
     "break-older-terms-committed-by-count", "break-reads-unconfirmed", "break-vote-forgotten",
   ]
 
-  @Test("Each is read up to its violation, as macro steps or by line", arguments: names)
+  @Test("Each scenario converts to a schedule with the same violation, or the violating line is reported", arguments: names)
   func read(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     let mutants = scenario.settings.mutants

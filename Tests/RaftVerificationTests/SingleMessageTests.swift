@@ -14,7 +14,7 @@ struct SingleMessageTests {
     return explorer.report
   }
 
-  @Test("Two nodes, two terms, a value, every order of messages: exhausted and safe, on any number of cores, in any order")
+  @Test("With two nodes, two terms and one value, no message order is unsafe, whatever the core count or search order")
   func twoNodesAreSafe() {
     let bounds = ExplorationBounds(
       nodeCount: 2, userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 0, compactionsMax: 0)
@@ -62,7 +62,7 @@ struct SingleMessageTests {
     #expect(kept.cluster.violations.isEmpty)
   }
 
-  @Test("Two nodes campaign in one term, which macro steps leave out: with M1 both win")
+  @Test("With M1, two candidates both win the same term, which the coarser macro-step search misses")
   func twoLeaders() throws {
     let mutant = try #require(Mutant.named("M1"))
     let bounds = ExplorationBounds(

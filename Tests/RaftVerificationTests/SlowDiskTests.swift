@@ -72,7 +72,7 @@ struct SlowDiskTests {
     #expect(runner.run.cluster.violations.contains { $0.checker == checker })
   }
 
-  @Test("With the rule, the same bounds are exhausted and safe, with coverage", arguments: [true, false])
+  @Test("With R18 enabled, the search finds no violation", arguments: [true, false])
   func safe(classic: Bool) {
     var bounds = bounds(classic: classic)
     bounds.userIndexMax = 2
@@ -102,7 +102,7 @@ struct SlowDiskTests {
     #expect(explore(bounds, [], [.noHalt], jobs: 2, statesMax: 8_000) == explore(bounds, [], [.noHalt], statesMax: 8_000))
   }
 
-  @Test("A single-message search finds it too, with a disk write among its steps")
+  @Test("A single-message search also finds the violation")
   func singleMessages() throws {
     var bounds = bounds(classic: true)
     bounds.userIndexMax = 2

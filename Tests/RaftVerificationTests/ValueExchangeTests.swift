@@ -17,7 +17,7 @@ struct ValueExchangeTests {
     return report
   }
 
-  @Test("fewer states remain, with the same verdict")
+  @Test("The reduction visits fewer states and reaches the same verdict")
   func safe() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
     let (traded, whole) = (explore(bounds), explore(bounds, swapsValues: false))
@@ -67,7 +67,7 @@ struct ValueExchangeTests {
     }
   }
 
-  @Test("a search with three values keeps their names apart")
+  @Test("The reduction is not applied to a search with three values")
   func threeValues() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 2, termMax: 1, valuesPerIndex: 3, crashesMax: 0, compactionsMax: 0)
     #expect(explore(bounds).states == explore(bounds, swapsValues: false).states)

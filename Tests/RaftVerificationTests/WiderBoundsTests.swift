@@ -73,7 +73,7 @@ import Testing
     #expect(reduced.isExhausted && reduced.states == whole.states && reduced.transitions < whole.transitions)
   }
 
-  @Test("Follower ticks lead to distinct states, where the bounds allow them", arguments: [0, 2])
+  @Test("The search ticks followers only if the bounds allow ticks", arguments: [0, 2])
   func ticks(count: Int) throws {
     var settings = ClusterSettings(nodeCount: 3, fastPath: false)
     (settings.preVote, settings.checkQuorum, settings.electionTicks) = (true, true, 2)

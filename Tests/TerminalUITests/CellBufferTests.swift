@@ -55,7 +55,7 @@ struct CellBufferTests {
     #expect(buffer.picture() == "leade…\nleader")
   }
 
-  @Test("Text keeps the surface below it, and a fill replaces it")
+  @Test("Writing text keeps the background surface, and a fill replaces it")
   func surfaces() {
     var buffer = CellBuffer(size: Size(width: 8, height: 2))
     buffer.fill(buffer.bounds.row(0), surface: .statusBar)

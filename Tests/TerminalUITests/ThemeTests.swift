@@ -24,7 +24,7 @@ struct ThemeTests {
     #expect(theme.resolve(style, at: .monochrome) == ResolvedStyle(attributes: [.bold, .underline]))
   }
 
-  @Test("Text on a surface inherits its background and reverse video, but not bold")
+  @Test("Text inherits the background and reverse video of its surface, but not bold")
   func surfaces() {
     let style = Style(.selfApproved, on: .statusBar)
     #expect(theme.resolve(style, at: .indexed256) == ResolvedStyle(foreground: .indexed(214), background: .indexed(236)))

@@ -40,7 +40,7 @@ import UserFiles
     #expect(problem("theme = ").hasPrefix("config.toml:1: invalid TOML"))
   }
 
-  @Test("a file from a word processor gives the same settings") func pasted() throws {
+  @Test("Curly quotes, a byte order mark and other word processor artifacts don't change the settings") func pasted() throws {
     let pasted = try Configuration.read("\u{FEFF}Theme\u{A0}= “light”\rMouse = True\r[Keys]\rundo = ‘J’\r", file: "c")
     #expect(pasted.theme == "light" && pasted.mouse == true && pasted.bindings == [Configuration.Binding(action: "undo", keys: ["J"])])
   }

@@ -100,7 +100,7 @@ import Testing
     #expect(timings.allSatisfy { $0["keyTimes"] == "0.0000;0.2500;0.7500" && $0["dur"] == "400ms" })
   }
 
-  @Test("An incomplete recording is reported once it is saved") func truncation() throws {
+  @Test("Saving a recording that hit the event limit reports where it stopped") func truncation() throws {
     #expect(ClusterScreen.truncation(ofRecording: 500...3500) == nil)
     #expect(ClusterScreen.truncation(ofRecording: 500...3501)?.lastWritten == 3500)
     let driver = try ScreenDriver()

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// R17: with the fast path off, a node ignores all fast-track messages and fields.
-@Suite("With the fast path off") struct PathOffTests {
+/// R17: with the fast track disabled, a node ignores all fast-track messages and fields.
+@Suite("With the fast track disabled") struct PathOffTests {
   @Test("Fast-track messages and fields have no effect on any Ready", arguments: 0..<20)
   func changesNothing(_ block: UInt64) throws {
     for seed in (block * 50)..<(block * 50 + 50) {
@@ -22,7 +22,7 @@ import Testing
     var config = Config(id: 1)
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: fast[1].storage) }
 
-    // The entries' content IDs reveal fast-path storage even if the incarnation was lost.
+    // The entries' content IDs show that the fast track was enabled, even if the incarnation was lost.
     var stripped = fast[1].storage
     var state = stripped.hardState
     state.incarnation = 0
@@ -124,7 +124,7 @@ private struct Twins {
     }
   }
 
-  /// Returns the message as a peer with the fast path on would send it.
+  /// Returns the message as a peer with the fast track enabled would send it.
   private mutating func decorate(_ message: Message) -> Message {
     decorated += 1
     var message = message
@@ -159,9 +159,9 @@ private struct Twins {
   }
 }
 
-/// The converse: enabling the fast path changes nothing until a fast proposal is made.
-@Suite("With the fast path on and no fast proposal") struct NoFastProposalTests {
-  @Test("The committed entries are the same as with the fast path off", arguments: 0..<10) func sameCommits(_ block: UInt64) throws {
+/// The converse: enabling the fast track changes nothing until a fast proposal is made.
+@Suite("With the fast track enabled and no fast proposal") struct NoFastProposalTests {
+  @Test("The committed entries are the same as with the fast track disabled", arguments: 0..<10) func sameCommits(_ block: UInt64) throws {
     for seed in (block * 10)..<(block * 10 + 10) {
       var sequences: [[[EntryPosition]]] = []
       var payloads: [[[[UInt8]]]] = []

@@ -28,7 +28,7 @@ import Testing
     #expect(proposals(script, from: .b, to: .a).allSatisfy { $0.entries[0].index == 2 })
   }
 
-  @Test("L1: a rejection never moves a proposal") func rejectionMovesNothing() throws {
+  @Test("L1: a rejection never moves a proposal to another index") func rejectionMovesNothing() throws {
     var script = try ScriptedCluster(3)
     try script.pass(.b, proposes: "2x")
     try script.lead(.a, appends: "2z")

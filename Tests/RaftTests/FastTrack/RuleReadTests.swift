@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R16 and R17: when reads may be served, and that the fast path setting is cluster-wide.
+/// Rules R16 and R17: when reads may be served, and that all members must agree on whether the fast track is enabled.
 @Suite("Rules R16 and R17: reads and the cluster-wide setting") struct RuleReadTests {
   /// Returns a cluster in which B leads term 2 and has recovered x at indexes 2 and 3. Only index 2 is committed on the classic track.
   private func recovering(_ option: ReadOnlyOption) throws -> ScriptedCluster {
@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(
-    "R17: messages from a member with the fast path off are ignored, including their term",
+    "R17: messages from a member with the fast track disabled are ignored, including their term",
     arguments: [
       MessageKind.append, .appendResponse, .vote, .voteResponse, .preVote, .preVoteResponse, .snapshot, .heartbeat, .heartbeatResponse,
       .timeoutNow, .fastProposal, .fastVote,

@@ -166,7 +166,7 @@ extension ScriptedCluster {
 
   func role(_ node: NodeID) -> Role { cluster[node].basicStatus.softState.role }
 
-  /// The entries (hints) that a voter reported when it last granted its vote to a candidate, as text.
+  /// The entries that a voter reported when it last granted its vote to a candidate, as text.
   func hints(of voter: NodeID, to candidate: NodeID) -> String {
     let grants = sent.filter { $0.kind == .voteResponse && $0.from == voter && $0.to == candidate && !$0.reject }
     return Self.text(grants.filter { $0.term == grants.last?.term }.flatMap(\.entries))

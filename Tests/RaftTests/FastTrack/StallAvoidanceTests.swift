@@ -12,7 +12,7 @@ import Testing
     return cluster
   }
 
-  /// Node 3 receives no entries, and the leader has committed `count` values that it lacks, from index 3 on.
+  /// Returns a cluster in which node 3 receives no appends, and so lacks the `count` values committed from index 3 on.
   private func lagging(by count: UInt8, _ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try cluster(configure)
     cluster.isLost = { $0.to == 3 && ($0.kind == .append || $0.kind == .snapshot) }
@@ -35,7 +35,9 @@ import Testing
     }
   }
 
-  @Test("A lagging proposer moves without a tick, even beyond its own window, and learns of the commit", arguments: [1, 9] as [UInt8])
+  @Test(
+    "A lagging proposer retargets its proposal without a tick, even beyond its window, and learns of the commit",
+    arguments: [1, 9] as [UInt8])
   func movesAndLearns(lag: UInt8) throws {
     var cluster = try lagging(by: lag) { $0.fastWindow = 2 }
     let content = try proposeFast(&cluster)
@@ -48,7 +50,9 @@ import Testing
     #expect(try cluster[3].propose([100]) == .forwarded(leader: 1))
   }
 
-  @Test("A rejection moves nothing unless both its sender and the proposer have the setting", arguments: [[], [3], [1, 2]] as [[NodeID]])
+  @Test(
+    "A rejection retargets a proposal only if both its sender and the proposer enable avoidsStalls",
+    arguments: [[], [3], [1, 2]] as [[NodeID]])
   func needsTheSetting(enabled: [NodeID]) throws {
     var cluster = try lagging(by: 1) { $0.avoidsStalls = enabled.contains($0.id) }
     _ = try proposeFast(&cluster)
@@ -56,7 +60,7 @@ import Testing
     #expect(cluster.outcomes[2].isEmpty && cluster[3].fastStatus.pending.map(\.index) == [3])
   }
 
-  @Test("An uncommitted entry at its index does not move a proposal") func uncommitted() throws {
+  @Test("A proposal is not retargeted while the entry at its index is uncommitted") func uncommitted() throws {
     var cluster = try cluster()
     cluster.isLost = { $0.kind == .append }
     try cluster[1].propose([1])

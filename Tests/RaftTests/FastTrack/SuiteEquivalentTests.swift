@@ -73,7 +73,7 @@ import Testing
     for id in NodeID(2)...5 { #expect(payloads(cluster, id) == payloads(cluster, 1)) }
   }
 
-  @Test("A member with the fast path off is ignored, and does not disrupt the others") func memberWithFastPathOff() throws {
+  @Test("A member with the fast track disabled is ignored, and does not disrupt the others") func memberWithFastPathOff() throws {
     var cluster = try TestCluster(3) { $0.enableFastPath = $0.id != 3 }
     try cluster[1].campaign()
     try cluster.settle()

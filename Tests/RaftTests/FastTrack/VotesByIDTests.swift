@@ -30,7 +30,9 @@ import Testing
     #expect(script.log(.a) == "1:N 2x" && script.fast(.a) == 2)
   }
 
-  @Test("An announcement does not carry over to the next leader, and hints carry payloads") func newLeader() throws {
+  @Test("One leader's support for votes by ID does not carry over to the next, and election reports include payloads") func newLeader()
+    throws
+  {
     var script = try script(3) { $0 != .c }
     try script.propose("2x", to: .b)
     try script.campaign(.c)
@@ -90,7 +92,7 @@ import Testing
     #expect(script[.a].haltReason?.contains("two payloads") == true && script[.a].replica.log.frontier == 1)
   }
 
-  @Test("A rejection omits the payload only for a proposer that accepts that", arguments: [false, true])
+  @Test("A rejection omits the payload only if the proposer accepts votes by ID", arguments: [false, true])
   func rejection(accepts: Bool) throws {
     var script = try script(3)
     try script.lead(.a, appends: "2y")
@@ -102,7 +104,8 @@ import Testing
   }
 
   @Test(
-    "A digest is refused outside a fast vote, or beside a payload", arguments: [MessageKind.append, .fastProposal, .propose, .fastVote])
+    "A payload digest is rejected outside a fast vote, or if the payload is present too",
+    arguments: [MessageKind.append, .fastProposal, .propose, .fastVote])
   func malformed(kind: MessageKind) throws {
     var script = try script(3)
     var entry = Entry(term: 1, index: 2, content: ContentID(node: .a, incarnation: 1, sequence: 9), data: kind == .fastVote ? [1] : [])

@@ -18,7 +18,7 @@ import Testing
     #expect(promise.reason.hasSuffix(".") && !promise.source.isEmpty)
   }
 
-  @Test("Vote requests and binding responses wait for writes, and fast proposals for the incarnation; nothing else waits")
+  @Test("Only vote requests, votes and append responses wait for writes; fast proposals wait for the incarnation")
   func orders() {
     let waiting = MessageKind.allCases.filter { $0.promise.order == .afterWrites }
     #expect(waiting == [.appendResponse, .vote, .voteResponse, .preVoteResponse, .fastVote])

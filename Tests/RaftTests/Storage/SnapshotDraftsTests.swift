@@ -20,7 +20,7 @@ import Testing
     #expect(snapshot == Snapshot(data: [6], confState: members, index: 6, term: 2) && drafts.isEmpty)
   }
 
-  @Test("The oldest draft is never starved by newer ones, and the newest comes next") func starvation() throws {
+  @Test("The oldest draft is published first, so newer ones cannot starve it, followed by the newest") func starvation() throws {
     var drafts = SnapshotDrafts()
     for index in LogIndex(3)...9 { drafts.keep([UInt8(index)], at: index, members: members) }
     #expect(try drafts.publish(in: storage(commit: 8))?.index == 3)

@@ -11,7 +11,7 @@ import Testing
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
   ]
 
-  @Test("By macro steps and by single messages, with slow disks and applications", arguments: [Granularity.macroSteps, .singleMessages])
+  @Test("Changing a field changes the fingerprint, at either search granularity", arguments: [Granularity.macroSteps, .singleMessages])
   func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 1, compactionsMax: 1)
     bounds.hasSlowDisks = true

@@ -28,7 +28,7 @@ import Testing
     return (run, schedule.inputs.contains { if case .duplicate = $0 { true } else { false } })
   }
 
-  @Test("Messages are traced in causal order, only events change states, and a restart finds the durable state")
+  @Test("Messages are traced in causal order, states change only through events, and restarts load the durable state")
   func order() throws {
     let environment = ProcessInfo.processInfo.environment
     let seedCount = environment["FASTRAFT_SEEDS"].flatMap(UInt64.init) ?? 20

@@ -7,7 +7,7 @@ struct TraceOrder {
     var last: TracedEvent
     /// The last `Ready` event, which holds the state that survives a restart.
     var durable: TracedEvent?
-    /// Whether the hard state has yet to be loaded.
+    /// Whether the node is starting and has not loaded its hard state yet.
     var isStarting = true
   }
 
