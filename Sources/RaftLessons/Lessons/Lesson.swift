@@ -15,7 +15,7 @@ public struct Lesson: Hashable, Sendable {
     case paragraph(Paragraph)
     /// A command or an expectation.
     case step(Scenario.Step)
-    /// A question, which the rest of the page answers.
+    /// A question for the reader. The commands and text that follow it on the page reveal the answer.
     case question(LessonQuestion)
     case cue(LessonCue)
   }
@@ -27,7 +27,7 @@ public struct Lesson: Hashable, Sendable {
 
     public var text: String { spans.map(\.text).joined() }
 
-    /// The text, or the diagram for a monospaced font.
+    /// The paragraph's text or, if the paragraph is a diagram, the diagram drawn for a monospaced font.
     public var plainText: String { sets?.lines.joined(separator: "\n") ?? text }
   }
 

@@ -54,7 +54,9 @@ public struct LessonCue: Hashable, Sendable {
 
   var pane: LessonPaneChoice? { if case .pane(let pane) = target { pane } else { nil } }
 
-  /// - Throws: If the cue points at something that is not there.
+  /// Returns the nodes, log entries or messages that the cue highlights.
+  ///
+  /// - Throws: If the cue refers to a node, log entry or message that does not exist.
   func highlights(in run: Run) throws(CommandFailure) -> [Highlight] {
     switch target {
     case .pane: return []

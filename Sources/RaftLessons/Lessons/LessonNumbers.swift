@@ -24,7 +24,7 @@ struct LessonNumbers {
     }
   }
 
-  /// Records the cluster's current state.
+  /// Records the nodes, terms and values that the cluster has now, so that later text may mention them.
   ///
   /// - Parameter groupSizes: The plausible sizes of groups, such as the voters and the quorums.
   mutating func look(at cluster: Cluster, groupSizes: Set<Int>) {
@@ -71,13 +71,15 @@ struct LessonNumbers {
     return nil
   }
 
-  /// - Parameter values: The values that the sentence may be placing at the index.
+  /// Describes what is wrong with a sentence that mentions `index`, or returns nil if the sentence is consistent with the run.
+  ///
+  /// - Parameter values: The values that the sentence mentions before the index. The index must have held at least one of them.
   private func problem(index: LogIndex, _ values: ArraySlice<String>) -> String? {
     if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at index \(lastIndex)" }
     guard let value = values.last, let seen = valuesSeen[index] else { return nil }
     // An entry may be `key=value`, while the sentence names only one of the two.
     for value in values where seen.contains(where: { $0 == value || $0.hasPrefix(value + "=") || $0.hasSuffix("=" + value) }) { return nil }
-    return "the text has ‘\(value)’ at index \(index), but that index only held \(seen.sorted().joined(separator: ", "))"
+    return "the text has ‘\(value)’ at index \(index), but that index has only ever held \(seen.sorted().joined(separator: ", "))"
   }
 
   /// Reports a phrase such as `two of six` if no group of nodes (voters, live nodes, a quorum) has that size.

@@ -20,7 +20,7 @@ struct LessonParser {
   private typealias Scalars = ArraySlice<Unicode.Scalar>
   private typealias Directive = @Sendable (inout LessonParser, _ rest: String) throws(CommandSyntaxError) -> Void
 
-  /// The lines that start with a keyword. Any other keyword starts a command. To add a directive, add it here.
+  /// The parsers for lesson directives such as `page` and `show`, by keyword. A line that starts with any other word is a command.
   private static let directives: [String: Directive] = [
     "page": { parser, title throws(CommandSyntaxError) in
       if title.isEmpty { throw CommandSyntaxError("the page has no title", expected: "page TITLE") }
@@ -91,7 +91,7 @@ struct LessonParser {
   }
 }
 
-// Text, claims and questions.
+// Parsing of paragraphs, questions and the `{TEXT|QUERY}` claims in them.
 extension LessonParser {
   private mutating func readNarration(_ text: String) throws(CommandSyntaxError) {
     if text.isEmpty { return }
@@ -166,8 +166,8 @@ extension LessonParser {
     return query
   }
 
-  /// Returns text from a place that doesn't support `{TEXT|QUERY}` claims. Warns if the text seems to contain one, since it would go
-  /// unchecked.
+  /// Returns `text` unchanged, but warns if it seems to contain a `{TEXT|QUERY}` claim. Use this for text such as titles, where claims are
+  /// not checked.
   private mutating func plainText(_ text: String) -> String {
     if (try? spans(of: text, allowsBareBraces: true))?.contains(where: { $0.claim != nil }) == true {
       warn("this claim is not checked; claims work only in text and in questions")

@@ -125,7 +125,7 @@ extension LessonPlayback {
     return true
   }
 
-  /// Checks the prose outside claims: nodes, indexes, terms, values at indexes and sizes of groups.
+  /// Warns if the text outside `{TEXT|QUERY}` claims mentions a node, index, term, value or group size that doesn't match the run.
   private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop, claims: [Lesson.Span] = []) {
     guard numbers != nil else { return }
     numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
@@ -157,7 +157,8 @@ extension LessonPlayback {
     claimCount += 1
   }
 
-  /// Resolves the groups of a diagram, and checks that those named as quorums are large enough.
+  /// Determines the nodes of each group in a `sets` diagram. Throws if a group whose name contains "majority" or "fast quorum" is smaller
+  /// than that quorum.
   private func drawSets(of paragraph: inout Lesson.Paragraph, line: Int) throws(ScenarioFailure) {
     guard var sets = paragraph.sets else { return }
     sets.nodes = run.nodeIDs

@@ -17,7 +17,7 @@ public struct LessonStop: Hashable, Sendable {
   /// Whether the text reveals the answer to the question asked at the previous pause.
   public var isReveal: Bool
   public var question: LessonQuestion?
-  /// The pane to show where there is room for only one.
+  /// The pane to show if the screen is too small to show more than one pane.
   public var pane: LessonPaneChoice
   /// The nodes, entries and messages to highlight.
   public var highlights: Set<Highlight> = []

@@ -1,6 +1,6 @@
 /// A word of a lesson's prose, classified for ``LessonNumbers``.
 struct LessonWord {
-  /// What a following number refers to.
+  /// The meaning that a word gives to the number after it. For example, the number after `term` is a term.
   enum Subject {
     case index, indexes, term, figure
   }

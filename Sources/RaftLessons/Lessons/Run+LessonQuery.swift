@@ -67,7 +67,8 @@ extension Run {
 }
 
 extension Run {
-  /// The group sizes that a text may mention: all nodes, live nodes, voters, the last election's votes and the quorums.
+  /// The numbers that a lesson may use as the total in a phrase such as `two of five`: the counts of all nodes, live nodes, voters and
+  /// votes in the last election, and the quorum sizes.
   var groupSizes: Set<Int> {
     let members = membership
     return [

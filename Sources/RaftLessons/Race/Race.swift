@@ -186,7 +186,7 @@ extension Race {
     return row.proposedAt...row.proposedAt + span
   }
 
-  /// The shortest range, which covers a commit on a healthy network.
+  /// The minimum length of ``lastProposalTimeRange``. It is long enough for a commit on a healthy network.
   private static let timeRangeMicrosecondsMin: UInt64 = 60_000
 
   /// The network traffic of each cluster so far.

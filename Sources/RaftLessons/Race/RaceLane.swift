@@ -10,7 +10,7 @@ import RaftSimulation
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {
-    /// The number of the user's action, which identifies the proposal in both clusters.
+    /// The sequence number of the user action that made this proposal. It identifies the proposal in both clusters.
     let action: Int
     let input: Input
     let node: NodeID
@@ -22,7 +22,7 @@ struct RaceLane: Sendable {
     var attemptTerm: Term?
     var ticksSinceAttempt: Int = 0
     var sawElection: Bool = false
-    /// The position of the first attempt that committed.
+    /// The position in `lane.proposals` of the first attempt that committed.
     var committedAttempt: Int?
   }
 
@@ -87,7 +87,7 @@ struct RaceLane: Sendable {
 // MARK: Retries
 
 extension RaceLane {
-  /// The position of the first submission whose retry is due.
+  /// The position in `submissions` of the first proposal that the client should retry now.
   private var dueRetry: Int? {
     submissions.firstIndex { submission in
       guard needsRetry(submission) else { return false }

@@ -100,9 +100,9 @@ public struct RaceScore: Hashable, Sendable {
   public var proposalCount: Int
   public var fastCommitCount: Int
   public var classicCommitCount: Int
-  /// The number of proposals whose message delays can be compared.
+  /// The number of proposals that have a message delay count in both clusters and did not wait for an election or a retry.
   public var comparedCount: Int
-  /// The total number of message delays that the fast track saved on the comparable proposals.
+  /// The total number of message delays that the fast track saved on the proposals counted in ``comparedCount``.
   public var delaysAhead: Int
   /// The total time that the fast track saved on the proposals that both clusters committed. Negative if it was slower.
   public var microsecondsAhead: Int64

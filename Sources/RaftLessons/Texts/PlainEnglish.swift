@@ -2,7 +2,8 @@
 public enum PlainEnglish {
   /// Roundabout phrases and their replacements.
   private static let wordings: [(said: String, instead: String)] = [
-    ("whoever", "name who: a node that …"), ("whatever", "name what"), ("somebody who", "a node that"), ("who has", "a node that has"),
+    ("whoever", "name the subject: a node that …"), ("whatever", "name the thing"), ("somebody who", "a node that"),
+    ("who has", "a node that has"),
     ("told by", "say who tells"), ("told of", "hears of, knows"), ("as far as it may", "as far as allowed"),
     ("rather than to", "rather than"), ("goes on", "continues, carries on"), ("comes of it", "follows from it"),
     ("what it could not", "what it cannot"),
@@ -17,7 +18,7 @@ public enum PlainEnglish {
   /// Returns one line per problem.
   ///
   /// - Parameters:
-  ///   - values: A run's values, which read as English words unless they are quoted.
+  ///   - values: The values proposed in the run. An unquoted value is reported, because it could be mistaken for an English word.
   ///   - isNote: Whether the text is an event line, whose parts may be separated by semicolons.
   public static func problems(in text: String, values: Set<String> = [], isNote: Bool = false) -> [String] {
     var problems: [String] = []

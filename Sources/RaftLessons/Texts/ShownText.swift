@@ -7,7 +7,7 @@ public struct ShownText: Hashable, Sendable {
   /// The source, such as `key l`, `glossary: quorum` or `the-fast-track.lesson:12`.
   public var place: String
   public var text: String
-  /// The values that were proposed in the text's run. The text must put them in quotes.
+  /// The values proposed in the run that the text describes. The readability check requires the text to quote them.
   public var values: Set<String>
   /// Whether the text is a line of the event log rather than a full sentence.
   public var isNote: Bool

@@ -29,7 +29,7 @@ extension Lane {
     }
   }
 
-  /// Returns the position of the proposal that was made at the node in this event, if any.
+  /// Returns the position in `meter.proposals` of the proposal that the node received from its client in this event, if any.
   private func latest(of node: NodeID, in record: EventRecord) -> Int? {
     meter.proposals.lastIndex { $0.request.client == node && $0.result.proposedByEvent == record.number }
   }
@@ -70,7 +70,7 @@ extension Lane {
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(
-        .decidedAlone, "\(counted(votes, "vote")) had arrived in \(counted(ticks, "tick")), so the leader stopped waiting", to: position,
+        .decidedAlone, "\(counted(votes, "vote")) had arrived after \(counted(ticks, "tick")), so the leader stopped waiting", to: position,
         event)
     case .classicFollows:
       add(.decidedAlone, "the leader did not wait for votes: it had a classic entry to append next", to: position, event)

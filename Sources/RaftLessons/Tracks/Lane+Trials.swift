@@ -45,7 +45,7 @@ extension Lane where Backend == Cluster {
     for (position, proposal) in meter.proposals.enumerated()
     where !proposal.result.isCommitted && cluster.time >= proposal.askedAt + patience {
       meter.proposals[position].askedAt = cluster.time
-      // Only short strings are proposed here, so the tag is the whole value.
+      // A tag is a value shortened for display. The values proposed here are short, so the tag equals the value.
       let command = ApplicationCommand(request: proposal.request, operation: .record(proposal.tag))
       backend.proposeAgain(command.encoded, at: proposal.request.client)
       meter.note(backend)

@@ -14,9 +14,11 @@ public struct ProposalResult: Hashable, Sendable {
   public var committedByEvent: Int?
   /// The number of message delays until the leader committed the value. Nil if a tick or another request triggered the commit.
   public var delaysToCommit: Int?
-  /// The number of message delays until the proposer learned of the commit. Nil if that took a tick or another request.
+  /// The number of message delays until the proposer learned of the commit. Nil if the proposer learned of it only because of a tick or
+  /// another request.
   public var delaysAtProposer: Int?
-  /// The number of message delays until every live node learned of the commit. Nil if that took a tick or another request.
+  /// The number of message delays until every live node learned of the commit. Nil if a node learned of it only because of a tick or
+  /// another request.
   public var delaysEverywhere: Int?
   /// The time until the leader committed the value, in microseconds.
   public var microseconds: UInt64?

@@ -21,7 +21,8 @@ public struct TrackComparison: Hashable, Sendable {
   public let lossPermille: Int
   public let figures: [TrackMode: TrackFigures]
 
-  /// Measures one cluster per seed, mode and group of proposers. Each round starts when every node knows that the previous one committed.
+  /// Measures one cluster for each combination of seed, mode and group of proposers. In each round, every proposer in the group proposes
+  /// one value. The next round starts when every node knows that those values are committed.
   public init(plan: NetworkPlan, workload: TrackWorkload, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int) {
     self = Self.measure([workload], plan: plan, lossPermille: lossPermille, seeds: seeds, rounds: rounds)[0]
   }
@@ -33,7 +34,7 @@ public struct TrackComparison: Hashable, Sendable {
     self.figures = figures
   }
 
-  /// Measures several workloads, running the clusters that they share only once.
+  /// Measures several workloads. If two workloads have a group of proposers in common, that group is simulated only once.
   public static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int
   ) -> [TrackComparison] {
@@ -63,7 +64,7 @@ public struct TrackComparison: Hashable, Sendable {
 public struct DegradedComparison: Hashable, Sendable {
   /// Clusters of three, five and seven nodes with a bare majority alive.
   public static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
-  /// The numbers of outstanding proposals to measure.
+  /// The values of ``window`` to measure, that is, how many proposals are outstanding at once.
   public static let windows: [Int] = [1, 4, 64]
 
   public let nodeCount: Int

@@ -4,7 +4,7 @@ import Raft
 public enum TrackWorkload: Hashable, Sendable {
   /// One follower proposes alone.
   case node(NodeID)
-  /// The pooled results of every follower proposing alone.
+  /// Each follower proposes alone in a separate cluster, and the results are combined.
   case follower
   /// The leader proposes. It appends immediately on either track.
   case leader

@@ -7,26 +7,26 @@ extension Expectation {
   package static let forms: [(usage: String, help: String)] = [
     (
       "committed INDEX|any VALUE [at NODE|all] [fast|classic]",
-      "the value is committed at the index. With at, those nodes know it. fast or classic names the track that committed it first"
+      "the value is committed at the index. Nodes after \"at\" must know of the commit, and a named track must have committed it first"
     ),
     ("not CLAIM", "the claim does not hold"),
     ("leader NODE|none", "the node is the leader of the highest term"),
     ("role NODE ROLE", "the node is a leader, follower, candidate or pre-candidate"),
-    ("term NODE TERM", "the node is in that term"),
+    ("term NODE TERM", "the node's current term equals TERM"),
     ("up NODE", "the node is running"),
     ("down NODE", "the node has crashed"),
     ("slot NODE INDEX VALUE|none", "the node has self-approved the value at the index"),
     ("log NODE TEXT", "the node's log is as on the screen: x t1 ✓ is committed, [x t1] leader-approved and (x) self-approved"),
-    ("applied NODE INDEX", "that is the node's applied index"),
+    ("applied NODE INDEX", "the node's applied index equals INDEX"),
     ("value NODE KEY VALUE|none", "the node's key-value store holds the value"),
     ("read NODE KEY VALUE|none", "the node's last read of the key returned the value"),
-    ("delays [everywhere] COUNT", "the newest proposal committed after that many message delays, at the leader or at every running node"),
-    ("messages COUNT [KIND] [from NODE] [to NODE]", "that many matching messages are in flight"),
-    ("fast-track open|closed", "the leader's fast track is in that state"),
+    ("delays [everywhere] COUNT", "the newest proposal committed after COUNT message delays, at the leader or at every running node"),
+    ("messages COUNT [KIND] [from NODE] [to NODE]", "COUNT matching messages are in flight"),
+    ("fast-track open|closed", "the leader's fast track is open, or is closed"),
     ("violation NAME", "the safety property has been broken"),
     ("members NODE NODE …", "the other nodes listed are the voters in the first node's configuration (its incoming half, if joint)"),
-    ("commit NODE INDEX", "that is the node's commit index on the classic track"),
-    ("progress NODE INDEX", "that is the leader's match index for the node"),
+    ("commit NODE INDEX", "the node's classic commit index equals INDEX"),
+    ("progress NODE INDEX", "the leader's match index for the node equals INDEX"),
     ("unanswered NODE KEY", "a read of the key is pending at the node"),
   ]
 

@@ -19,11 +19,11 @@ struct Checkpoints: Sendable {
 
   private var byBranch: [Branch.ID: [Checkpoint]] = [:]
   private var eventsApart: [Branch.ID: Int] = [:]
-  /// Extra checkpoints before the last seek target. They make stepping backwards cheap, however long the run is.
+  /// Extra checkpoints just before the event that the last seek moved to. They make stepping backwards cheap, however long the run is.
   private var near: (branch: Branch.ID, kept: [Checkpoint]) = (0, [])
 
   init(start: Cluster) {
-    // Recordings are much longer than interactive sessions.
+    // Recordings are much longer than interactive sessions, so keep more checkpoints for them.
     countMax = start.settings.isRecorded ? 1536 : 192
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }

@@ -8,7 +8,7 @@ package struct NodeParameter: InputParameter {
     case up
     case upOrAll
     case downOrAll
-    /// The node must be down, so that its disk can be replaced.
+    /// The node must be down, because the command erases or replaces its disk.
     case down
     /// The node is the target of a leadership transfer. It may be in any state, but the cluster must have a leader.
     case successor

@@ -11,7 +11,7 @@ extension Run {
 
   /// Returns `count` distinct values that have not been proposed in this run. Takes time linear in the number of proposals.
   public func suggestedValues(count: Int) -> [String] {
-    // "a" and "i" are left out, because in a sentence they read as words.
+    // Leave out "a" and "i", because in an explanation they could be mistaken for English words.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
     // Requests from real clients are not in `cluster.requests`, so for a recorded run also exclude recently committed values.
     let used = Set(cluster.requests.map(\.value.tag) + (settings.isRecorded ? cluster.commits.records.suffix(200).map(\.tag) : []))

@@ -23,7 +23,7 @@ package struct LiveHistory: Sendable {
   private var successorByteCount: Int = 0
   /// The link faults since the last `heal`. They are not part of any node's state, so they must be replayed into each replacement run.
   private var linkFaults: [RecordedStep] = []
-  /// The first violation, kept even after the event that caused it has been discarded.
+  /// The first safety violation, kept even after the event that caused it has been discarded.
   package private(set) var firstViolation: Violation?
 
   package init(byteCountMax: Int = 128 << 20) { self.byteCountMax = byteCountMax }
@@ -83,7 +83,7 @@ extension SimulatedNode {
   /// The events that recreate this node's current state in a new run. Empty if the state is unknown.
   fileprivate var openingEvents: [RecordedStep.Event] {
     guard var node: RawNode<MemoryStorage> = raft?.raw else { return [] }
-    // The new run won't see the Ready that started a pending write, so complete it now.
+    // The new run won't see the Ready that started a pending write, so apply pending writes to the node's storage now.
     var applied: LogIndex = application.appliedIndex
     for write in waitingWrites {
       try? node.storage.write(write.storageWrite)

@@ -22,10 +22,11 @@ struct RecordedNodeTraits: Sendable {
     let nodes = Set(kinds.flatMap(\.nodes)).sorted()
     let (countMax, idMax): (Int, NodeID) = (ClusterSettings.nodeCountMax, ClusterSettings.nodeIDMax)
     if let other = nodes.last(where: { $0 == 0 || $0 > idMax }) {
-      throw .init(description: "node \(other) cannot be shown: the screen supports IDs 1 to \(idMax); fastraft open --check accepts any")
+      throw .init(description: "node \(other) cannot be shown: the screen supports IDs 1 to \(idMax); fastraft open --check accepts any ID")
     }
     if nodes.count > countMax {
-      throw .init(description: "\(nodes.count) nodes cannot be shown: the screen supports \(countMax); fastraft open --check accepts any")
+      throw .init(
+        description: "\(nodes.count) nodes cannot be shown: the screen supports \(countMax); fastraft open --check accepts any number")
     }
     if Set(kinds.map(\.hashesPayloads)).count > 1 {
       throw .init(

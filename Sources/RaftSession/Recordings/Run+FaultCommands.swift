@@ -59,5 +59,5 @@ extension Run {
     CommandFailure(.impossible, "real nodes do not support \"\(command)\"; \(simulationHint)")
   }
 
-  private static let simulationHint = "go back in time to do it in the simulation"
+  private static let simulationHint = "rewind to an earlier event to try the command in the simulation"
 }

@@ -38,7 +38,7 @@ extension Run {
       return .when(PrintedForms.log(text, is: node, in: cluster), PrintedForms.describeLog(of: node, in: cluster, like: text))
     case .applied(let selector, let index):
       let found = try node(selector).application.appliedIndex
-      return .when(found == index, "it has applied \(found)")
+      return .when(found == index, "its applied index is \(found)")
     case .value(let selector, let key, let value):
       return checkFound(try node(selector).application.value(of: key), value, "it stores")
     case .read(let selector, let key, let value): return try checkRead(selector, key, value)
@@ -116,7 +116,7 @@ extension Run {
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
     guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
-    guard settings.fastPath else { return .when(!isOpen, "the fast path is off") }
+    guard settings.fastPath else { return .when(!isOpen, "the fast track is off") }
     let closure = raft.fastStatus.closedReason
     return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
   }
@@ -124,7 +124,9 @@ extension Run {
   private func checkViolation(_ name: String) -> ExpectationOutcome {
     let found = (cluster.violations + cluster.unpromised).filter { $0.checker == name }
     let others = cluster.violations.map(\.checker).joined(separator: ", ")
-    return .when(!found.isEmpty, found.first?.description ?? (others.isEmpty ? "no safety property is broken" : "only \(others)"))
+    return .when(
+      !found.isEmpty, found.first?.description ?? (others.isEmpty ? "no safety property is broken" : "the only violations are of \(others)")
+    )
   }
 
   private func checkDelays(_ count: Int, _ isEverywhere: Bool) -> ExpectationOutcome {
@@ -136,7 +138,7 @@ extension Run {
     let found =
       isEverywhere
       ? cluster.commits.delays(of: record.index, at: cluster.nodes.filter(\.isAlive).map(\.id)) : record.delaysAtLeader
-    guard let found else { return .fails("no single causal path led from the proposal to the commit \(place)") }
+    guard let found else { return .fails("no unbroken chain of messages led from the proposal to the commit \(place)") }
     return .when(found == count, "\(record.tag) was committed \(place) after \(counted(found, "message delay"))")
   }
 }
@@ -174,12 +176,12 @@ extension Run {
 
   private func seen(_ claim: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
     guard let record else {
-      return claim.index.map { "nothing is committed at \($0)" } ?? "\(claim.tag) is not committed"
+      return claim.index.map { "nothing is committed at index \($0)" } ?? "\(claim.tag) is not committed"
     }
     let unaware = nodes.filter { !knows($0, record.index) }.map(\.id)
     let track = record.track == .fast ? "fast" : "classic"
-    let ignorance = unaware.isEmpty ? "" : ", unknown to \(nodeNames(unaware))"
-    return "\(record.index) = \(record.tag) is committed (\(track))\(ignorance)"
+    let ignorance = unaware.isEmpty ? "" : ", and the commit has not reached \(nodeNames(unaware))"
+    return "\(record.tag) is committed at index \(record.index) (\(track) track)\(ignorance)"
   }
 }
 

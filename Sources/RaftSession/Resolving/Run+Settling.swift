@@ -31,7 +31,7 @@ extension Run {
       case .holds(let seen): return "after \(counted(cursor - start, "event")): \(seen)"
       case .fails(let seen):
         guard cursor - start < eventCountMax else {
-          throw CommandFailure(.expectation, "within \(counted(eventCountMax, "event")) \(claim) did not hold: \(seen)")
+          throw CommandFailure(.expectation, "\(claim) did not hold within \(counted(eventCountMax, "event")): \(seen)")
         }
         playForward()
       }

@@ -17,11 +17,11 @@ package enum ScenarioSettings {
     .flag("slow-disks", \.hasSlowDisks, "Writes are asynchronous: each completes in an event of its own."),
     .flag("lease-reads", \.readsByLease, "Leaders serve reads under a lease. Needs `checkquorum`."),
     .flag("leads-when-removed", \.leadsWhenRemoved, "A removed leader does not step down."),
-    .flag("yields", \.yieldsUnderContention, "Proposers back off to the classic track under contention."),
+    .flag("yields", \.yieldsUnderContention, "Proposers switch to the classic track while their proposals collide."),
     .flag("eager", \.appendsEagerly, "The leader appends a fast proposal at once, without waiting for votes."),
     .flag("avoid-stalls", \.avoidsStalls, "A proposer that lags or was removed uses the classic track."),
     .flag("votes-by-id", \.votesByContentID, "Fast votes carry a content ID instead of the value."),
-    .flag("merge-messages", \.mergesMessages, "Messages of one kind that a node sends to a peer together are merged."),
+    .flag("merge-messages", \.mergesMessages, "A node merges messages of the same kind that it sends to the same peer at once."),
     .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
     .recordedIDs,
     .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
@@ -30,16 +30,23 @@ package enum ScenarioSettings {
     .duration("latency", 0...60_000_000, \.latencyMicroseconds, "The minimum time that a message takes."),
     .duration("jitter", 0...60_000_000, \.jitterMicroseconds, "The maximum random delay added to the latency."),
     .number("learners", 0...ClusterSettings.nodeCountMax - 1, \.learnerCount, "The number of initial learners."),
-    .number("message", 0...1 << 30, \.messageBytesMax, units: bytes, "The maximum bytes of entries in an append."),
-    .number("window", 1...1 << 16, \.limits.fastWindow, "How far beyond its log a node accepts fast proposals."),
-    .number("proposals", 1...1 << 16, \.limits.fastProposalsMax, "The maximum pending fast proposals of a node."),
-    .number("repeats", 1...1 << 16, \.limits.fastVoteRepeatsMax, "How many earlier votes a fast vote repeats."),
+    .number("message", 0...1 << 30, \.messageBytesMax, units: bytes, "The maximum total size of the entries in one append, in bytes."),
+    .number("window", 1...1 << 16, \.limits.fastWindow, "How many indexes beyond the end of its log a node accepts fast proposals for."),
+    .number("proposals", 1...1 << 16, \.limits.fastProposalsMax, "The maximum number of pending fast proposals per node."),
+    .number(
+      "repeats", 1...1 << 16, \.limits.fastVoteRepeatsMax,
+      "How many earlier votes a node resends with each fast vote, in case they were lost."),
     .number("decide", 1...1000, \.limits.fastDecisionTicks, units: ticks, "How many ticks a leader waits for a fast quorum."),
-    .number("resend", 1...1000, \.limits.fastRetransmitTicks, units: ticks, "The ticks before a fast proposal is resent."),
+    .number(
+      "resend", 1...1000, \.limits.fastRetransmitTicks, units: ticks, "How many ticks a node waits before it resends a fast proposal."),
     .number("backoff", 1...1000, \.limits.fastBackOffTicksMax, units: ticks, "The maximum backoff after contention, in ticks."),
-    .number("inflight", 1...1 << 16, \.limits.inflightMessagesMax, "The maximum unacknowledged appends per follower."),
-    .number("inflight-bytes", 0...1 << 30, \.limits.inflightBytesMax, units: bytes, "The same in bytes; 0 is unlimited."),
-    .number("uncommitted", 0...1 << 30, \.limits.uncommittedBytesMax, units: bytes, "The maximum uncommitted bytes; 0 is unlimited."),
+    .number("inflight", 1...1 << 16, \.limits.inflightMessagesMax, "The maximum number of unacknowledged appends per follower."),
+    .number(
+      "inflight-bytes", 0...1 << 30, \.limits.inflightBytesMax, units: bytes,
+      "The maximum size of unacknowledged appends per follower, in bytes; 0 is unlimited."),
+    .number(
+      "uncommitted", 0...1 << 30, \.limits.uncommittedBytesMax, units: bytes,
+      "The maximum size of a leader's uncommitted entries, in bytes; 0 is unlimited."),
     .mutants,
   ]
 
@@ -164,7 +171,7 @@ extension ClusterOption {
   }
 
   fileprivate static let seed: ClusterOption = ClusterOption(
-    name: "seed", usage: "seed=NUMBER", help: "Determines every random choice. Default: \(ClusterSettings().seed).",
+    name: "seed", usage: "seed=NUMBER", help: "The seed for all random choices. Default: \(ClusterSettings().seed).",
     read: { reader, settings throws(CommandSyntaxError) in
       guard let seed: UInt64 = reader.keyword.flatMap({ UInt64($0) }) else { throw reader.unexpected("seed=0 to seed=\(UInt64.max)") }
       _ = reader.next()

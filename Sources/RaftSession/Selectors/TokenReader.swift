@@ -96,7 +96,7 @@ package struct TokenReader {
   var remainingWords: [String] { tokens[position...].map(\.text) }
 }
 
-// Values and numbers.
+// Reading keys, values, numbers and durations.
 extension TokenReader {
   private static let microsecondsPerUnit: [String: UInt64] = [
     "us": 1, "µs": 1, "μs": 1, "microsecond": 1, "microseconds": 1, "ms": 1000, "msec": 1000, "millisecond": 1000, "milliseconds": 1000,
@@ -188,7 +188,7 @@ extension TokenReader {
   }
 }
 
-// Nodes, links and message kinds.
+// Reading nodes, links and message kinds.
 extension TokenReader {
   package mutating func node() throws(CommandSyntaxError) -> NodeSelector {
     skip("node", "server", "the")

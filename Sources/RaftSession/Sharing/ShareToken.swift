@@ -45,7 +45,7 @@ public struct ShareToken: Hashable, Sendable {
     public var run: Run
     /// A warning if the reproduced state differs from the state that was shared. Nil if they match or cannot be compared.
     public var difference: String?
-    /// Whether the token was made with a different `behaviourVersion`, in which case its digest was not checked.
+    /// Whether the token was made by a build that computes state digests differently, so the reproduced state could not be verified.
     public var isOfOtherVersion: Bool
   }
 

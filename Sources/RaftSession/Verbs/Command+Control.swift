@@ -31,14 +31,14 @@ extension Command {
 
   package static let step = RunVerb(
     "step", .count, .atNode,
-    help: "delivers the oldest message, overall or to one node. If there is none, the clocks tick",
+    help: "delivers the oldest message, or the oldest one for the given node. If there is none, the clocks tick",
     operation: { (run: inout Run, count: Int, node: NodeSelector?) throws(CommandFailure) in
       try run.step(count, at: node)
       return nil
     })
 
   package static let play = RunVerb(
-    "play", .count, .until, help: "runs events in order of simulated time, for a count or until a claim holds",
+    "play", .count, .until, help: "runs events in order of simulated time, either COUNT events or until the claim holds",
     operation: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
       guard let claim else {
         for _ in 0..<count { run.playForward() }
@@ -73,7 +73,7 @@ extension Command {
   static let recordings: [any Verb] = [recorded]
 
   package static let recorded = InputVerb(
-    "recorded", .step, help: "replays an event of a real node. Only saved recordings contain it", codes: 57,
+    "recorded", .step, help: "replays an event of a real node. This command appears only in saved recordings", codes: 57,
     isForOneRun: true, isSpontaneous: true, input: Input.recorded
   ) { if case .recorded(let step) = $0 { step } else { nil } }
 }

@@ -51,12 +51,13 @@ extension Command {
     held: { if case .oldDisk(let node) = $0 { node } else { nil } })
 
   package static let clock = InputVerb(
-    "clock", .node(.known), .percent(1000), help: "sets the speed of the node's clock: 200 is twice as fast", codes: 55,
+    "clock", .node(.known), .percent(1000), help: "sets the node's clock speed in percent: 200 is twice as fast", codes: 55,
     input: Input.setClock
   ) { if case .setClock(let node, let percent) = $0 { (node, percent) } else { nil } }
 
   package static let configure = InputVerb(
-    "configure", .node(.known), .setting, help: "changes one setting of the node, from its next restart", codes: 56, input: Input.configure,
+    "configure", .node(.known), .setting, help: "changes one setting of the node. The change takes effect at its next restart", codes: 56,
+    input: Input.configure,
     condition: { run, _, setting throws(CommandFailure) in
       if let validationError = run.cluster.validationError(to: setting) { throw CommandFailure(.impossible, validationError) }
       return true

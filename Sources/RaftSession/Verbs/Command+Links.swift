@@ -22,7 +22,7 @@ extension Command {
   ) { if case .unblock(let links, let kind) = $0 { (links, kind) } else { nil } }
 
   package static let loss = InputVerb(
-    "loss", .anyLinks, .percent(100), help: "links drop this percentage of messages at random. 0 turns it off", codes: 53,
+    "loss", .anyLinks, .percent(100), help: "makes links drop this percentage of messages at random. 0 turns the loss off", codes: 53,
     input: Input.loseMessages
   ) { if case .loseMessages(let links, let percent) = $0 { (links, percent) } else { nil } }
 

@@ -34,7 +34,8 @@ extension Command {
   }
 
   package static let joint = InputVerb(
-    "joint", .changes, help: "asks the leader to change several members at once. With explicit, the joint configuration lasts until leave",
+    "joint", .changes,
+    help: "asks the leader to change several members at once. With \"explicit\", the joint configuration lasts until the leave command",
     codes: 28,
     input: Input.joint
   ) { if case .joint(let change) = $0 { change } else { nil } }

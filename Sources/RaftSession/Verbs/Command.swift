@@ -131,7 +131,8 @@ extension Command {
 }
 
 extension MessageNames {
-  /// Rewrites the message kinds in a command line to use this naming scheme. A line that contains a key or a value is returned unchanged.
+  /// Rewrites the message kinds in a command line to use this naming scheme. A line that contains a key or a value is returned unchanged,
+  /// because the user's text might look like a message kind.
   package func translating(command line: String) -> String {
     guard self != .etcd, (try? Command.parse(line))?.valueByteCount == 0, let words: [Token] = try? Token.words(of: line),
       words.contains(where: { replacements[$0.text] != nil })

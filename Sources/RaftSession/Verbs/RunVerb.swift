@@ -8,7 +8,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   private let parameters: (repeat each Part)
   private let behavior: @Sendable (repeat (each Part).Written) -> Command.Behavior
 
-  /// Creates a verb that expands to the inputs of other verbs.
+  /// Creates a verb that is shorthand for other verbs' inputs. For example, `partition` produces the same input as `cut`.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     inputs: @escaping @Sendable (Run, repeat (each Part).Written) throws(CommandFailure) -> [Input]

@@ -22,7 +22,8 @@ package protocol Verb: Sendable {
 package protocol RecordedVerb: Verb {
   /// The opcodes that identify this verb's inputs in an encoded journal.
   var codes: [UInt8] { get }
-  /// Whether this verb's inputs also occur without user action, as ticks and deliveries do. Undo skips them to reach the user's last input.
+  /// Whether this verb's inputs also occur without user action, as ticks and deliveries do. Undo skips such inputs to reach the user's
+  /// last input.
   var isSpontaneous: Bool { get }
 
   /// Whether the input belongs to this verb.
