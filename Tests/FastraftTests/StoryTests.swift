@@ -34,11 +34,11 @@ struct StoryTests {
 
     // Cut the link between S3 and S4 using the link matrix, then heal it.
     try terminal.press("c")
-    try terminal.wait(for: "from row to column")
+    try terminal.wait(for: "rows send, columns receive")
     try terminal.press("j", "j", "l", "l", "Enter")
     try terminal.wait(for: ":cut 3 4")
     try terminal.press("Escape")
-    try terminal.waitUntilGone("from row to column")
+    try terminal.waitUntilGone("rows send, columns receive")
     try terminal.press("C")
     try terminal.wait(for: ":heal")
 

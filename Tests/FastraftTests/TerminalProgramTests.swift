@@ -105,7 +105,7 @@ struct TerminalProgramTests {
   @Test("Running without a terminal gives a one-line error and status 2")
   func noTerminal() throws {
     let result = try Fastraft.run([])
-    #expect(result.errors == "fastraft: standard input is not a terminal; the screen needs one to read keys from\n")
+    #expect(result.errors == "fastraft: standard input is not a terminal; the interactive screen needs a terminal to read keys\n")
     #expect(result.output == "")
     #expect(result.status == 2)
     let terminal = try TerminalHarness(width: 180, height: 10)
@@ -114,7 +114,7 @@ struct TerminalProgramTests {
     #expect(try terminal.exitStatus() == 2)
     #expect(
       try String(contentsOf: errors, encoding: .utf8)
-        == "fastraft: standard output is not a terminal; the screen needs one to draw on\n")
+        == "fastraft: standard output is not a terminal; the interactive screen needs a terminal to draw on\n")
     #expect(try Data(contentsOf: output).isEmpty)
     #expect(try terminal.unrestoredState() == [])
   }

@@ -158,10 +158,10 @@ struct TerminalSessionTests {
     let terminal = try TerminalHarness(width: 180, height: 10)
     try terminal.start("sh", "-c", "\(probe) < /dev/null")
     #expect(try terminal.exitStatus() == 2)
-    try terminal.wait(for: "terminal-probe: standard input is not a terminal; the screen needs one to read keys from")
+    try terminal.wait(for: "terminal-probe: standard input is not a terminal; the interactive screen needs a terminal to read keys")
     try terminal.start("sh", "-c", "\(probe) | cat; exec \(probe) > /dev/null")
     #expect(try terminal.exitStatus() == 2)
-    try terminal.wait(for: "terminal-probe: standard output is not a terminal; the screen needs one to draw on")
+    try terminal.wait(for: "terminal-probe: standard output is not a terminal; the interactive screen needs a terminal to draw on")
     #expect(try terminal.unrestoredState() == [])
   }
 }

@@ -36,7 +36,7 @@ import Testing
   func nextSteps() throws {
     let driver = try ScreenDriver()
     driver.type("g")
-    #expect(shows(driver, "Press l to step through it"))
+    #expect(shows(driver, "Press l to step forward"))
     driver.type("GK")
     driver.command("drop all")
     #expect(driver.shows("Press t to start an election at S2") && driver.keyBar.contains("X restart"))
@@ -79,7 +79,7 @@ import Testing
     driver.type("p")
     driver.press(.enter, .tab)
     driver.type("sF")
-    #expect(shows(driver, "skipped 1 per-message action from your run"))
+    #expect(shows(driver, "skipped your 1 action on single messages"))
   }
 
   @Test("A scenario keeps its title when it is saved") func title() throws {

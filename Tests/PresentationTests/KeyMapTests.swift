@@ -38,6 +38,6 @@ import Testing
   func unknown() {
     #expect(problem([("foward", ["n"])]) == "unknown action \"foward\"; did you mean \"forward\"?")
     #expect(problem([("forward", ["Hyper-x"])]).hasPrefix("unknown key \"Hyper-x\" for forward; expected a character, Ctrl-x"))
-    #expect(problem([("quit", [])]) == "quit needs a key")
+    #expect(problem([("quit", [])]) == "the quit action must have at least one key")
   }
 }

@@ -55,7 +55,7 @@ import Testing
     let driver = try ScreenDriver()
     driver.application.welcome()
     for (width, height) in Self.sizes {
-      #expect(["60-second tour", "Start the lessons", "Play freely"].allSatisfy(driver.picture(width, height).contains))
+      #expect(["60-second tour", "Start the lessons", "Try it yourself"].allSatisfy(driver.picture(width, height).contains))
     }
     let (tour, lessons) = (ScreenDriver(driver.application), ScreenDriver(driver.application))
     tour.type("a")
@@ -70,7 +70,7 @@ import Testing
     driver.type("x")
     #expect(try #require(driver.picture(300, 60).split(separator: "\n").last).split(separator: "  ").count == 10)
     driver.type("I")
-    #expect(driver.shows("Committed, and this node knows it") && !driver.shows("A partition"))
+    #expect(driver.shows("An entry that this node knows to be committed") && !driver.shows("A partition"))
   }
 
   @Test("Y toggles the events pane, which a large terminal shows by default") func events() throws {

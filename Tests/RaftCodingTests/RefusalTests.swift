@@ -20,7 +20,7 @@ import Testing
 
   @Test("A value of another type is rejected, naming the expected type") func kind() {
     let error = #expect(throws: CodingError.self) { try Entry(decoding: message.encoded()) }
-    #expect(error?.description == "a value of kind 1 where an entry was expected")
+    #expect(error?.description == "expected an entry, found a value with type tag 1")
   }
 
   @Test("A truncated encoding never decodes to the original value") func prefixes() throws {
@@ -41,7 +41,7 @@ import Testing
       ([0x00, 1], .malformed("field number 0 is invalid")), ([0x0b], .malformed("wire type 3 is not supported")),
       ([0x3a, 2, 0x08, 3], .unknownCase(3, of: "kind of entry")),
       ([0xc2, 6, 0], .malformed("a slot write has neither an entry nor an index")),
-      ([0xd0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 1], .malformed("part 68719476735 of the hints exceeds 32 bits")),
+      ([0xd0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 1], .malformed("vote response part number or count 68719476735 exceeds 32 bits")),
     ] as [([UInt8], CodingError)])
   func malformed(bytes: [UInt8], error: CodingError) {
     #expect(throws: error) { try Message(decodingProtobuf: bytes) }

@@ -52,7 +52,7 @@ import Testing
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
-      present: ["S1 cannot compact its log yet: a snapshot at 2 can only be used once the commit index, now 1, reaches it"],
+      present: ["S1 cannot compact its log yet: a snapshot at index 2 can only be used once the commit index, now 1, reaches it"],
       absent: ["nothing to compact"]),
     // A proposer that backs off under contention sends its retry only to the leader.
     Case(

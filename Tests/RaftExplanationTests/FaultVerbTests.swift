@@ -146,7 +146,7 @@ import Testing
       "nodes=3 classic seed=4", "play until not leader none\npropose leader a\nplay until commit 3 2\nexpect progress 3 2")
     #expect(story.run.cluster.commits[2]?.tag == "a")
     do { try story.perform("play 20 until leader none") } catch let error as CommandFailure {
-      #expect(error.message.hasPrefix("within 20 events leader none did not hold: S"))
+      #expect(error.message.hasPrefix("leader none did not hold within 20 events: S"))
     }
   }
 

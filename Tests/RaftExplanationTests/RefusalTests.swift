@@ -63,7 +63,7 @@ import Testing
       .snapshots),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\ncompact 1 to 9",
-      "nothing happens: S1 can only compact its log up to 1: it has applied 1, and commit is 1", .snapshots),
+      "nothing happens: S1 can only compact its log up to index 1: its applied index is 1 and its commit index is 1", .snapshots),
     Case(
       "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp", "ignores the reply: it has already won term 1",
       .majority),

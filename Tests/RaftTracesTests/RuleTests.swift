@@ -94,6 +94,6 @@ struct RuleTests {
   func coverage() throws {
     let lines = TraceReport(try read(#"0 state role:"leader" term:1"#).runs()).lines
     #expect(lines.contains("Checked: terms-never-decrease, one-leader"))
-    #expect(lines.contains("Not run: one-vote (needs state.vote)") && lines.contains("Not run: applied-values (needs apply with value)"))
+    #expect(lines.contains("Not run: one-vote (needs state.vote)") && lines.contains("Not run: applied-values (needs apply.value)"))
   }
 }

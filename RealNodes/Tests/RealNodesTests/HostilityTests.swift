@@ -52,7 +52,7 @@ import Testing
         let peer = try #require(HostilePeer(port: port))
         peer.sendFrame(greeting)
         peer.sendFrame(lie.encoded())
-        #expect(peer.closingReason()?.hasPrefix("node 2 sends ") == true)
+        #expect(peer.closingReason()?.hasPrefix("node 2 sent an unexpected ") == true)
         peer.hangUp()
       }
     }
