@@ -22,7 +22,8 @@ extension Rule {
       Text(
         "R2", "who may vote",
         "a node votes only for the value in its slot, and only if its last leader-approved entry is from the current term.")
-    case .r3: Text("R3", "no-op first", "a leader counts fast votes only after its own no-op is committed on the classic track.")
+    case .r3:
+      Text("R3", "no-op first", "fast votes can commit an entry only after the leader's own no-op is committed on the classic track.")
     case .r4:
       Text(
         "R4", "choosing a value",
@@ -41,7 +42,9 @@ extension Rule {
         "logs are matched by index and term. A follower that truncates conflicting entries moves them into slots and keeps its later slots."
       )
     case .r8: Text("R8", "comparing logs", "candidates are compared by their last leader-approved entry only; slots do not count.")
-    case .r9: Text("R9", "voters' reports", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
+    case .r9:
+      Text(
+        "R9", "voters' reports", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
     case .r10:
       Text(
         "R10", "recovery",
@@ -105,7 +108,8 @@ extension Rule {
         "Raft paper §5.2; thesis 3.4; etcd/raft quorum/majority.go")
     case .terms:
       Text(
-        "terms", "Raft paper §5.1", "a node that sees a higher term adopts it and becomes a follower; messages from older terms are ignored.",
+        "terms", "Raft paper §5.1",
+        "a node that sees a higher term adopts it and becomes a follower; messages from older terms are ignored.",
         "Raft paper §5.1; thesis 3.3; etcd/raft raft.go, Step")
     case .oneVote:
       Text(

@@ -14,11 +14,11 @@ extension Glossary {
     Entry(
       "self-approved",
       "An entry that a node received directly from a proposer, and that no leader has placed yet. It is shown in parentheses: "
-        + "(x3).",
+        + "( x ).",
       related: ["leader-approved", "slot"], rules: [.r2]),
     Entry(
       "leader-approved",
-      "An entry that a leader appended to its log and other nodes copied from there. It is shown in square brackets: [x3].",
+      "An entry that a leader appended to its log and other nodes copied from there. It is shown in square brackets with its term: [ x t3 ].",
       related: ["self-approved"],
       rules: [.r4]),
     Entry(
@@ -48,8 +48,8 @@ extension Glossary {
       related: ["tally", "fast commit"], rules: [.r4]),
     Entry(
       "fast commit",
-      "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. It is marked "
-        + "with !.", related: ["fast quorum"], rules: [.r5]),
+      "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. The Logs pane "
+        + "shows FAST above such an index.", related: ["fast quorum"], rules: [.r5]),
     Entry(
       "eligible voter", aliases: ["gate", "voter's gate"],
       "A node may store proposals and vote for them only while its last leader-approved entry is from its current term. That ensures that "
@@ -57,7 +57,7 @@ extension Glossary {
       related: ["open fast track"], rules: [.r2]),
     Entry(
       "open fast track", aliases: ["leader's gate"],
-      "The fast track is open while the leader counts fast votes. It opens once the leader's own no-op is committed on the classic track.",
+      "While the fast track is open, fast votes can commit entries. It opens once the leader's own no-op is committed on the classic track.",
       related: ["eligible voter", "barrier"], rules: [.r3]),
     Entry(
       "contention",
@@ -105,7 +105,7 @@ extension Glossary {
       related: ["hint"], rules: [.r7]),
     Entry(
       "up to date",
-      "Voters compare two logs by their last leader-approved entries. The higher term wins; if the terms are equal, the higher "
+      "Voters compare two logs by their last leader-approved entries. The higher term wins. If the terms are equal, the higher "
         + "index wins. Slots do not count.",
       related: ["election"], rules: [.r8]),
   ]

@@ -10,11 +10,11 @@ extension Glossary {
     Entry(
       "leader",
       "The node that decides the order of entries during a term. It appends new entries to its log and replicates them to the "
-        + "other nodes. The first column shows it as L.",
+        + "other nodes.",
       related: ["term", "follower", "candidate"]),
     Entry(
       "follower",
-      "A node that replicates the leader's log and votes in elections. The first column shows it as F.", related: ["leader"]),
+      "A node that replicates the leader's log and votes in elections.", related: ["leader"]),
     Entry(
       "candidate",
       "A node that is running for election. It has moved to a new term and asks the other nodes for their votes.",
@@ -72,19 +72,19 @@ extension Glossary {
       "The position of an entry in the log, starting at 1.", related: ["log"]),
     Entry(
       "no-op", aliases: ["noop"],
-      "An entry without a value, drawn as a dot in the log matrix. A new leader appends one first. Once the no-op is committed, "
+      "An entry without a value, which every new leader appends. Once the no-op is committed, "
         + "so is every entry before it.",
       related: ["open fast track"], rules: [.r3]),
     Entry(
       "committed", aliases: ["commit"],
-      "A committed entry is permanent: no later leader can have a different value at that index. Committed entries are bold "
-        + "in the log matrix. A mark shows which track committed it first: ! for fast, = for classic.",
+      "A committed entry is permanent: no later leader can have a different value at that index. The Logs pane marks it with ✓, "
+        + "and shows above each index which track committed it first.",
       related: ["commit index", "fast commit", "applied"],
       rules: [.commitRule]),
     Entry(
       "commit index", aliases: ["frontier", "classic frontier"],
-      "The highest index that a node knows to be committed. The “commit” column shows both tracks: 6+1 means that index 6 is "
-        + "committed on the classic track, and one more index on the fast track.",
+      "The highest index that a node knows to be committed. With the fast track, a node has two: this one counts classic "
+        + "commits, and the fast frontier also counts fast ones.",
       related: ["fast frontier"], rules: [.r15]),
     Entry(
       "fast frontier",

@@ -5,7 +5,7 @@ extension Glossary {
       "A node whose votes and acknowledgements count toward a quorum.", related: ["learner", "configuration"], rules: [.majority]),
     Entry(
       "learner",
-      "A node that replicates the log and may fill slots, but whose votes never count. The first column shows it as o.",
+      "A node that replicates the log and may fill slots, but whose votes never count.",
       related: ["voter"],
       rules: [.learners]
     ),

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Formats a node's log as a row of the log matrix: `[·1]= [a1]! .. (b1)`. `[]` is a leader-approved entry, `()` a self-approved entry
+  /// Formats a node's log in the compact form of scenarios: `[·1]= [a1]! .. (b1)`. `[]` is a leader-approved entry, `()` a self-approved entry
   /// and `..` a gap. An entry that the node knows is committed is marked with the track that first committed it: `!` for fast, `=` for
   /// classic.
   public func logText(of node: SimulatedNode, naming name: (Entry) -> String = { "\(EntryValue($0).tag)\($0.term)" }) -> String {
