@@ -6,8 +6,10 @@ import Testing
 @Suite("A replicated node", .serialized, .timeLimit(.minutes(2))) struct ReplicatedNodeTests {
   private func command(_ number: Int) -> [UInt8] { Array("command \(number)".utf8) }
 
-  @Test("answers each command once, and applies commands in the same order on every node") func order() async throws {
-    let servers = try ServerNodes()
+  // With seed 0 each server picks its own. Any other seed is shared by all three, which must not make their requests collide.
+  @Test("answers each command once, and applies commands in the same order on every node", arguments: [0, 7] as [UInt64])
+  func order(seed: UInt64) async throws {
+    let servers = try ServerNodes { $0.raft.seed = seed }
     let nodes = [try await servers.start(1), try await servers.start(2), try await servers.start(3)]
     let answers = try await withThrowingTaskGroup(of: Int.self) { group in
       for number in 0..<300 { group.addTask { try await nodes[number % 3].propose(command(number)) } }

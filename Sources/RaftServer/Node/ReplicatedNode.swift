@@ -25,8 +25,9 @@
     let transport: any Transport
     let logger: Logger
     let recorder: FlightRecorder?
-    /// The first half of every ``RequestID`` that this server issues. It is the Raft seed, which by default is random for each start.
-    let session: UInt64
+    /// The first half of every ``RequestID`` that this server issues. It must differ between nodes and between restarts, or a
+    /// caller could get the result of another request, so it is not derived from the configured seed.
+    let session: UInt64 = .random(in: 1 ... .max)
     /// Whether the storage supports metadata, and can therefore save the node's ``StorageIdentity``.
     let hasIdentity: Bool
     let disk: Disk<Store>
@@ -136,7 +137,6 @@
       self.config = config
       self.state = state
       self.identity = identity
-      session = config.raft.seed
       gate = MembershipGate(electionTicks: config.raft.electionTicks)
       self.snapshots = snapshots
       schedule = SnapshotSchedule(thresholdBytes: config.snapshotThresholdBytes, latest: latest)
