@@ -44,7 +44,7 @@ struct EventText {
   }
 
   /// The rule's name and the key that shows its full text.
-  private func shortCitation(of rule: Rule) -> String { "\(rule.name), \(rule.title)   \(keys.name(of: .why)) for details" }
+  private func shortCitation(of rule: Rule) -> String { "\(rule.heading)   \(keys.name(of: .why)) for details" }
 
   func paint(of kind: LineKind) -> StyleRole {
     switch kind {

@@ -23,7 +23,7 @@ extension ClusterScreen {
       discardOldEventsIfFull(&state, wasAway: false)
     }
     if run.isAtLiveHead { state.read(run) }
-    if missing > 0 { problem("The screen fell behind and missed \(missing) ticks, messages and requests.") }
+    if missing > 0 { problem("The screen missed \(missing) ticks, messages and requests while it was disconnected.") }
     live = state
     if hasReturned || !steps.isEmpty { settle() }
     return hasReturned || !steps.isEmpty || liveText != textBefore

@@ -41,8 +41,8 @@ extension Glossary {
         + "leader can recognize a value that was committed on the fast track.", related: ["classic quorum", "recovery"], rules: [.r1, .r5]),
     Entry(
       "heartbeat",
-      "A message without entries that tells followers that the leader is alive and how far it has committed. The screen folds "
-        + "heartbeats into one line.",
+      "A message without entries that tells followers that the leader is alive and how far it has committed. The screen shows "
+        + "a heartbeat only while it is in flight.",
       related: ["election timeout"], rules: [.electionTimeout, .commitIndex]),
     Entry(
       "election timeout", aliases: ["timeout", "tick"],

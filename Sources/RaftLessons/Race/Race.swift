@@ -175,20 +175,6 @@ extension Race {
     }
   }
 
-  /// The time range from the last proposal until every node has learned of its commit, or until now. It grows in steps so that a
-  /// diagram does not rescale on every event. Nil before the first proposal.
-  public var lastProposalTimeRange: ClosedRange<UInt64>? {
-    guard let row = rows.last else { return nil }
-    let times = [row.fast.microseconds, row.classic.microseconds].compactMap { $0 }
-    let needed = times.count == 2 ? (times.max() ?? 0) * 3 / 2 : time - min(row.proposedAt, time)
-    var span = Self.timeRangeMicrosecondsMin
-    while span < needed { span += span / 2 }
-    return row.proposedAt...row.proposedAt + span
-  }
-
-  /// The minimum length of ``lastProposalTimeRange``. It is long enough for a commit on a healthy network.
-  private static let timeRangeMicrosecondsMin: UInt64 = 60_000
-
   /// The network traffic of each cluster so far.
   public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 

@@ -18,11 +18,12 @@ struct DisplayOptions: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The colour depth: \(colorNames). With auto, setting NO_COLOR turns colour off. (default: auto)", valueName: "when"),
+    help: ArgumentHelp(
+      "The terminal's colour depth: \(colorNames). With auto, setting NO_COLOR turns colour off. (default: auto)", valueName: "when"),
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 
-  @Flag(name: .long, help: "Enable mouse support. To select text in the terminal, hold Shift.")
+  @Flag(name: .long, help: "Enable mouse support on the interactive screen. To select text in the terminal, hold Shift.")
   var mouse = false
 
   /// Whether any of these options was given.
