@@ -138,7 +138,7 @@ let program: [Target] = [
     ]),
   module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
   module(
-    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "RaftTraces", "TextFormats"],
+    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
     resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
       .map { .embedInCode("WebPage/\($0)") }),
   module("RaftLessons", session + ["ClusterView", "RaftExplanation", "TextFormats"], resources: lessons),
@@ -178,14 +178,16 @@ let tools: [Target] = [
     ]),
   tool(
     "fuzz-inputs", at: "Tools/Fuzzing",
-    ["Platform", "RaftCoding", "RaftExport", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
+    ["Platform", "RaftCoding", "RaftExport", "RaftLessons", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
     exclude: ["Corpus", "fuzz"]),
   tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
   tool("terminal-probe", at: "Tools/TerminalProbe", ["NcursesTerminal", "TerminalUI", "UserFiles"]),
 ]
 
 let testTargets: [Target] = [
-  .target(name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation"], path: "Tests/TestSupport", swiftSettings: strict),
+  .target(
+    name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
+    swiftSettings: strict),
   tests("ClusterViewTests", ["ClusterView"]),
   tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
   tests("NcursesTerminalTests", ["NcursesTerminal"]),

@@ -5,15 +5,15 @@ import RaftSession
 import RaftSimulation
 
 /// The rows of the terminal's sequence diagram for a range of events, with the time of each event.
-struct DiagramSource {
-  let view: ClusterView
+package struct DiagramSource {
+  package let view: ClusterView
   /// The rows in event order, excluding heartbeats and messages that were sent before the first event.
   let rows: [SequenceRow]
-  let firstEvent: Int
-  let times: [UInt64]
+  package let firstEvent: Int
+  package let times: [UInt64]
 
   /// Covers the events from `first` up to the cursor.
-  init(_ run: Run, from first: Int) {
+  package init(_ run: Run, from first: Int) {
     let first: Int = max(first, 1)
     firstEvent = first
     view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first))

@@ -89,14 +89,14 @@ public struct TimeDiagram: Hashable, Sendable {
   }
 
   /// Builds one time axis for several diagrams, so that they can be compared side by side.
-  static func axis(for sources: [DiagramSource], origin: UInt64) -> TimeAxis {
+  package static func axis(for sources: [DiagramSource], origin: UInt64) -> TimeAxis {
     let durations: [UInt64] = sources.flatMap(\.durations).filter { $0 > 0 }.sorted()
     return TimeAxis(
       times: Set(sources.flatMap(\.drawnTimes)), labelTimes: sources.map(\.labelTimes),
       delay: durations.isEmpty ? 10_000 : durations[durations.count / 2], origin: origin)
   }
 
-  init(_ source: DiagramSource, axis: TimeAxis, names: MessageNames) {
+  package init(_ source: DiagramSource, axis: TimeAxis, names: MessageNames) {
     self.axis = axis
     let nodes: [NodeView] = source.view.nodes
     let lanes: [Lane] = nodes.enumerated().map { (position: Int, node: NodeView) -> Lane in

@@ -6,7 +6,7 @@ import RaftSimulation
 import TextFormats
 
 /// Replays a run and encodes each event for the page, with a bounded amount of work per event.
-struct PageEvents {
+package struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
   /// Above this many messages in flight, the cluster's state (its view) is encoded for only some events, because each message makes a view
@@ -26,7 +26,7 @@ struct PageEvents {
   /// Returns the JSON members that describe the run in the page's data.
   ///
   /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
-  static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
+  package static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
     var page: PageEvents = PageEvents(run: run, encoder: ViewEncoder(names: names))
     page.run.seek(to: 0)
     var milestones: ArraySlice<Milestone> = run.milestones[...]

@@ -4,7 +4,7 @@ import TextFormats
 // Shapes are encoded as arrays to save space in long runs. See `drawTimeDiagram` in pictures.js for the meaning of each element.
 
 extension TimeAxis {
-  var json: String {
+  package var json: String {
     let points: String = points.jsonArray { (point: Point) -> String in
       JSONText.array(["\(point.time)", "\(point.y)", point.followsBreak ? "1" : "0"] + (point.label.map { [$0.json] } ?? []))
     }
@@ -13,7 +13,7 @@ extension TimeAxis {
 }
 
 extension TimeDiagram {
-  var json: String {
+  package var json: String {
     JSONText.object([
       ("width", "\(width)"), ("gutter", "\(Self.gutter)"), ("labelX", "\(labelX)"),
       ("lanes", lanes.jsonArray { JSONText.array([$0.name.json, "\($0.x)"]) }),

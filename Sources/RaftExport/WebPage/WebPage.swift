@@ -1,9 +1,9 @@
 import TextFormats
 
 /// A template for an exported web page. All pages share the outer HTML, the style sheet and the drawing code in pictures.js.
-struct WebPage: Sendable {
-  static let run: WebPage = WebPage(body: PackageResources.run_page_html, script: PackageResources.run_page_js)
-  static let race: WebPage = WebPage(body: PackageResources.race_page_html, script: PackageResources.race_page_js)
+package struct WebPage: Sendable {
+  package static let run: WebPage = WebPage(body: PackageResources.run_page_html, script: PackageResources.run_page_js)
+  package static let race: WebPage = WebPage(body: PackageResources.race_page_html, script: PackageResources.race_page_js)
 
   private let fixedParts: [String: String]
 
@@ -17,7 +17,7 @@ struct WebPage: Sendable {
   }
 
   /// - Parameter data: JSON for the script, which inserts strings into the document only as text.
-  func text(title: String, data: String) -> String {
+  package func text(title: String, data: String) -> String {
     var values: [String: String] = fixedParts
     values["title"] = MarkupText.escaped(title)
     values["data"] = JSONText.embeddedInScript(data)
@@ -26,13 +26,13 @@ struct WebPage: Sendable {
 }
 
 extension String {
-  var json: String { JSONText.string(self) }
+  package var json: String { JSONText.string(self) }
 }
 
 extension Sequence {
-  func jsonArray(_ encode: (Element) -> String) -> String { JSONText.array(map(encode)) }
+  package func jsonArray(_ encode: (Element) -> String) -> String { JSONText.array(map(encode)) }
 }
 
 extension Optional {
-  func jsonOrNull(_ encode: (Wrapped) -> String) -> String { map(encode) ?? "null" }
+  package func jsonOrNull(_ encode: (Wrapped) -> String) -> String { map(encode) ?? "null" }
 }

@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftExplanation
+import RaftExport
 import RaftLessons
 import RaftSession
 import RaftSimulation

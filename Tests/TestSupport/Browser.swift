@@ -1,10 +1,9 @@
 import Foundation
-import TestSupport
 import TextFormats
 
 /// A headless browser, if one is installed: `FASTRAFT_BROWSER`, or Chromium.
-enum Browser {
-  static let path: String? = {
+package enum Browser {
+  package static let path: String? = {
     let environment = ProcessInfo.processInfo.environment
     if let browser = environment["FASTRAFT_BROWSER"] { return browser }
     let folders = environment["PATH"]?.split(separator: ":").map(String.init) ?? []
@@ -12,10 +11,10 @@ enum Browser {
     return folders.flatMap { folder in names.map { "\(folder)/\($0)" } }.first(where: FileManager.default.isExecutableFile)
   }()
 
-  static let skipReason = "no browser: install chromium, or name one with FASTRAFT_BROWSER"
+  package static let skipReason = "no browser: install chromium, or name one with FASTRAFT_BROWSER"
 
   /// Opens a page and runs a script in it, which can call `press(key)`, `text(selector)` and finally `report(strings)`.
-  static func report(from page: String, script body: String) throws -> [String] {
+  package static func report(from page: String, script body: String) throws -> [String] {
     let script = """
       const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
       const text = (selector) => document.querySelector(selector).textContent;

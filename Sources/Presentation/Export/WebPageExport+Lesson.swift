@@ -1,0 +1,36 @@
+import ClusterView
+import RaftExport
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+extension WebPageExport {
+  /// Exports a lesson. The page shows the lesson's text and questions next to the cluster.
+  public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
+    let members: [(String, String)] = PageEvents.members(of: lesson.run, showing: Set(lesson.stops.map(\.event)), names: names)
+    let stops: String = names.render { lesson.stops.jsonArray(json(of:)) }
+    return WebPage.run.text(title: lesson.lesson.title, data: JSONText.object(members + [("start", "0"), ("stops", stops)]))
+  }
+
+  private static func json(of stop: LessonStop) -> String {
+    var members: [(String, String)] = [
+      ("event", "\(stop.event)"), ("page", "\(stop.pageNumber)"), ("title", stop.title.json),
+      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray(\.plainText.json)),
+      ("reveals", "\(stop.isReveal)"),
+    ]
+    let pointed: [String] = stop.highlights.compactMap { highlight in
+      switch highlight {
+      case .node(let node): "\(node)"
+      case .cell(let node, let index): "\(node):\(index)"
+      case .message: nil
+      }
+    }
+    members.append(("pointed", pointed.sorted().jsonArray(\.json)))
+    if let question = stop.question {
+      let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)"]) }
+      members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))
+    }
+    return JSONText.object(members)
+  }
+}

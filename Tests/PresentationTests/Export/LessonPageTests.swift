@@ -1,0 +1,61 @@
+import Presentation
+import RaftExport
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@Suite("Web pages of lessons and races", .serialized, .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
+struct LessonPageTests {
+  @Test("A lesson draws the messages in flight, asks a question and reveals the answer") func lesson() throws {
+    let text = """
+      # Votes
+      teaches how votes are counted
+      cluster nodes=5 seed=7 fast
+      page Votes
+      campaign 1
+      settle
+      propose 3 x
+      deliver all MsgFastProp
+      | {4|messages MsgFastVote} votes are in flight.
+      ? delays: How many message delays does the commit take?
+      - one
+      + two
+      deliver all MsgFastVote
+      | It takes {two|delays}.
+
+      """
+    let lesson = try LessonPlayback(Lesson.parse(text, file: "votes"), file: "votes")
+    let script = """
+      const count = (selector) => document.querySelectorAll(selector).length;
+      const seen = [text("aside"), count("#cluster path.self.dashed"), count("#diagram .arrow.self.dashed")];
+      press("a");
+      setTimeout(() => {
+        seen.push(text("aside"));
+        press("ArrowLeft"); seen.push(text("aside"));
+        press("Enter"); report([...seen, text("#place")]);
+      }, 3500);
+      """
+    let seen = try Browser.report(from: WebPageExport.text(of: lesson), script: script)
+    #expect(seen[0].contains("4 votes are in flight.") && seen[1] == "4" && seen[2] == "4")
+    #expect(seen[3].contains("one ✗") && seen[3].contains("two ✓") && seen[3].contains("It takes two."))
+    #expect(seen[4].contains("Back to the lesson") && seen[5].hasPrefix("event \(lesson.stops[1].event) of"))
+  }
+
+  @Test("A race opens with its result, and plays from the start") func race() throws {
+    var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
+    for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] { try race.perform(line: line) }
+    let script = """
+      const seen = [text("#proposals")];
+      press("Home"); seen.push(text("#proposals"), ...[...document.querySelectorAll(".lane")].map((lane) => lane.textContent));
+      element("#play").click();
+      setTimeout(() => report([...seen, text("#place")]), 1000);
+      """
+    let seen = try Browser.report(from: RacePageExport.text(of: race, title: "a race"), script: script)
+    let ahead = try #require(race.rows.first?.millisecondsAhead)
+    #expect(seen[0].contains("The fast track wins by \(ahead) ms.") && seen[0].contains("fell back") && !seen[1].contains("wins"))
+    #expect(seen[2].contains("S2→all propose x") && seen[3].contains("S2→S1 forward x") && !seen[2].contains("commits x"))
+    #expect(!seen[4].hasPrefix("0 ms"))
+  }
+}
