@@ -20,7 +20,8 @@ import Testing
     let result = try Fastraft.run(["texts", "--check", path])
     #expect(result.status == 1)
     #expect(
-      result.output == "\(path):1: “whoever”: name the subject: a node that …\n\(path):1: a semicolon joins two ideas: make two sentences\n")
+      result.output == "\(path):1: “whoever”: name the subject: a node that …\n\(path):1: a semicolon joins two ideas: make two sentences\n"
+    )
     #expect(try Fastraft.run(["texts", "nowhere"]).status == 2)
   }
 }

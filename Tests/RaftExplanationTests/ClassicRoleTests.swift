@@ -171,7 +171,8 @@ import Testing
     try story.perform("propose 1 x\ndeliver 1>2 MsgApp")
     #expect(
       story.run.cluster.unsettledReasons == [
-        "S1 has committed up to index 1 of 2", "S2 has committed up to index 1 of 2", "S3 has entries up to index 1, and the leader up to index 2",
+        "S1 has committed up to index 1 of 2", "S2 has committed up to index 1 of 2",
+        "S3 has entries up to index 1, and the leader up to index 2",
         "S4 has entries up to index 1, and the leader up to index 2",
       ])
     try story.perform("crash 1\ncampaign 2")

@@ -146,7 +146,8 @@ import Testing
       deliver all MsgFastVote
       """)
     let record = run.apply(.compact(1, 2))
-    #expect(record.facts == [.impossible(reason: "S1 can only compact its log up to index 1: its applied index is 2 and its commit index is 1")])
+    #expect(
+      record.facts == [.impossible(reason: "S1 can only compact its log up to index 1: its applied index is 2 and its commit index is 1")])
     #expect(run.view().rows[0].logFirst == 1)
   }
 

@@ -182,7 +182,9 @@ extension EventWording {
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
         .because(mode)
-        .inGeneral(to.match > 0 ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : "")
+        .inGeneral(
+          to.match > 0 ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : ""
+        )
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)

@@ -15,7 +15,8 @@ extension EventWording {
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
       .because(
-        (attempt > 1 ? "Another value won the index that it tried before." : "It picks the first index that it believes to be free.") + route
+        (attempt > 1 ? "Another value won the index that it tried before." : "It picks the first index that it believes to be free.")
+          + route
       )
   }
 
@@ -147,7 +148,10 @@ extension EventWording {
       case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
       case .askedAlone:
-        (" at once, because the proposal is a retry after a conflict", .l1, "The value was sent only to the leader, so no other votes will come.")
+        (
+          " at once, because the proposal is a retry after a conflict", .l1,
+          "The value was sent only to the leader, so no other votes will come."
+        )
       case .fastTrackClosed:
         (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
       }

@@ -17,7 +17,7 @@ extension EventWording {
   static func change(_ from: ProgressSummary, _ to: ProgressSummary) -> String {
     let state: String = to.state == .probe ? "probing" : to.state == .replicate ? "replicating" : "sending a snapshot"
     let parts: [String] = [
-      from.match != to.match ? "match index \(from.match) → \(to.match)" : nil, 
+      from.match != to.match ? "match index \(from.match) → \(to.match)" : nil,
       to.next < from.next ? "next index \(from.next) → \(to.next)" : nil,
       from.state != to.state ? "now \(state)" : nil,
     ].compactMap { $0 }

@@ -115,7 +115,8 @@ struct EventWording {
     case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
     case .appliedBefore(let node, let index): "\(nodeName(node)) had already applied the entries up to index \(index)"
     case .appliesNow(let node, _): "\(nodeName(node)) can now apply the committed entries"
-    case .unwritten(let node, let last): "\(nodeName(node)) applies only entries that are on disk, and its log on disk ends at index \(last)"
+    case .unwritten(let node, let last):
+      "\(nodeName(node)) applies only entries that are on disk, and its log on disk ends at index \(last)"
     case .placed(let leader, let position, let content):
       "\(nodeName(leader)) has already put \(explainer.quoted(content, at: position)) at that index"
     case .blocked(_, _, .undecided(let index)): "index \(index) has to be decided first"

@@ -130,7 +130,10 @@ struct Wording {
     case .unapplied(let node, let commit, let applied):
       (node, "knows that index \(commit) is committed, but has only applied up to index \(applied)")
     case .progress(let leader, let node, let state, let match, let next, let isPaused):
-      (leader, "is \(Self.activity(state, nodeName(node))) (match index \(match), next index \(next))\(isPaused ? " and is waiting for a reply" : "")")
+      (
+        leader,
+        "is \(Self.activity(state, nodeName(node))) (match index \(match), next index \(next))\(isPaused ? " and is waiting for a reply" : "")"
+      )
     case .windowFull(let leader, let node, let messages, let bytes):
       (
         leader,
