@@ -66,7 +66,7 @@ class Cluster:
         return [self.program, "--id", str(node), "--data", self.directory / str(node), *role, *self.options]
 
     def start(self, node):
-        # The benchmark must never write to a server that it has not started.
+        # Check that the ports are free, so that the benchmark never writes to a server that it has not started.
         for port in (self.port + node, self.client_port(node)):
             try:
                 socket.create_server(("127.0.0.1", port)).close()

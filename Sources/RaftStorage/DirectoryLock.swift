@@ -23,7 +23,7 @@ final class DirectoryLock {
 
   func release() {
     guard descriptor >= 0 else { return }
-    // Closing is not enough: a forked child shares the lock until it calls exec.
+    // Unlock explicitly. Closing the descriptor is not enough, because a forked child shares the lock until it calls exec.
     flock(descriptor, LOCK_UN)
     close(descriptor)
     descriptor = -1

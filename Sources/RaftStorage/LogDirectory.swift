@@ -84,7 +84,8 @@ final class LogDirectory: @unchecked Sendable {
     return next
   }
 
-  /// Atomically replaces the log by its successor. Returns false if none is ready for the snapshot at `index`.
+  /// Atomically replaces the log by the replacement that
+  /// ``beginSuccessor(for:)`` started. Returns false if no replacement is ready for the snapshot at `index`.
   func adoptSuccessor(for index: LogIndex) throws(SystemError) -> Bool {
     defer { abandonSuccessor() }
     guard let successor, successor.index == index, !successor.isSplit, let next: LogFile = try successor.finish() else { return false }
@@ -99,7 +100,7 @@ final class LogDirectory: @unchecked Sendable {
     successor = nil
   }
 
-  /// Starts the second part of a split log. Returns nil if the log is already split or cannot be linked.
+  /// Starts the second file of a split log. Returns nil if the log is already split, or if the hard link `log.previous` cannot be created.
   func beginSplit(for index: LogIndex) -> SuccessorLog? {
     abandonSuccessor()
     guard !isBroken, previous.byteCount == nil, previous.create(linkingTo: filePath) else { return nil }

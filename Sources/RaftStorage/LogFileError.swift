@@ -4,7 +4,7 @@ import Raft
 public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The directory is already open, in this process or another.
   case inUse(directory: String)
-  /// The file is not a log, or was written by a later release. `firstLine` is quoted.
+  /// The file is not a log, or was written by a later release. `firstLine` is the file's first line, in quotes.
   case unknownFormat(file: String, firstLine: String)
   /// The log belongs to another node.
   case otherNode(file: String, found: NodeID, expected: NodeID)

@@ -1,12 +1,13 @@
 import Raft
 import RaftCoding
 
-/// A snapshot's data in a file beside the log. The log stores only ``reference``, so that the data need not be in memory.
+/// A snapshot whose data is stored in its own file in the log's directory. The log stores only ``reference``, so that the data need not be
+/// in memory.
 package struct SnapshotFile: Hashable, Sendable {
   static let suffix: String = ".frsnap"
   static let temporarySuffix: String = ".tmp"
-  /// Marks snapshot data as a reference. It is unambiguous because a server's inline snapshot starts with the length of its header, which
-  /// is never this large.
+  /// The prefix that distinguishes a reference from inline snapshot data. It is unambiguous, because a server's inline snapshot starts with
+  /// the length of its header, and no header is this large.
   private static let referencePrefix: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFF] + Array("snapshot file 1 ".utf8)
 
   package let index: LogIndex

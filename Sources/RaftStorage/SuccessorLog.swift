@@ -58,7 +58,7 @@ final class SuccessorLog: @unchecked Sendable {
   func finish(adding last: LogRecord? = nil) throws(SystemError) -> LogFile? {
     guard state.withLock({ $0.isReady }), let file else { return nil }
     if let last { follow(last) }
-    // The last record of a split log's image already marks its end.
+    // A split log needs no extra record to mark the end of its image, because its last split record already does.
     try copyBacklog(to: file, endsImage: !isSplit)
     return file
   }
@@ -80,7 +80,7 @@ extension LogFile {
     for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }
 
-  /// Appends an empty write that is not part of the image. Without it, the first append could not be told from a damaged image record if a
-  /// power failure zeroed its header. The caller must sync the file before renaming it.
+  /// Marks the end of the image (the file's initial records) by appending an empty write. Without this marker, a first append whose header
+  /// was zeroed by a power failure would look like a damaged image record. The caller must sync the file before renaming it.
   func endImage() throws(SystemError) { try append(LogFormat.record(.write(StorageWrite()), at: byteCount, synced: byteCount)) }
 }

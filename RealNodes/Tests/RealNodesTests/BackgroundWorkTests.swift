@@ -11,7 +11,7 @@ import Testing
     try FileManager.default.contentsOfDirectory(atPath: servers.directory.appending(path: "\(node)").path).filter { $0.contains(".frsnap") }
   }
 
-  @Test("A leader sends heartbeats during a sync, and commits nothing before it ends") func slowSync() async throws {
+  @Test("A leader sends heartbeats during a sync, and commits nothing until the sync ends") func slowSync() async throws {
     let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks, $0.raft.electionTicks) = (.milliseconds(50), 1000, 20) }
     let (leader, follower) = try await servers.startCluster()
     let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
@@ -19,7 +19,7 @@ import Testing
     gate.close()
     let write = Task { try await node.propose([1]) }
     try await eventually("the sync") { gate.blocked.value > 0 }
-    // Each read needs a round of heartbeats.
+    // Each read needs a round of heartbeats, so these reads show that the leader still sends heartbeats during the sync.
     for _ in 1...50 { #expect(try await servers.nodes[follower]?.read { $0.commands } == []) }
     #expect(await node.status.hardState == before)
     gate.open()
@@ -41,7 +41,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Writes continue during a snapshot, which holds the state at its own index") func slowSnapshot() async throws {
+  @Test("Writes continue while a snapshot is taken, and do not leak into the snapshot") func slowSnapshot() async throws {
     let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2000, 0, 1000) }
     var node = try await servers.start(1, members: 1...1)
     let gate = await node.readLocally { $0.gate }

@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test("Queries, content types, client mistakes and the quota") func requests() async throws {
+  @Test("Queries, content types, invalid requests and the quota") func requests() async throws {
     try await withNode(["--quota-bytes", "100"]) { servers in
       try await servers.retryUntilOK(1, "keys/a?b=1", put: "plain")
       try await servers.retryUntilOK(1, "keys/a%3Fb=1", put: "escaped")

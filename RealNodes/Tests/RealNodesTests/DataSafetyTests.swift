@@ -93,7 +93,7 @@ import Testing
     }
   }
 
-  @Test("A node that starts from an old copy exits, and again without peers", arguments: [false, true])
+  @Test("A node that starts from an old copy of its log exits, and exits again if restarted without peers", arguments: [false, true])
   func oldDirectory(restartsAfterCopy: Bool) async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
@@ -120,7 +120,7 @@ import Testing
     }
   }
 
-  @Test("A node from an earlier cluster at the same addresses cannot stop this one") func staleNode() async throws {
+  @Test("A node left over from an earlier cluster at the same addresses cannot stop the new cluster") func staleNode() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       try await servers.leader()
@@ -141,7 +141,7 @@ import Testing
     }
   }
 
-  @Test("The last holder of writes that the others lost stops instead of serving a different history") func divergence() async throws {
+  @Test("A node with writes that all other nodes lost stops instead of serving a different history") func divergence() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...2)
       for number in 1...20 { try await servers.retryUntilOK(1, "keys/\(number)", put: "value") }

@@ -19,7 +19,7 @@ import Testing
     PortBlock.release(block)
   }
 
-  /// Everything that the server sends, or nil if it does not close the connection.
+  /// Sends `request` and returns everything that the server sends back, or nil if the server does not close the connection.
   private func exchange(_ request: String, port: Int, closesOutput: Bool = false) async -> String? {
     await onThread {
       guard let client = HostilePeer(port: port, timeoutSeconds: 8) else { return nil }

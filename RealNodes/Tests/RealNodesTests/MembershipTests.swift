@@ -15,7 +15,7 @@ import Testing
     }
   }
 
-  @Test("With one of three down, a change that needs it is refused with the reason") func quorum() async throws {
+  @Test("With one of three nodes down, a change that would lose the quorum is refused with a reason") func quorum() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       let leader = try await servers.leader()

@@ -25,7 +25,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Writes during planned handovers succeed, once each") func handover() async throws {
+  @Test("Each write during a leadership transfer succeeds exactly once") func handover() async throws {
     let servers = try ServerNodes { ($0.tick, $0.raft.electionTicks, $0.raft.enableFastPath) = (.milliseconds(50), 20, false) }
     var leader = try await servers.startCluster().leader
     let (nodes, count) = (await servers.nodes, Counter())

@@ -4,7 +4,8 @@ import Testing
 @testable import RaftServer
 
 @Suite("Choosing tracks, snapshots and writes") struct SchedulingTests {
-  /// Sends proposals one at a time, and returns how many took the fast track.
+  /// Simulates `count` proposals, one at a time, and returns how many took the fast track. `fast` and `classic` are the latencies of the
+  /// two tracks in milliseconds.
   private func propose(_ count: Int, fast: Int, classic: Int, _ chooser: inout TrackChooser) -> Int {
     (0..<count).count { _ in
       let isFast = chooser.choose(waitingCount: 1, byteCount: 64, at: 0)
@@ -28,14 +29,14 @@ import Testing
     #expect(chooser.choice.isFast)
   }
 
-  @Test("Queues and large values take the classic track") func load() {
+  @Test("Queued proposals and large values take the classic track") func load() {
     var chooser = TrackChooser()
     _ = propose(10, fast: 30, classic: 40, &chooser)
     let choices = [(64, 64, 0), (1, 64, 19), (1, 100_000, 20), (1, 64, 20)].map { chooser.choose(waitingCount: $0, byteCount: $1, at: $2) }
     #expect(choices == [false, false, false, true])
   }
 
-  @Test("A follower measures the tracks, unless the fast one is forced", .timeLimit(.minutes(2)), arguments: [false, true])
+  @Test("A follower measures both tracks, unless the fast track is forced", .timeLimit(.minutes(2)), arguments: [false, true])
   func measurement(isForced: Bool) async throws {
     let servers = try ServerNodes { ($0.tick, $0.forcesFastTrack, $0.raft.electionTicks) = (.milliseconds(50), isForced, 20) }
     let follower = try await servers.startCluster().follower
@@ -45,7 +46,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Nodes that are due together take their snapshots in turn") func staggering() {
+  @Test("Nodes whose snapshots are due at the same time take turns") func staggering() {
     var schedules = [SnapshotSchedule](repeating: SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot()), count: 3)
     var starts: [Int: Int] = [:]
     for tick in 10..<200 {
@@ -68,7 +69,7 @@ import Testing
     #expect(turns == [false, true, false, true])
   }
 
-  @Test("A snapshot in progress satisfies a request for one of its members") func requests() {
+  @Test("A node needs no new snapshot if the one in progress lists it as a member") func requests() {
     var schedule = SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot())
     schedule.runningMembers = ConfState(voters: [1], learners: [2])
     schedule.request(for: 2)
@@ -94,7 +95,7 @@ import Testing
     #expect(!throttle.isExhausted)
   }
 
-  @Test("Merged writes store the same as separate ones, and no response overtakes a sync") func writes() throws {
+  @Test("Merged writes store the same data as separate ones, and no response is sent before its sync") func writes() throws {
     var (random, queue, separate, merged) = (SeededNumbers(state: 1), WriteQueue(), MemoryStorage(), MemoryStorage())
     var (running, lastSync, durable): (StorageWrite?, LogIndex, LogIndex) = (nil, 0, 0)
     var required: [LogIndex: LogIndex] = [:]

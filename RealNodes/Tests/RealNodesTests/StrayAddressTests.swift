@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("A node contacted by a member of another cluster") struct StrayAddressTests {
-  /// Returns a node's reply to a peer whose cluster was bootstrapped with other addresses.
+  /// Connects to a node as a peer with the cluster ID `stray`, and returns the reason that the node gives for closing the connection.
   private func answer(to stray: String, from node: NodeID, of servers: ServerNodes) throws -> String? {
     let port = try #require(Int(servers.address(of: node).split(separator: ":")[1]))
     let peer = try #require(HostilePeer(port: port))

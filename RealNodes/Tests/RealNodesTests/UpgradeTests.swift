@@ -6,7 +6,7 @@ import Testing
 
   private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]
 
-  @Test("Its data directories open and serve every key") func storedCluster() async throws {
+  @Test("The old release's data directories open, and every key is served") func storedCluster() async throws {
     try await ServerProcesses.with(port: PortBlock.compatibilityClusterPort) { servers in
       let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(
         path: "../../../Tests/Compatibility/f82a46a/cluster.tar.gz")
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(
-    "A rolling upgrade never diverges, and the old release is refused by name afterwards",
+    "A rolling upgrade never diverges, and afterwards the old release is refused with an error that names the node",
     .enabled(if: released != nil, "FASTRAFT_RELEASED_NODE does not name the fastraft-node of f82a46a"))
   func rollingUpgrade() async throws {
     try await ServerProcesses.with { servers in

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/// Updates a CRC-32C register with the processor's instruction, which Swift cannot select at run time.
+/// Updates a running CRC-32C using the processor's CRC instruction. This is in C because Swift cannot select instructions at run time.
 ///
 /// Returns false, and changes nothing, if the processor has no such instruction.
 bool fastraft_crc32c_update(uint32_t *_Nonnull crc, const void *_Nullable bytes, size_t count);

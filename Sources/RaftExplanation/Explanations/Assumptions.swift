@@ -18,7 +18,9 @@ struct Assumptions: Hashable, Sendable {
 
   init(_ rules: Rule..., disks: Disks = .none) { (self.rules, self.disks) = (rules, disks) }
 
-  /// - Parameter term: the term of the election whose votes the fact counts, if any.
+  /// Returns the assumptions behind the general statement that explains `fact`.
+  ///
+  /// - Parameter term: If the fact counts the votes of an election, the term of that election.
   static func of(_ fact: Fact, term: Term) -> Self {
     switch fact {
     case .decision(let node, let decision): of(decision, at: node, term: term)

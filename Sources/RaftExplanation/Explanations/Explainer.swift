@@ -28,8 +28,8 @@ struct Explainer: Sendable {
 
   func name(of effect: Effect, at index: LogIndex) -> String {
     switch effect {
-    // The entry had no effect, so it is a no-op or a membership change. Don't assume that it is the entry that first committed at this
-    // index, because with a safety rule disabled the node may apply a different one.
+    // The entry had no effect on the application, so it is a no-op or a membership change. Don't simply name the value that first committed
+    // at this index: with a safety rule disabled, this node may have applied a different entry.
     case .none: commits[index]?.entry.kind.isConfChange == true ? committedValue(at: index) : EntryValue.noop.phrase
     case .foreign: committedValue(at: index)
     case .recorded(let value): EntryValue.text(value).phrase

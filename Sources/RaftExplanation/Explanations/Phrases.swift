@@ -132,8 +132,8 @@ extension String {
 }
 
 extension QuorumCount {
-  /// Describes each half of the configuration, starting with the incoming voters. The closure receives the half and a noun for its members,
-  /// such as `voter` or `new voter`.
+  /// Describes each half of the configuration, starting with the incoming voters. The `half` closure describes one half, and is given the
+  /// noun to use for its members, such as `voter` or `new voter`.
   func words(joinedBy separator: String = " and ", _ half: (Half, String) -> String) -> String {
     zip(halves, outgoing == nil ? ["voter"] : ["new voter", "old voter"]).map { half($0, $1) }.joined(separator: separator)
   }
@@ -144,8 +144,8 @@ extension QuorumCount {
     zip(halves, outgoing == nil ? [""] : [" (new voters)", " (old voters)"]).map { comparison($0.agreeing.count, $0.needed) + $1 }
   }
 
-  /// Describes what a majority still needs, such as `1 more vote from the old voters`, or returns nil if it is reached. This uses the
-  /// correct quorum size even if a disabled rule accepts fewer.
+  /// Describes how many more responses a majority needs, such as `1 more vote from the old voters`. Returns nil if there already is a
+  /// majority. This uses the correct quorum size even if a disabled rule lets the node accept fewer responses.
   func missing(_ noun: String) -> String? {
     let names = outgoing == nil ? [""] : [" from the new voters", " from the old voters"]
     let parts = zip(halves, names).compactMap { half, name -> String? in

@@ -17,7 +17,8 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
 
   /// The number, such as `R2` or `L3`, or the name, such as `election restriction`.
   public var name: String { text.name }
-  /// The title of a numbered rule, or the source of a Raft rule.
+  /// The title of a numbered rule, such as `no-op first`. For a rule of classic Raft, the section that defines it, such as
+  /// `Raft paper §5.2`.
   public var title: String { text.title }
   /// What the rule says, in one sentence.
   public var sentence: String { text.sentence }

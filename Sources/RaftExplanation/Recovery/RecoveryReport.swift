@@ -63,7 +63,7 @@ public struct RecoveryReport: Hashable, Sendable {
     public var reports: [Report]
     /// The recovered value. While the election is running, this is the value that would be recovered if the candidate won now.
     public var choice: Candidate
-    /// Whether a majority of the counted voters reported the chosen value, which obliges the new leader to keep it.
+    /// Whether a majority of the counted voters reported the chosen value. If so, the new leader must keep that value.
     public var isByMajority: Bool
     /// The term that the new leader gives the recovered entry.
     public var newTerm: Term
@@ -83,13 +83,13 @@ public struct RecoveryReport: Hashable, Sendable {
   public var refusals: [Refusal]
   /// How many votes are needed to win.
   public var quorum: Int
-  /// How many of the counted voters must report the same value for that value to have a majority.
+  /// How many of the counted voters must report the same value to form a majority.
   public var majority: Int
   /// The indexes at which at least one voter reported an entry, in ascending order.
   public var slots: [Slot]
   /// Entries that were reported after the election was decided and did not count (R10), ordered by index and voter.
   public var lateReports: [Report]
-  /// The first index without reports, where recovery ends and the new leader's no-op goes.
+  /// The first index for which no voter reported an entry. Recovery ends there, and the new leader appends its no-op at that index.
   public var endIndex: LogIndex?
   public var headline: String
 

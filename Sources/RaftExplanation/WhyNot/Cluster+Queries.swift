@@ -82,7 +82,7 @@ extension Cluster {
     return Array(entries.drop { entry in rival(of: entry).map { $0.term == entry.term } ?? true })
   }
 
-  /// Whether a proposal is committed, in flight, being retried, or stored somewhere without a conflict.
+  /// Whether a proposal has committed or still can: it is in flight, is being retried, or is stored on a node without a conflict.
   func isAlive(_ request: Request) -> Bool {
     func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
     if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }

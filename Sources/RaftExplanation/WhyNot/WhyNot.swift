@@ -4,7 +4,7 @@ import RaftSimulation
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
 public struct WhyNot: Hashable, Sendable {
   public enum Subject: Hashable, Sendable {
-    /// An index commits: with this value, or with any value if `content` is nil.
+    /// The index commits with the given content ID, or with any value if `content` is nil.
     case commit(index: LogIndex, content: ContentID?)
     case elect(NodeID)
     /// The fast track opens.
@@ -22,7 +22,7 @@ public struct WhyNot: Hashable, Sendable {
     public var kind: MessageKind?
     /// The link that the message travels on. For a write, the link from the writing node to the node that is waiting for the write.
     public var link: Link
-    /// If set, the step also delivers the resulting reply to this node.
+    /// If set, the step also delivers the reply that the message triggers. The value is the node that receives the reply.
     public var answerTo: NodeID?
     /// The number of queued writes to complete. Zero if the step delivers a message.
     public var writeCount: Int = 0

@@ -19,6 +19,6 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
     self.event = event
   }
 
-  /// The checker, rules and explanation on one line, such as `one-value (R5, R10): …`.
+  /// The checker, rules and explanation on one line, such as `one-value (R2, R4, R5, R10): …`.
   public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", caused by a disk fault: \($0)" } ?? "") }
 }

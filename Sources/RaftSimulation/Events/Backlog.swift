@@ -1,6 +1,6 @@
 import Raft
 
-/// How far a node has written and applied its log, when it ends an event with committed entries that are not yet applied.
+/// The progress of a node that ends an event with committed entries that it has not applied yet.
 public struct Backlog: Hashable, Sendable {
   /// The last applied index.
   public var applied: LogIndex

@@ -7,7 +7,7 @@ public struct DiskFault: Hashable, Sendable {
     case lied
     /// The disk was replaced by an empty one.
     case wiped
-    /// The disk was replaced by a copy made in the given event.
+    /// The disk was replaced by an older copy of itself, which was saved in the given event.
     case old(event: Int?)
   }
 

@@ -52,7 +52,7 @@ public enum Fact: Hashable, Sendable {
   case configured(NodeID, NodeSetting, isUp: Bool)
   /// A new leadership transfer request aborted the transfer to `former`.
   case transferReplaced(NodeID, former: NodeID)
-  /// The disk of a crashed node was replaced by one with equivalent contents.
+  /// The disk of a crashed node was replaced, but the new disk has the same contents, so nothing was lost.
   case diskReplaced(NodeID)
   /// A disk lost acknowledged writes.
   case diskFailed(DiskFault)

@@ -50,7 +50,7 @@ package final class RecordedNode: Hashable, Sendable {
 }
 
 extension NodeInput {
-  /// Returns whether this input only completes earlier work, as inputs from the node's Ready loop, disk and application do.
+  /// Returns whether this input only completes earlier work. That is true of inputs from the node's own Ready loop, disk and application.
   package func isFollowUp(at id: NodeID) -> Bool {
     switch self {
     case .ready, .advance, .applyConfChange, .compacted, .snapshotRead: true

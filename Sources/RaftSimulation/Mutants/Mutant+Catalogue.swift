@@ -1,6 +1,6 @@
 extension Mutant {
-  /// All mutants, in display order. The numbered mutants from the fast track's design come first, followed by one for each remaining safety
-  /// check in the Raft core.
+  /// All mutants, in display order. The numbered mutants, such as `M4`, come first, followed by one mutant for each remaining safety check
+  /// in the Raft core.
   public static let all: [Mutant] = numbered + guards + extensionGuards
 
   private static let numbered = quorumsAndGates + votes + recovery + compaction + membership + frontiers + identity

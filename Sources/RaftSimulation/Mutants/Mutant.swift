@@ -32,7 +32,7 @@ public struct Mutant: Hashable, Sendable {
   /// The rules that this mutant disables in the Raft core.
   package let rules: [BrokenRule]
 
-  /// Creates a numbered mutant from the fast track design.
+  /// Creates a mutant that has a number, such as `M4`.
   init(
     _ number: String, _ rule: String, _ switches: BrokenRule..., nodes: Int, verdict: Verdict = .unsafe, _ title: String,
     _ consequence: String

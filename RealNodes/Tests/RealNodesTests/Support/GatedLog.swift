@@ -14,7 +14,7 @@ final class Gate: Sendable {
   func close() { isClosed.store(true, ordering: .relaxed) }
   func open() { isClosed.store(false, ordering: .relaxed) }
 
-  /// Lets one waiting thread through, and stays closed.
+  /// Lets one waiting thread through without opening the gate.
   func admitOne() { hasTicket.store(true, ordering: .relaxed) }
 
   func pass() {

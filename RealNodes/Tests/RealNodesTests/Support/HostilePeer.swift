@@ -39,7 +39,7 @@ struct HostilePeer {
     return (bytes, false)
   }
 
-  /// The frame that the other side sends before it closes the connection, or nil if it stays open.
+  /// Returns the frame that the node sends before it closes the connection, or nil if the connection stays open.
   func closingReason() -> String? {
     let (bytes, isClosed) = read()
     return isClosed ? String(decoding: bytes.dropFirst(4), as: UTF8.self) : nil

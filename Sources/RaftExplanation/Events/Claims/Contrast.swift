@@ -72,7 +72,8 @@ enum Contrast: Hashable, Sendable {
     for event in 1...broken.eventCount {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
-      // Disabling a rule changes how the same facts are worded, so word the events of both runs with the unsafe run's settings.
+      // The same fact is worded differently when a rule is disabled. To make the texts comparable, render the events of both runs with the
+      // unsafe run's settings.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)

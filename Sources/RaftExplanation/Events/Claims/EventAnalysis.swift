@@ -79,8 +79,8 @@ struct EventAnalysis {
       return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
     case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)
     case .decision(let node, .fastProposed(let index, _, let attempt)):
-      // A retried proposal may be sent to the leader only, while the same event broadcasts other proposals. In that case the leader
-      // receives more proposals than any other node, which is how it is identified here.
+      // A retried proposal may be sent to the leader only, while the same event broadcasts other proposals. Detect this case by looking for
+      // one node that receives more proposals than any other.
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
@@ -164,8 +164,8 @@ struct EventAnalysis {
     return claims.isEmpty ? [.nothingSent] : claims
   }
 
-  /// Returns the claim that completing the write lets the node count its own vote or entries toward a quorum. A candidate or leader counts
-  /// itself only once its write is on disk.
+  /// Returns a claim that the completed write lets the node count its own vote or entries toward a quorum, or no claim if it doesn't. A
+  /// candidate or leader counts itself only once its write is on disk.
   private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
     for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
     guard let own = context.summary(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term

@@ -41,7 +41,7 @@ indirect enum EventClaim: Hashable, Sendable {
   case appliesNow(node: NodeID, index: LogIndex)
   /// The node's log on disk ends at `last`, which is below the index that the node knows to be committed.
   case unwritten(node: NodeID, last: LogIndex)
-  /// The leader had already appended a value at the index.
+  /// The leader had already appended the value with this content ID at `position`.
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)

@@ -152,7 +152,8 @@ extension Transition {
     return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty
   }
 
-  /// Returns whether `count` uses the node's voters and requires a majority in each half of its configuration.
+  /// Returns whether `count` has the same voters as the node's configuration, and the classic quorum size for each half of that
+  /// configuration.
   private func isTally(_ count: QuorumCount, at id: NodeID) -> Bool {
     ever(id) { $0.count { _ in nil }.halves.map(\.voters) == count.halves.map(\.voters) }
       && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }

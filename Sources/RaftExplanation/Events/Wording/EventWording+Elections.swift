@@ -122,7 +122,7 @@ extension EventWording {
   func pollCounted(_ node: NodeID, _ voter: NodeID, _ granted: Bool, _ preVote: Bool, _ count: QuorumCount) -> Line {
     let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
     let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
-    // Only the first reply of a voter counts.
+    // Only a voter's first reply is counted, so word this reply according to whether the count includes it.
     let verb: String = (granted ? count.agreeing : count.opposing).contains(voter) ? "counts" : "does not count"
     var ballots: String = count.words(joinedBy: "; ") { half, voter in
       "\(isJoint ? "\(voter)s: " : "")\(half.agreeing.count) for, \(half.opposing.count) against, \(half.needed) needed"

@@ -141,7 +141,7 @@ extension EventWording {
     case .snapshotWaits(let node, let index, let commit):
       return line(node, "holds back its snapshot at index \(index) until its commit index, now \(commit), reaches it", .neutral, .r15)
     case .snapshotReported(let node, let to, let succeeded):
-      // If the receiver cannot reply, the sender treats even a delivered snapshot as failed.
+      // The sender treats even a delivered snapshot as failed if the receiver's reply cannot reach the sender.
       let text: String =
         !succeeded && message?.kind == .snapshot
         ? "gets no confirmation of its snapshot from \(nodeName(to)) and treats the transfer as failed"

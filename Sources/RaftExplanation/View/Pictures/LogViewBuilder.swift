@@ -71,8 +71,8 @@ struct LogViewBuilder {
     return cell
   }
 
-  /// Returns the entry that determines whether a node's entry at this index is shown as a conflict. That is the committed entry or, if
-  /// there is none, the latest leader's, even if that leader has crashed.
+  /// Returns the entry that every node should have at this index. A node's entry that differs from it is shown as a conflict. This is the
+  /// committed entry or, if there is none, the entry of the latest leader, even if that leader has crashed.
   private func reference(at index: LogIndex, position: Int) -> Entry? {
     if let commit = cluster.commits[index] { return commit.entry }
     return rows.first { $0.id == latestLeader?.node }?.approvedEntry(at: position)?.entry
@@ -101,7 +101,7 @@ extension Cluster {
     var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
       node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
     }
-    // Elections are listed by when they began, which need not be the order of their terms, so compare the most recent winners.
+    // Elections are sorted by start time, not by term, so collect the winners of the last few elections and pick the highest term.
     for election in elections.elections.reversed().lazy.filter(\.isWon).prefix(nodes.count) {
       leaders.append((election.candidate, election.term))
     }

@@ -3,7 +3,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The history behind a sequence diagram: delivered and lost messages, and notable events. Heartbeats are left out.
+/// The data that a sequence diagram shows: delivered and lost messages, and notable events. Heartbeats are left out.
 public struct MessageHistory: Hashable, Sendable {
   struct EndedMessage: Hashable, Sendable {
     var item: InFlightMessage

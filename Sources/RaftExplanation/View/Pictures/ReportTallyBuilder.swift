@@ -53,6 +53,8 @@ struct ReportTallyBuilder {
     return (event, cluster.commits.lastIndex >= election.endIndex ?? 0, tallies)
   }
 
+  /// Builds the tally of the values that voters reported at one index.
+  ///
   /// - Parameter entries: Extra entries in which to look up values by content ID, in addition to those in the voters' replies.
   private func tally(_ reports: [Report], at index: LogIndex, in election: Election, entries: [Entry] = [], chosen: ContentID? = nil)
     -> VoteTally

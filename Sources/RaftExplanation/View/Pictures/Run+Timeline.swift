@@ -3,6 +3,8 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
+  /// Builds the view model of the timeline.
+  ///
   /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which could give away the answer to a lesson's
   ///   question.
   public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {

@@ -44,8 +44,8 @@ struct TallyViewBuilder {
     return found.sorted { $0.event > $1.event }.map(\.tally)
   }
 
-  /// Removes committed indexes from a count. The leader still counts acknowledgements after a fast commit, but they no longer affect the
-  /// outcome.
+  /// Removes committed indexes from a count of acknowledgements. The leader keeps counting acknowledgements after a fast commit, but they
+  /// no longer affect the outcome.
   private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
     guard case .entries(let range) = count.subject else { return count }
     guard range.upperBound > cluster.commits.lastIndex else { return nil }

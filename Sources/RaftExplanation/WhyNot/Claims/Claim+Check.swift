@@ -137,7 +137,7 @@ extension Claim {
       return cluster.progress(of: node, at: leader).map { $0.match >= index } == true && !cluster.isVoter(node, at: leader)
         && !cluster.settings.mutants.broken.contains(.learnersAcknowledge)
     case .voterElsewhere(let node, let viewer):
-      // The viewer's configuration is newer only if the viewer has applied more of the log.
+      // The claim is that `viewer` has a newer configuration than `node`, so `viewer` must also have applied more of the log.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
       return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
     case .pendingChange(let node, let index, let change, let isCommitted):
@@ -180,7 +180,7 @@ extension Claim {
         Explainer(cluster).value(of: $0.entry) == value && $0.voters.contains(node)
       } == true
     case .fastQuorumLost(let leader, let index):
-      // The leader's own vote goes to whichever value it chooses, so it can count for any value.
+      // Count the leader as a possible vote for every value, because it votes for whichever value it chooses.
       let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []
       let isLost: Bool = Quorum.fastVotes(index: index).counts(at: leader, in: cluster).allSatisfy { count in
         count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed

@@ -15,10 +15,10 @@ indirect enum Claim: Hashable, Sendable {
   case ruleOff(mutant: Mutant)
   case inFlight(message: InFlightMessage)
   case undeliverable(message: InFlightMessage)
-  /// Between the two nodes, no deliverable message is in flight that requests or carries a reply for `quorum`.
+  /// Neither a request nor a reply for `quorum` is in flight between the two nodes, apart from messages that can't be delivered.
   case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has stored the entry that needs the quorum, but its reply was lost. The reply has not been counted, is not in flight, and is
-  /// not waiting for a disk write.
+  /// The node has stored the entry that is waiting for a quorum, but the node's reply was lost: it has not been counted, is not in flight,
+  /// and is not waiting for a disk write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
   /// The node has `count` writes queued for its disk. `first` is the oldest of them that changes the stored state.
   case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
@@ -51,7 +51,7 @@ indirect enum Claim: Hashable, Sendable {
   case unaware(leader: NodeID, first: LogIndex, last: LogIndex)
   case unknownToRunningNodes(index: LogIndex)
   case earlierUncommitted(first: LogIndex, last: LogIndex)
-  /// The entry is from an older term, so it commits along with the leader's own entry at `with`.
+  /// The entry is from an older term, so it commits only together with the entry of the leader's current term at index `with`.
   case olderTerm(leader: NodeID, index: LogIndex, term: Term, with: LogIndex)
   case holds(node: NodeID, index: LogIndex, value: EntryValue)
   case nothingAt(leader: NodeID, index: LogIndex)

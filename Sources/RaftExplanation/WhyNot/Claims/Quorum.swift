@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// The replies that a leader or a candidate is collecting.
+/// The kind of quorum that a leader or a candidate is waiting for, named after the replies that it collects.
 enum Quorum: Hashable, Sendable {
   case acknowledgements(index: LogIndex)
   case fastVotes(index: LogIndex)
@@ -18,7 +18,7 @@ enum Quorum: Hashable, Sendable {
     var voters: [NodeID]
     var counted: [NodeID]
     var needed: Int
-    /// The value that fast votes are for.
+    /// If this is a count of fast votes, the value that they were cast for.
     var value: EntryValue?
     var isPreVote: Bool = false
   }

@@ -43,7 +43,8 @@ struct CommitQuestion: Question {
   func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
 
   /// The entry that is expected to commit, which is normally the leader's entry at the index. If there is no leader, it is the entry that
-  /// the nodes have at the index, provided that they agree. If no node has one, it comes from a forwarded proposal that can't be delivered.
+  /// the nodes have at the index, provided that they agree. If no node has an entry there, it is taken from a forwarded proposal that can't
+  /// be delivered.
   private var expected: Entry? {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
@@ -151,7 +152,7 @@ struct CommitQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .propose && cluster.network.linkStatus(of: $0) != .inFlight }
   }
 
-  /// Claims about a forwarded proposal that can't be delivered or, failing that, about the latest proposal if it was lost.
+  /// Claims about a forwarded proposal that can't be delivered. If there is none, a claim about the latest proposal if that was lost.
   private var lostProposal: [Claim] {
     if let stuckProposal { return claims(about: stuckProposal) }
     guard let request = cluster.requests.last, !cluster.isAlive(request) else { return [] }

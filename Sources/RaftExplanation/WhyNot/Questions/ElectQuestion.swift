@@ -51,7 +51,7 @@ struct ElectQuestion: Question {
     return findings
   }
 
-  /// The MsgTimeoutNow that would make the node campaign.
+  /// The MsgTimeoutNow in flight that would make the node campaign, if there is one.
   private var timeoutNow: InFlightMessage? {
     cluster.network.messages.first { $0.message.kind == .timeoutNow && $0.message.to == id && $0.message.term == cluster.running(id)?.term }
   }

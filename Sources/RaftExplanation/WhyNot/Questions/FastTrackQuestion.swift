@@ -52,7 +52,7 @@ struct FastTrackQuestion: Question {
       findings.add(
         facts(.knowsNoLeader(node: voter)) + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)
     }
-    // The leader has to receive the proposal too.
+    // The leader has to receive the proposal too, so also list the faults on the link from the proposer to the leader.
     findings.add(claims(cluster.faults(on: Link(from: best.proposer, to: leader), [.fastProposal])), to: best.proposer)
   }
 }

@@ -52,7 +52,8 @@ struct LagQuestion: Question {
     }
     addRows(for: [id], .acknowledgements(index: last), at: leader, to: &findings)
     if findings.search.ways.isEmpty {
-      // With no append left in flight, it takes a heartbeat to resume replication or to pass on the commit index.
+      // No append in flight can help, so only a heartbeat can resume replication or update the node's commit index. List the faults that
+      // block appends, heartbeats or heartbeat responses.
       let links: [Fault] =
         cluster.faults(on: Link(from: leader, to: id), [.append, .heartbeat])
         + cluster.faults(on: Link(from: id, to: leader), [.heartbeatResponse])

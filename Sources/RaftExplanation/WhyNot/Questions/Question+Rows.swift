@@ -37,7 +37,7 @@ extension Question {
     let reply: InFlightMessage? = (used + related).first {
       $0.sender == voter && $0.message.term >= term && $0.message.kind != .fastProposal
     }
-    // A reply that is in flight counts, whatever has happened to its sender since.
+    // A reply that is already in flight can still be counted, even if its sender has crashed since.
     if let reply, cluster.network.linkStatus(of: reply) == .inFlight { return [.inFlight(message: reply)] }
     let rejections: [Claim] = forecast.verdicts(of: voter).filter {
       if case .rejectsAppend(receiver, _) = $0 { quorum.requests.contains(.append) } else { false }

@@ -38,7 +38,7 @@ extension Question {
     var findings: Findings = investigate()
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
-    // The counts assume the correct rules, so mention any rule that is disabled.
+    // The quorum counts in the answer assume that all rules are enabled, so mention any rule that is disabled.
     for mutant in cluster.settings.mutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
       findings.summary.append(.ruleOff(mutant: mutant))
@@ -116,7 +116,7 @@ extension Question {
     if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
       !later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }).isMet
     {
-      // Waiting does not elect a leader either, so show what the best candidate lacks.
+      // No leader is elected even if time passes, so show which votes the best candidate is missing.
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
     }
     return findings

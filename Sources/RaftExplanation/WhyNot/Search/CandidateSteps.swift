@@ -7,12 +7,12 @@ struct CandidateSteps {
   let cluster: Cluster
   /// The leader or candidate that is collecting replies.
   let receiver: NodeID
-  /// The message kinds that help directly when they reach the receiver.
+  /// The kinds of message that advance the goal as soon as they reach `receiver`.
   let direct: [MessageKind]
-  /// The message kinds that help by triggering a reply.
+  /// The kinds of message that advance the goal indirectly, by triggering a reply to `receiver`.
   var answered: [MessageKind] = []
-  /// Whether each step also delivers all the messages that it triggers, recursively. A pre-vote needs this, because it only starts an
-  /// election.
+  /// Whether each step also delivers all the messages that it triggers, recursively. Pre-votes need this, because winning a pre-vote only
+  /// starts the real election.
   var includesCascade: Bool = false
 
   /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.

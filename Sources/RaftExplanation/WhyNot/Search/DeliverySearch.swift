@@ -10,7 +10,7 @@ struct DeliverySearch {
   static let followedEventCountMax: Int = 600
   /// The maximum number of events spent on pre-vote steps, each of which may trigger a whole election.
   static let ballotEventCountMax: Int = 1500
-  /// How many deliveries and writes may follow from one step.
+  /// The maximum number of deliveries and writes that one step may trigger.
   static let cascadeEventCountMax: Int = 2000
   /// The search is skipped if more messages and writes than this are pending, because every trial copies them all while the user waits.
   static let waitingCountMax: Int = 400
@@ -117,8 +117,8 @@ extension StepTarget {
   }
 
   /// Delivers a message and completes the disk writes that it causes. If the node already had writes queued, no writes are completed, so
-  /// that the search can try them as separate steps. A vote request always flushes the queue, because an earlier write can't decide an
-  /// election by itself.
+  /// that the search can try them as separate steps. The exception is a vote request, after which all queued writes are completed: an
+  /// earlier write can't decide an election by itself, so it isn't worth a separate step.
   private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
     let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
     take(.deliver(message))

@@ -12,7 +12,9 @@ struct Forecast {
   /// Whether the forecast ran until no messages were left. False if there were too many.
   private(set) var isComplete: Bool = false
 
-  /// - Parameter first: a message that overtakes all others.
+  /// Runs the forecast on a copy of `start`.
+  ///
+  /// - Parameter first: A message to deliver before all others.
   init(_ start: Cluster, first: MessageNumber? = nil, counting quorum: Quorum? = nil, at receiver: NodeID = noNode) {
     end = start
     if start.isTooBusyToSearch { return }
@@ -68,7 +70,7 @@ struct Forecast {
   }
 }
 
-/// A trial proposal that shows whether the fast track works.
+/// The result of trying a proposal on a copy of the cluster, to find out whether it would commit on the fast track.
 struct FastProbe {
   let proposer: NodeID
   let forecast: Forecast

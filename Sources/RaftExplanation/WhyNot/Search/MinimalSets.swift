@@ -45,7 +45,7 @@ struct MinimalSets {
   }
 
   /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. A pair of cascading
-  /// steps (`includesCascade`) is tried in both orders, because the later message may have to depose a leader first.
+  /// steps (`includesCascade`) is tried in both orders, because the earlier message may help only after the later one has deposed a leader.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))
