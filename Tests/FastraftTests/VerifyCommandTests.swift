@@ -8,7 +8,7 @@ import Testing
     let result = try Fastraft.run(["verify", "--seeds", "1", "--etcd", files.directory.path], environment: ["FASTRAFT_TLC": "/nowhere"])
     let lines = result.output.split(separator: "\n")
     #expect(result.status == 1)
-    #expect(lines.first?.hasPrefix("FAILED     etcd/raft's outputs") == true, "\(result.output)")
+    #expect(lines.first?.hasPrefix("FAILED     outputs match etcd/raft's") == true, "\(result.output)")
     #expect(lines.count { $0.hasPrefix("not shown") && $0.contains("/nowhere: no such file") } == 3)
     #expect(lines.last?.hasPrefix("6 shown, 3 not shown, 1 failed") == true, "\(result.output)")
   }

@@ -96,7 +96,7 @@ import Testing
     driver.type("p")
     driver.press(.enter)
     driver.type("7lY")
-    #expect(driver.shows("33.2   S1  commits ‘x’ at index 2") && driver.shows("(4 needed)") && driver.shows("R5, "))
+    #expect(driver.shows("33.2   S1  commits ‘x’ at index 2") && driver.shows("(4 needed)") && driver.shows("Rule R5 "))
   }
 
   @Test("q asks before discarding work, s saves it first, and Q never asks")

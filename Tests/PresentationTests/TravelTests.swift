@@ -180,9 +180,9 @@ import Testing
     driver.type("p")
     driver.press(.enter)
     driver.type("7lw")
-    #expect(!driver.picture(80, 24).contains("R5, the fast commit"))
+    #expect(!driver.picture(80, 24).contains("Rule R5 (fast commit)"))
     driver.type("    ")
-    #expect(driver.picture(80, 24).contains("R5, the fast commit"))
+    #expect(driver.picture(80, 24).contains("Rule R5 (fast commit)"))
     driver.type("j")
     #expect(driver.picture(80, 24).contains("Why, event 33"))
     #expect(driver.picture(80, 24).contains("33     S1 receives"))
@@ -190,7 +190,7 @@ import Testing
     driver.type("KtW")
     driver.press(.tab)
     driver.type("    ")
-    #expect(driver.picture(80, 24).contains("R3, the leader's gate"))
+    #expect(driver.picture(80, 24).contains("Rule R3 (no-op first)"))
   }
 
   @Test("in the recovery view a digit goes to that node's response, and every election is listed")

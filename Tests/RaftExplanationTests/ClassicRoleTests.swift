@@ -124,7 +124,7 @@ import Testing
         let answers = [run.whyNot(.commit(index: run.cluster.commits.lastIndex + 1, content: nil)), run.whyNot(.elect(1))]
         let texts = lines.map(\.text) + whys.flatMap { [$0.paragraph] + $0.arithmetic } + answers.flatMap(\.lines)
         for text in texts {
-          for word in ["approved", "fast", "classic", "slot", "(R"] where text.contains(word) {
+          for word in ["approved", "fast", "classic", "slot"] + (1...9).map({ "R\($0)" }) where text.contains(word) {
             Issue.record("seed \(seed), event \(run.cursor): \"\(word)\" in \(text)")
             return
           }

@@ -18,8 +18,8 @@ import Testing
     let why = try why(story, "has lost entries that it acknowledged")
     #expect(
       why.headline
-        == "has lost entries that it acknowledged: index 2 is committed, but its log ends at index 1; S3's disk came back as it "
-        + "had been in event 14 (event 25)"
+        == "has lost entries that it acknowledged: index 2 is committed, but its log ends at index 1; S3's disk was rolled back "
+        + "to its state at event 14 (see event 25)"
     )
     #expect(why.paragraph.hasPrefix("The message is valid. A leader trusts an acknowledgement"))
     #expect(why.rule == .durability && !story.texts.contains { $0.contains("malformed") })
@@ -28,7 +28,7 @@ import Testing
   @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
-    #expect(why.paragraph.contains("But S3's disk came back as it had been in event 14 (event 25)"))
+    #expect(why.paragraph.contains("S3's disk was rolled back to its state at event 14 (see event 25). That may invalidate"))
     #expect(throws: CommandFailure.self) { try story.perform("settle") }
     #expect(story.run.cursor < 20_000)
   }
@@ -42,7 +42,7 @@ import Testing
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
       elected.paragraph.hasPrefix(
-        "The following would be guaranteed if disks never lost acknowledged writes: a quorum voted for S1 in term 1")
+        "S2's disk came back empty (see event 27). That may invalidate the usual reasoning, which is that a quorum voted for S1 in term 1")
     )
   }
 
@@ -92,7 +92,9 @@ import Testing
         + "2\ncampaign 2\ndeliver 2>3 MsgVote\n"
         + "deliver 3>2 MsgVoteResp\nheal\ndeliver 2>1 MsgApp")
     let why = try why(story, "rejects the entries from S2: it has a different entry committed at index 2; S2's disk")
-    #expect(why.paragraph.contains("every leader has all committed entries. But S2's disk"))
+    #expect(
+      why.paragraph.contains(
+        "(see event 22). That may invalidate the usual reasoning, which is that every leader has all committed entries."))
   }
 
   @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {

@@ -48,7 +48,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
       line: "learns from S1 that the log is committed up to index 2",
-      present: ["It had already applied the entries up to index 2"],
+      present: [" had already applied the entries up to index 2"],
       absent: ["may apply them", "can now apply"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
@@ -57,14 +57,14 @@ extension EventContextTests {
         + "deliver 3>1 MsgAppResp; "
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
-      present: ["It applies only entries that are on disk, and its log on disk ends at index 1."],
+      present: [" applies only entries that are on disk, and its log on disk ends at index 1."],
       absent: ["may apply", "can now apply"]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",
       line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
     Case(
       lines: "campaign 1; settle; propose 1 b; settle", line: "learns from S1 that the log is committed up to index 2",
-      present: ["It can now apply the committed entries."]),
+      present: [" can now apply the committed entries."]),
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",
@@ -92,14 +92,14 @@ extension EventContextTests {
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues the no-op at index 1",
-      present: ["With the rule on, this reasoning would apply: a crash would lose this write"],
+      present: ["That may invalidate the usual reasoning, which is that a crash would lose this write"],
       absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(
       lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(event"]),
     Case(
       lines: "campaign 1; settle; backup 2; propose 1 a; settle; crash 2; rollback 2",
-      line: "S2's disk came back as it had been in event 14;",
+      line: "S2's disk was rolled back to its state at event 14;",
       absent: ["earlier"]),
     // Automatic snapshots.
     Case(

@@ -38,7 +38,7 @@ import Testing
     // A follower commits only as far as its log is known to match.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      present: ["S1 is the leader, and reported that the log is committed up to index 2. S4's log is only known to match up to index 1"],
+      present: ["S1 is the leader, and reported that the log is committed up to index 2.", "so S4 stops at index 1"],
       absent: ["reported that the log is committed up to index 1. S4"]),
     // An empty append.
     Case(
@@ -57,7 +57,7 @@ import Testing
     // A proposer that backs off under contention sends its retry only to the leader.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",
-      present: ["to S1 only (attempt 2)", "sent this proposal to the leader only"], absent: ["to all nodes (attempt 2)"]),
+      present: ["to S1 only (attempt 2)", "sent this retry to the leader only"], absent: ["to all nodes (attempt 2)"]),
     // Votes are counted out of all voters, not out of those that have voted.
     Case(
       cluster: "nodes=5 fast",

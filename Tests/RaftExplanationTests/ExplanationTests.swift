@@ -27,7 +27,7 @@ import Testing
     #expect(slot.kind == .selfApproved)
     #expect(slot.rule == .r2)
     let decision = try #require(find("puts ‘a’", in: lines))
-    #expect(decision.text == "puts ‘a’ at index 2: 3 of 5 voters have voted, enough to choose. ‘a’ has every vote so far")
+    #expect(decision.text == "puts ‘a’ at index 2: 3 of 5 voters have voted, enough to choose a value. ‘a’ has every vote so far")
   }
 
   @Test("An appended entry is named before a slow disk has written it") func unwritten() throws {
@@ -138,7 +138,7 @@ import Testing
     #expect(Rule.allCases.filter { !$0.isOfRaft }.map(\.name) == numbered)
     for rule in Rule.allCases {
       #expect(rule.sentence.hasSuffix("."))
-      #expect(rule.citation.hasPrefix("\(rule.name), \(rule.title): "))
+      #expect(rule.citation.hasPrefix("Rule ") && rule.citation.contains(rule.name) && rule.citation.contains("(\(rule.title)): "))
       #expect(rule.citation.count <= 170, "\(rule.citation) does not fit under the events")
       #expect(Rule(name: rule.name) == rule)
     }

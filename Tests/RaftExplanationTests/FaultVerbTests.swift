@@ -28,7 +28,7 @@ import Testing
     let story = try Story("nodes=3 classic", lost + "drop all\nrestart 2\ncampaign 2\ndeliver 2>3 MsgVote\ndeliver 3>2 MsgVoteResp")
     #expect(
       try story.line { $0.contains("lost writes that it had acknowledged") }.text.contains(
-        "its log ended at 2, and ends at 1 now"))
+        "its last log index went from 2 to 1"))
     let line = try story.line { $0.contains("leader-completeness") }
     #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT: leader-completeness") && line.text.contains("S2's disk"))
     #expect(story.run.cluster.violations.allSatisfy { $0.diskFault != nil })

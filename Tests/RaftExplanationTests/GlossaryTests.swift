@@ -16,7 +16,7 @@ import Testing
     #expect(Glossary.entry(for: "L3")?.rules == [.l3])
     #expect(Glossary.entry(for: "spoon") == nil && Glossary.entry(for: "") == nil && Glossary.entry(for: "s") == nil)
     #expect(Glossary.suggestions(for: "fast").first == "fast commit")
-    #expect(Glossary.suggestions(for: "gate") == ["leader's gate", "voter's gate"])
+    #expect(Glossary.suggestions(for: "voter") == ["voter", "eligible voter"])
   }
 
   @Test("Every entry is unique, consists of sentences and refers only to existing entries") func wellFormed() {

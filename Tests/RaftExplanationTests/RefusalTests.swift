@@ -65,7 +65,8 @@ import Testing
       "nodes=3 classic", "campaign 1\nsettle\ncompact 1 to 9",
       "nothing happens: S1 can only compact its log up to index 1: its applied index is 1 and its commit index is 1", .snapshots),
     Case(
-      "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp", "ignores the reply: it has already won term 1",
+      "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp",
+      "ignores the reply: it has already won the election for term 1",
       .majority),
     Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2", .leadershipTransfer),
     Case(

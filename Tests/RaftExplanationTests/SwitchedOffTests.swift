@@ -20,20 +20,20 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
         "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "With the rule on, this reasoning would apply: a node votes once per term, "
+        "That may invalidate the usual reasoning, which is that a node votes once per term, "
           + "and never for a candidate whose log is behind its own.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
         "The rule “one vote a term” is switched off here: a restart forgets the vote. "
-          + "With the rule on, this reasoning would apply: a node votes "
+          + "That may invalidate the usual reasoning, which is that a node votes "
           + "once per term"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "The rule “read index” is switched off here: ", "With the rule on, this reasoning would apply: a quorum confirmed",
+        "The rule “read index” is switched off here: ", "That may invalidate the usual reasoning, which is that a quorum confirmed",
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
@@ -44,24 +44,24 @@ import Testing
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
         "The rule “commit rule” is switched off here: ",
-        "With the rule on, this reasoning would apply: entry 2 is from the leader's own term",
+        "That may invalidate the usual reasoning, which is that entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
         "R10 is switched off here: ",
-        "With the rule on, this reasoning would apply: a value that was committed on the fast track",
+        "That may invalidate the usual reasoning, which is that a value that was committed on the fast track",
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
         "R9 is switched off here: voters do not report their entries to the candidate. "
-          + "With the rule on, this reasoning would apply: none of its voters (S2, S3 and S4)"
+          + "That may invalidate the usual reasoning, which is that none of its voters (S2, S3 and S4)"
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
-        "With the rule on, this reasoning would apply: if no value has a majority, none was committed",
+        "That may invalidate the usual reasoning, which is that if no value has a majority, none was committed",
         "recovered entries keep their old term",
       ]),
     Case(
@@ -96,7 +96,7 @@ import Testing
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     #expect(why.paragraph.contains("R1 is switched off here: half of the voters count as a classic quorum."))
-    #expect(why.paragraph.contains("this reasoning would apply: any two quorums share a voter"))
+    #expect(why.paragraph.contains("the usual reasoning, which is that any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 

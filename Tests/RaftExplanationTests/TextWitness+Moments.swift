@@ -52,7 +52,7 @@ extension TextWitness {
   private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
     let known = now.raft?.replica.log.frontier ?? 0
-    if why.paragraph.hasSuffix("It can now apply the committed entries.") {
+    if why.paragraph.hasSuffix(" can now apply the committed entries.") {
       return hold("applied", (now.application.appliedIndex >= known, "it has applied \(now.application.appliedIndex)"))
     }
     if let match = why.paragraph.firstMatch(of: Patterns.once(/had already applied the entries up to index (\d+)/)) {

@@ -89,7 +89,7 @@ import Testing
     #expect(answer.headline == "S3 has not caught up. It lacks indexes 2–4.")
     #expect(
       answer.needs.map(\.text) == [
-        "S1 is replicating to S3 (match 1, next 3) and is waiting for a reply",
+        "S1 is replicating to S3 (match index 1, next index 3) and is waiting for a reply",
         "S1 has reached its flow-control limit for S3, with 1 unacknowledged append (5 bytes)",
       ]
     )
@@ -102,7 +102,7 @@ import Testing
     let story = try Story(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 3\npropose 1 a\npropose 1 b\nsettle\ndrop all\ncompact 1\nheal\ntick\n\(rounds)")
     let answer = story.run.whyNot(.lag(3))
-    #expect(answer.needs.first?.text.hasPrefix("S1 is sending S3 a snapshot (match 1") == true, "\(answer.lines)")
+    #expect(answer.needs.first?.text.hasPrefix("S1 is sending S3 a snapshot (match index 1") == true, "\(answer.lines)")
     #expect(answer.obstacles.first?.text.contains("S1>S3 (up to index 3) is in flight") == true)
     #expect(answer.ways.first?.steps.first?.kind == .snapshot)
   }
@@ -120,7 +120,7 @@ import Testing
 
   @Test("An acknowledgement says what the leader learns from it") func progress() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp")
-    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledgement of index 2 (match 1 → 2)"))
+    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledgement of index 2 (match index 1 → 2)"))
   }
 
   // MARK: - Reads

@@ -34,7 +34,7 @@ import Testing
     )
     #expect(why.arithmetic == ["4 ≥ 4", "2·2 > 3"])
     #expect(why.rule == .r5)
-    #expect(why.citation?.hasPrefix("R5, the fast commit: ") == true)
+    #expect(why.citation?.hasPrefix("Rule R5 (fast commit): ") == true)
     // Each cause is a real event: a vote that S1 counted, its decision, and the sending of the last vote.
     let texts = why.causes.map(\.text)
     for voter in ["S3", "S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at index 2")) }

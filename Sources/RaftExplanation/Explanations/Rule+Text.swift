@@ -69,7 +69,7 @@ extension Rule {
       Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
     case .r17:
       Text(
-        "R17", "same setting everywhere",
+        "R17", "one setting",
         "all nodes must enable the fast track, or none, for the life of the cluster. Switching it off at run time only "
           + "stops new fast proposals.")
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")

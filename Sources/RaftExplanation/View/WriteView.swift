@@ -12,10 +12,10 @@ public struct WriteView: Hashable, Sendable {
   public var text: String {
     var parts: [String] = []
     if let snapshot = write.snapshot { parts.append("snapshot at \(snapshot.index)") }
-    let entries = write.entries.map { "\($0.index) \(EntryValue($0).tag)" }
+    let entries = write.entries.map { "\(EntryValue($0).tag) at \($0.index)" }
     if !entries.isEmpty { parts.append(entries.joined(separator: ", ")) }
     let slots = write.slotWrites.compactMap { write -> String? in
-      if case .insert(let entry) = write { "\(entry.index) \(EntryValue(entry).tag)" } else { nil }
+      if case .insert(let entry) = write { "\(EntryValue(entry).tag) at \(entry.index)" } else { nil }
     }
     if !slots.isEmpty { parts.append("self-approved \(slots.joined(separator: ", "))") }
     if let state = write.hardState {

@@ -53,28 +53,29 @@ public struct DiskFault: Hashable, Sendable {
   /// Returns whether the node may have lost an entry that it acknowledged at `index`.
   package func concerns(_ index: LogIndex) -> Bool { last < index && index <= lastBefore || !lostSlots.isEmpty }
 
-  /// Describes the fault and what was lost: `S2's disk came back empty (event 12); its log ended at 5, and ends at 0 now`.
+  /// Describes the fault and what was lost: `S2's disk came back empty (see event 12); its last log index went from 5 to 0`.
   ///
   /// - Parameter event: The event being described. The fault's event number is omitted if it is the same.
   package func words(in event: Int) -> String {
     var losses =
       lostSlots.isEmpty
-      ? [] : ["its fast vote for \(lostSlots.map { "\(EntryValue($0).quoted) at \($0.index)" }.joined(separator: ", ")) is lost"]
+      ? [] : ["its fast vote for \(lostSlots.map { "\(EntryValue($0).quoted) at index \($0.index)" }.joined(separator: ", ")) is lost"]
     if let lostVote, let candidate = lostVote.vote { losses.append("its vote for \(nodeName(candidate)) in term \(lostVote.term) is lost") }
-    if last != lastBefore || losses.isEmpty { losses.insert("its log ended at \(lastBefore), and ends at \(last) now", at: 0) }
+    let change: String = last == lastBefore ? "is still \(last)" : "went from \(lastBefore) to \(last)"
+    if last != lastBefore || losses.isEmpty { losses.insert("its last log index \(change)", at: 0) }
     return "\(summaryText(in: event)); \(losses.joined(separator: "; "))"
   }
 
-  /// Describes the fault without listing what was lost, such as `S2's disk came back empty (event 12)`.
+  /// Describes the fault without listing what was lost, such as `S2's disk came back empty (see event 12)`.
   ///
-  /// - Parameter told: The event being described. The fault's event number is omitted if it is the same.
-  package func summaryText(in told: Int) -> String {
+  /// - Parameter described: The event being described. The fault's event number is omitted if it is the same.
+  package func summaryText(in described: Int) -> String {
     let what =
       switch kind {
       case .lied: "lost writes that it had acknowledged"
       case .wiped: "came back empty"
-      case .old(let copied): "came back as it had been \(copied.map { "in event \($0)" } ?? "earlier")"
+      case .old(let copied): "was rolled back to \(copied.map { "its state at event \($0)" } ?? "an earlier state")"
       }
-    return "\(nodeName(node))'s disk \(what)" + (event == told ? "" : " (event \(event))")
+    return "\(nodeName(node))'s disk \(what)" + (event == described ? "" : " (see event \(event))")
   }
 }

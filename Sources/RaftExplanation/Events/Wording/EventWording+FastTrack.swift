@@ -56,7 +56,7 @@ extension EventWording {
         "\(nodeName(node)) is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
           + (isLearner ? " It is a learner, so its vote does not count." : "")
       )
-      .inGeneral("Its log is therefore a prefix of the leader's, so it may vote. A slot keeps the first proposal that arrives for it.")
+      .inGeneral("Its log is therefore a prefix of the leader's. A slot keeps the first proposal that arrives for it.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
