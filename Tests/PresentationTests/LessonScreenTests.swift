@@ -56,7 +56,7 @@ import Testing
     for _ in 0..<3 { application.handle(.character("L")) }
     let page = picture(&application, width, height)
     #expect(page.contains(/report 2 x +·  ●  ●  ·  · +kept/) && page.contains(/empty +·  ·  ·  ·  ◆/), "\(page)")
-    #expect(page.contains("2 equal reports to force a value ✓"))
+    #expect(page.contains("2 equal reports to require keeping it ✓"))
   }
 
   @Test("A candidate's own slot counts as its report") func ownReport() throws {

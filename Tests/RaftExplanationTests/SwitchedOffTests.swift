@@ -26,7 +26,7 @@ import Testing
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a restart forgets the vote. "
+        "The rule “one vote a term” is switched off here: a node forgets its vote when it restarts. "
           + "That may invalidate the usual reasoning, which is that a node votes "
           + "once per term"
       ]),
@@ -62,7 +62,7 @@ import Testing
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
         "That may invalidate the usual reasoning, which is that if no value has a majority, none was committed",
-        "recovered entries keep their old term",
+        "a new leader keeps the old term on the entries that it recovers",
       ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
@@ -95,7 +95,7 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("R1 is switched off here: half of the voters count as a classic quorum."))
+    #expect(why.paragraph.contains("R1 is switched off here: exactly half of the voters is enough for a classic quorum."))
     #expect(why.paragraph.contains("the usual reasoning, which is that any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }

@@ -51,7 +51,7 @@ struct RaceDrawing {
   private mutating func drawOptions(in rect: Rect) {
     let options: RaceOptions = mode.script.options
     let items: [(action: Action, name: String, value: String)] = [
-      (.nextNetwork, "network", options.network?.title ?? "as in your run"), (.rowDown, "proposer", nodeName(mode.selectedNode)),
+      (.nextNetwork, "network", options.network?.title ?? "unchanged"), (.rowDown, "proposer", nodeName(mode.selectedNode)),
       (.loseMore, "loss", "\(options.lossPermille / 10)%"), (.eagerAppend, "eager append", options.appendsEagerly ? "on" : "off"),
     ]
     var column: Int = 1
@@ -186,7 +186,7 @@ struct RaceDrawing {
     let room: Rect = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
-    let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "count delays" : "show time")"
+    let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")"
     let notes: [String] = ["total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)", unit]
     canvas.writeLegend(notes.map { StyledText($0, .dim) }, below: frame)
   }

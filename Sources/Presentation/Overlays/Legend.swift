@@ -41,7 +41,7 @@ package enum Legend {
           " x t1 ✓ ", sign: "committed", "An entry that this node knows to be committed.", Style(.committedFast, [.bold, .reverse])),
         LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed entry or the latest leader's log.", Style(.conflict, .reverse)),
         LegendEntry("underlined", sign: "index", "An entry that was written in the current event.", Style(.text, .underline)),
-        LegendEntry("{ x t1 }", sign: "{", "An entry that has not been written to disk yet."),
+        LegendEntry("{ x t1 }", sign: "{", "Not written to disk yet. If it is self-approved: { x )."),
         LegendEntry("--", sign: "in snapshot", "Compacted into a snapshot.", Style(.missing)),
         LegendEntry("!!", "This entry breaks a safety property.", Style(.error, [.bold, .reverse])),
       ]),

@@ -19,7 +19,10 @@ struct LegendOverlay: Component {
     let lines: [StyledText] = Legend.groups.flatMap { group -> [StyledText] in
       let entries: [LegendEntry] = group.entries.filter { screen.contains(glyphs.show($0.sign)) }
       return (entries.isEmpty ? [] : [StyledText(group.title, .heading, .bold)])
-        + entries.map { (StyledText("  ") + StyledText(glyphs.show($0.mark), $0.style)).padded(toColumns: 14) + StyledText($0.meaning) }
+        + entries.map {
+          (StyledText("  ") + StyledText(glyphs.show($0.mark.replacing("✓", with: glyphs.tick)), $0.style)).padded(toColumns: 14)
+            + StyledText($0.meaning)
+        }
     }
     canvas.text("Legend", lines, from: &scrolling.line, width: 76, keyHints)
   }

@@ -80,7 +80,9 @@ struct WhyNotOverlay: Component {
     let texts = subject.wayTexts
     for text in texts.prefix(8) { lines.append(StyledText("  \(glyphs.middleDot) ", .dim) + StyledText(text, .text)) }
     if texts.count > 8 { lines.append(StyledText("  and \(texts.count - 8) others", .dim)) }
-    if !subject.isComplete { lines.append(StyledText("  there are too many messages to try every combination", .dim)) }
+    if !subject.isComplete {
+      lines.append(StyledText("  the search did not try every delivery order, so there may be other solutions", .dim))
+    }
     return lines
   }
 

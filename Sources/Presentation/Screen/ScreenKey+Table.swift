@@ -116,8 +116,10 @@ extension ScreenKey {
   private static let view: [ScreenKey] = [
     KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Toggle full screen for the Messages pane.")
       .once { $0.focus.toggleEnlargedMessages() },
-    KeyBinding([.character("Y")], .events, .view, "events", "Show or hide the list of events.")
-      .once { $0.focus.toggleEvents() },
+    KeyBinding(
+      [.character("Y")], .events, .view, "events", "Switch the lower pane to the event list and back. Large terminals always show it."
+    )
+    .once { $0.focus.toggleEvents() },
     KeyBinding(
       [.character("a")], .changeLook, .view, "unfold", "Switch between showing messages grouped, individually or in delivery order.",
       panes: [.messages]

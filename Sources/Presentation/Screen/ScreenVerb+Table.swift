@@ -42,7 +42,7 @@ extension ScreenVerb {
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
     faultVerb("pause", help: "Suspend a real node's process without losing its in-memory state."),
-    switching("present", help: "Turn presenter mode on or off. It shows large text, fewer panes and the keys you press.") {
+    switching("present", help: "Turn presenter mode on or off. It shows each event in a banner, and the keys you press.") {
       $0.present($1 ?? !$0.presenter.isOn)
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },

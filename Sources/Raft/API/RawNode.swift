@@ -237,7 +237,7 @@ extension RawNode {
   /// term, and fast-track fields are stripped from all other messages.
   private mutating func stepWithoutFastTrack(_ message: Message) throws(RaftError) {
     if message.kind == .fastProposal || message.kind == .fastVote {
-      replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "the fast path is off (R17)"))
+      replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "the fast track is off (R17)"))
       return
     }
     try replica.validate(message)

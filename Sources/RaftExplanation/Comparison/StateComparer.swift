@@ -46,7 +46,7 @@ struct StateComparer {
     field("commit") { "\($0.currentHardState.commit)" }
     memory("role") { $0.role.word }
     memory("leader") { $0.leader == noNode ? "unknown" : nodeName($0.leader) }
-    memory("fast frontier") { "\($0.log.fast)" }
+    memory("fast commit index") { "\($0.log.fast)" }
     field("first index") { "\($0.firstLogIndex)" }
     let last: LogIndex = [one, other].map { max($0.lastLogIndex, $0.slotEntries.last?.index ?? 0) }.max() ?? 0
     for index in stride(from: max(one.firstLogIndex, other.firstLogIndex), through: last, by: 1) {
@@ -63,7 +63,7 @@ struct StateComparer {
     field("snapshot") { "\($0.disk.snapshot().index)" }
     field("incarnation") { "\($0.currentHardState.incarnation)" }
     field("times started") { "\($0.startCount)" }
-    memory("votes counted") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
+    memory("fast votes at index") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
     memory("acknowledged") { replica in
       let voters: [NodeID] = replica.role == .leader ? replica.tracker.voterNodes : []
       return voters.map { "\(nodeName($0)) \(replica.tracker.progress[$0]?.match ?? 0)" }.joined(separator: ", ")

@@ -49,7 +49,7 @@ public struct StateComparison: Hashable, Sendable {
 
   public var momentText: String? {
     switch moment {
-    case .cursor: "both at event \(one.event), where you are"
+    case .cursor: "both at the current event, \(one.event)"
     case .lastOfBoth: "both at event \(one.event), the last one they both have"
     case nil: nil
     }

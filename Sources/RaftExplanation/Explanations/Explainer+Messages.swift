@@ -8,7 +8,7 @@ extension Explainer {
     case .append: "\(valuesAt(message.entries)), \(frontiers(message))"
     case .appendResponse:
       message.reject
-        ? "rejected at index \(message.index), retry from \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
+        ? "rejected at index \(message.index), with a hint to probe \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
         : message.index == 0 ? "term \(message.term)" : "acknowledgement of index \(message.index)"
     case .propose: list(message.entries.map { EntryValue($0).phrase })
     case .fastProposal: valuesAt(message.entries)
@@ -26,17 +26,17 @@ extension Explainer {
     }
   }
 
-  /// Formats the message's commit indexes, as in `commit index 6` or `commit index 6 (7 on the fast track)`.
+  /// Formats the message's commit indexes, as in `commit index 6` or `commit index 6, fast commit index 7`.
   private func frontiers(_ message: Message) -> String {
-    "commit index \(message.commit)" + (message.fastCommit > message.commit ? " (\(message.fastCommit) on the fast track)" : "")
+    "commit index \(message.commit)" + (message.fastCommit > message.commit ? ", fast commit index \(message.fastCommit)" : "")
   }
 
   private func fastVote(_ message: Message) -> String {
     let values: String = valuesAt(message.entries.map { ($0.index, value(of: $0).phrase) })
     guard message.reject else { return "\(values), term \(message.term)" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
-    let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "the leader has already placed \(values)"
-    return "\(state), next free index is \(message.rejectHint)"
+    let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "the leader has already put \(values)"
+    return "a rejection, because \(state) (next free index \(message.rejectHint))"
   }
 
   private func grant(_ message: Message) -> String {

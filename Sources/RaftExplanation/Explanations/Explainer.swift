@@ -49,10 +49,9 @@ struct Explainer: Sendable {
   /// Returns a phrase such as ` on the fast track`, or an empty string if the cluster runs classic Raft only.
   func onTrack(_ track: CommitTrack) -> String { settings.fastPath ? " on the \(track == .fast ? "fast" : "classic") track" : "" }
 
-  /// Describes a disabled rule, as in `the rule “one vote a term” is switched off here: a restart forgets the vote`.
+  /// Describes a disabled rule, as in `the one-vote-per-term rule is disabled, so a node forgets its vote when it restarts`.
   func switchedOff(_ mutant: Mutant, rule: Rule? = nil) -> String {
-    let name: String? = (rule ?? mutant.switchedOff.compactMap(cited).first).map { $0.isOfRaft ? "the rule “\($0.name)”" : $0.name }
-    return "\(name ?? "a safety check") is switched off here: \(mutant.title)"
+    "\((rule ?? mutant.switchedOff.compactMap(cited).first)?.phrase ?? "a safety rule") is disabled, so \(mutant.title)"
   }
 
   /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.

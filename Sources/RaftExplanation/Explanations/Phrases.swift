@@ -30,7 +30,7 @@ func logEnd(_ position: EntryPosition) -> String { position.index == 0 ? "is emp
 /// consecutive, each value is listed with its own index.
 func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
   guard let first = values.first, let last = values.last else { return "no entries" }
-  if values.count > 4 { return "\(values.count) entries (\(first.name) … \(last.name)) at \(indexRange(first.index, last.index))" }
+  if values.count > 4 { return "\(values.count) entries (from \(first.name) to \(last.name)) at \(indexRange(first.index, last.index))" }
   guard values.map(\.index).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
     return list(values.map { "\($0.name) at index \($0.index)" })
   }
@@ -49,37 +49,27 @@ func commands(_ inputs: [Input]) -> String {
   return list(
     runs.map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
-      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
+      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " (\(count) times)")
     })
 }
 
 extension EntryValue {
-  /// The value as a noun phrase: `‘x’`, `the no-op`, `the removal of S3`.
+  /// The value as a noun phrase: `‘x’`, `the no-op`, `the membership change (remove S3)`.
   var phrase: String {
     switch self {
     case .noop: "the no-op"
     case .membership("leave"): "the exit from the joint configuration"
-    case .membership(let changes) where changes.contains(","):
-      "the change that " + list(changes.split(separator: ",").map(Self.verb(forChange:)))
-    case .membership(let change): Self.phrase(forChange: change[...])
+    case .membership(let changes) where changes.first.map("+-lu".contains) == true:
+      "the membership change (" + changes.split(separator: ",").map(Self.verb(forChange:)).joined(separator: ", ") + ")"
+    case .membership: "a membership change"
     case .text, .put, .bytes: quoted
     }
   }
 
   private static func verb(forChange change: Substring) -> String {
     change.first == "l"
-      ? "makes \(change.dropFirst()) a learner"
-      : "\(change.first == "+" ? "adds" : change.first == "-" ? "removes" : "updates") \(change.dropFirst())"
-  }
-
-  private static func phrase(forChange change: Substring) -> String {
-    switch change.first {
-    case "+": "the addition of \(change.dropFirst())"
-    case "-": "the removal of \(change.dropFirst())"
-    case "l": "the change that \(verb(forChange: change))"
-    case "u": "the update of \(change.dropFirst())"
-    default: "a membership change"
-    }
+      ? "make \(change.dropFirst()) a learner"
+      : "\(change.first == "+" ? "add" : change.first == "-" ? "remove" : "update") \(change.dropFirst())"
   }
 }
 
@@ -123,12 +113,6 @@ extension StorageWrite {
 
 extension String {
   var asSentence: String { prefix(1).uppercased() + dropFirst() }
-
-  /// The text with its first word in lower case, unless that is a name such as `S1` or `R10`.
-  var afterColon: String {
-    let second: Character? = dropFirst().first
-    return second?.isNumber == true || second?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()
-  }
 }
 
 extension QuorumCount {
@@ -161,7 +145,8 @@ extension VoteRefusal {
     switch self {
     case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"
     case .leaderKnown(let leader): leader == voter ? "it is the leader of that term" : "it already follows \(nodeName(leader))"
-    case .logNotUpToDate: "its log, which \(logEnd(ownLast)), is newer than \(nodeName(candidate))'s, which \(logEnd(candidateLast))"
+    case .logNotUpToDate:
+      "its own log is more up to date. It \(logEnd(ownLast)), while \(nodeName(candidate))'s \(logEnd(candidateLast))"
     case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
     case .leaseNotExpired: "the leader's lease has not expired"
     case .staleTerm: "it is already in a higher term"

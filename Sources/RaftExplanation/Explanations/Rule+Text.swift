@@ -17,10 +17,11 @@ extension Rule {
     case .r1:
       Text(
         "R1", "quorums",
-        "a classic quorum is a majority and a fast quorum is three quarters, so a fast quorum includes over half of any classic quorum.")
+        "elections and classic commits need a majority of the voters (a classic quorum). A fast commit needs three quarters (a fast quorum)."
+      )
     case .r2:
       Text(
-        "R2", "who may vote",
+        "R2", "casting fast votes",
         "a node votes only for the value in its slot, and only if its last leader-approved entry is from the current term.")
     case .r3:
       Text("R3", "no-op first", "fast votes can commit an entry only after the leader's own no-op is committed on the classic track.")
@@ -31,15 +32,15 @@ extension Rule {
     case .r5:
       Text(
         "R5", "fast commit",
-        "an index commits once a fast quorum has voted for the leader's value in this term and all earlier indexes are committed.")
+        "an index commits once all earlier indexes have, and a fast quorum has voted in this term for the value that the leader chose.")
     case .r6:
       Text(
         "R6", "classic commit",
-        "an entry from the leader's term commits once a majority of the voters has it, unless the fast track has committed it first.")
+        "an entry from the leader's term commits once a majority of the voters have it, or earlier on the fast track.")
     case .r7:
       Text(
         "R7", "appending",
-        "logs are matched by index and term. A follower that truncates conflicting entries moves them into slots and keeps its later slots."
+        "logs are matched by index and term. A follower moves conflicting entries from its log into slots, and keeps any higher slots."
       )
     case .r8: Text("R8", "comparing logs", "candidates are compared by their last leader-approved entry only; slots do not count.")
     case .r9:
@@ -48,7 +49,7 @@ extension Rule {
     case .r10:
       Text(
         "R10", "recovery",
-        "a new leader keeps each value that a majority of its voters report, gives it the new term, and then appends a no-op.")
+        "a new leader re-appends, in its own term, each value reported by a majority of the nodes that elected it, and then a no-op.")
     case .r11: Text("R11", "durability", "a vote or an acknowledgement is sent only after everything that it depends on is on disk.")
     case .r12:
       Text(
@@ -56,7 +57,7 @@ extension Rule {
         "only applied entries up to the classic commit index are compacted. A voter refuses a candidate that lacks its compacted entries."
       )
     case .r13:
-      Text("R13", "membership changes stay classic", "a membership change is never stored in a slot, demoted, reported or recovered.")
+      Text("R13", "classic track only", "a membership change is never put in a slot, reported with a vote or recovered.")
     case .r14:
       Text(
         "R14", "membership",
@@ -64,30 +65,29 @@ extension Rule {
     case .r15:
       Text(
         "R15", "two commit indexes",
-        "a recovered entry may get a new term, so fast commits are tracked apart from the commit index, by the fast frontier.")
+        "recovery can change an entry's term, so fast commits advance a separate index, the fast commit index.")
     case .r16:
       Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
     case .r17:
       Text(
         "R17", "one setting",
-        "all nodes must enable the fast track, or none, for the life of the cluster. Switching it off at run time only "
-          + "stops new fast proposals.")
+        "the fast track is enabled on all nodes or on none, for the life of the cluster. The run-time switch only pauses new fast proposals."
+      )
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
     case .l1:
       Text(
-        "L1", "one index at a time", "a fast proposal targets one index at a time, and is resent until that index is known to be committed."
+        "L1", "one index per proposal", "a proposer resends its value for the same index until it learns what was committed there."
       )
     case .l2:
       Text("L2", "one track at a time", "a proposal is never sent on both tracks with the same ID; the state machine removes duplicates.")
     case .l3:
       Text(
         "L3", "decision timeout",
-        "the leader decides an index without a quorum if it has waited too long or a classic entry has to follow it.")
+        "the leader chooses a value without a quorum after a timeout, or when it has to append a later entry on the classic track.")
     case .l4:
       Text(
         "L4", "repeated votes",
-        "a node votes for all its slots when it learns of a leader, resends its lowest votes with later ones, "
-          + "and votes again on a duplicate proposal.")
+        "a node sends all its votes to a new leader, repeats earlier votes with each new one, and votes again on a duplicate proposal.")
     case .l5:
       Text(
         "L5", "proposal window",
@@ -95,7 +95,7 @@ extension Rule {
     case .l6:
       Text(
         "L6", "pipelining",
-        "a proposer picks the index after the last one that it knows to be in use, without waiting for earlier ones to commit.")
+        "a proposer picks the next index that it believes to be free, without waiting for earlier indexes to commit.")
     case .l7:
       Text("L7", "lagging nodes", "a node whose log does not match the leader's does not vote until the classic track has caught it up.")
     case .e1:
@@ -145,7 +145,7 @@ extension Rule {
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
     case .throughLeader:
       Text(
-        "through the leader", "Raft paper §8", "proposals and reads go to the leader; a node that does not know of one drops them.",
+        "through the leader", "Raft paper §8", "proposals and reads go to the leader; a node with no known leader drops them.",
         "Raft paper §8; thesis 6.2; etcd/raft raft.go, stepFollower")
     case .leaderAppendOnly:
       Text(
@@ -180,12 +180,12 @@ extension Rule {
     case .flowControl:
       Text(
         "flow control", "etcd/raft tracker",
-        "for each follower, the leader is either probing, replicating or sending a snapshot, and it limits the messages in flight.",
+        "the leader tracks each follower's state (probe, replicate or snapshot) and limits the messages in flight to it.",
         "etcd/raft tracker/progress.go and inflights.go; thesis 10.2.1")
     case .jointQuorums:
       Text(
         "joint quorums", "Raft thesis §4.3",
-        "in a joint configuration, elections and commits need a majority of both the old and the new voters.",
+        "in a joint configuration, elections and commits need separate majorities of the old voters and of the new voters.",
         "Raft paper §6; thesis 4.3; etcd/raft quorum/joint.go")
     case .oneChange:
       Text(

@@ -37,8 +37,27 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The rule as it is cited on the screen.
   public var citation: String { "\(heading): \(sentence)" }
 
-  /// The start of the citation, such as `Rule R3 (no-op first)` or `Rule “majority” (Raft paper §5.2)`.
-  public var heading: String { "Rule \(isOfRaft ? "“\(name)”" : name) (\(title))" }
+  /// The start of the citation, such as `Rule R3 (no-op first)` or `Majority rule (Raft paper §5.2)`.
+  public var heading: String { isOfRaft ? "\(modifier.asSentence) rule (\(title))" : phrase.asSentence }
+
+  /// The rule as a noun phrase, such as `rule R3 (no-op first)` or `the majority rule`.
+  var phrase: String { isOfRaft ? "the \(modifier) rule" : "rule \(name) (\(title))" }
+
+  /// The name of a Raft rule in the form that goes before the word "rule".
+  private var modifier: String {
+    switch self {
+    case .terms: "term"
+    case .oneVote: "one-vote-per-term"
+    case .throughLeader: "request forwarding"
+    case .commitRule: "commit"
+    case .snapshots: "snapshot"
+    case .jointQuorums: "joint consensus"
+    case .oneChange: "one-change-at-a-time"
+    case .learners: "learner"
+    case .leaseReads: "lease read"
+    default: name
+    }
+  }
 
   /// Whether this is a rule of classic Raft.
   public var isOfRaft: Bool { sources != nil }

@@ -49,7 +49,7 @@ extension Glossary {
     Entry(
       "fast commit",
       "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. The Logs pane "
-        + "shows FAST above such an index.", related: ["fast quorum"], rules: [.r5]),
+        + "marks such an index FAST.", related: ["fast quorum"], rules: [.r5]),
     Entry(
       "eligible voter", aliases: ["gate", "voter's gate"],
       "A node may store proposals and vote for them only while its last leader-approved entry is from its current term. That ensures that "

@@ -78,16 +78,16 @@ extension Glossary {
     Entry(
       "committed", aliases: ["commit"],
       "A committed entry is permanent: no later leader can have a different value at that index. The Logs pane marks it with ✓, "
-        + "and shows above each index which track committed it first.",
+        + "and its header shows which track committed each index first.",
       related: ["commit index", "fast commit", "applied"],
       rules: [.commitRule]),
     Entry(
       "commit index", aliases: ["frontier", "classic frontier"],
       "The highest index that a node knows to be committed. With the fast track, a node has two: this one counts classic "
-        + "commits, and the fast frontier also counts fast ones.",
-      related: ["fast frontier"], rules: [.r15]),
+        + "commits, and the fast commit index also counts fast ones.",
+      related: ["fast commit index"], rules: [.r15]),
     Entry(
-      "fast frontier",
+      "fast commit index", aliases: ["fast frontier"],
       "The highest index whose value a node knows to be committed on the fast track. It is separate from the commit index, "
         + "because a fast commit fixes an entry's value but not its term.", related: ["commit index"], rules: [.r15]),
     Entry(
@@ -130,7 +130,7 @@ extension Glossary {
     Entry(
       "message delay", aliases: ["delay"],
       "The time that one message takes from node to node. Delays are counted along the chain of messages that led to an event. "
-        + "The leader knows of a fast commit after two delays, and of a classic commit after three.",
+        + "For a follower's proposal, the leader knows of a fast commit after two delays, and of a classic commit after three.",
       related: ["fast track", "classic track"]),
   ]
 }

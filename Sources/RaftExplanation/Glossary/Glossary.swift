@@ -37,7 +37,7 @@ public struct Glossary: Hashable, Sendable {
     if wanted.hasSuffix("s"), let found = entry(for: String(wanted.dropLast())) { return found }
     guard let rule = Rule(name: wanted) else { return nil }
     if let sources = rule.sources { return Entry("rule: \(rule.name)", "\(rule.citation) Sources: \(sources).") }
-    return Entry("rule \(rule.name)", rule.citation, rules: [rule])
+    return Entry("rule \(rule.name)", rule.citation)
   }
 
   private static func named(_ wanted: String) -> Entry? {

@@ -18,7 +18,7 @@ public struct MessageDetails: Hashable, Sendable {
   /// Whether the message is a heartbeat or a reply to one. Lists of messages collapse these.
   public var isHeartbeat: Bool { item.isHeartbeat }
   /// The number of message delays in the causal chain that ends with this message, formatted as an ordinal such as `2nd delay`.
-  public var delayText: String { "\(ordinal(item.delay)) delay" }
+  public var delayText: String { "in message delay \(item.delay)" }
 
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.
   public var statusText: String? { text(of: status) }

@@ -46,7 +46,7 @@ public struct WhyNot: Hashable, Sendable {
 
     /// Describes the result of taking the steps, such as `‘x’ commits at index 2 on the fast track`.
     public var outcome: String { result.text }
-    public var text: String { steps.isEmpty ? outcome : steps.map(\.text).joined(separator: " + ") + ": " + outcome }
+    public var text: String { steps.isEmpty ? outcome : steps.map(\.text).joined(separator: ", then ") + ": " + outcome }
   }
 
   /// What happens if the user just lets time pass, with all messages delivered between one tick and the next.
@@ -58,7 +58,7 @@ public struct WhyNot: Hashable, Sendable {
     public var outcome: String { result.text }
     /// False if another value commits instead of the expected one.
     public var isEnough: Bool { result.replaced == nil }
-    public var condition: String { "every deliverable message arrives" + (hasSlowDisks ? " and working disks keep up" : "") }
+    public var condition: String { "with no delays on the working links" + (hasSlowDisks ? " and disks" : "") }
   }
 
   /// A condition that is not met yet, usually a quorum that has to be reached.
@@ -121,7 +121,8 @@ extension WhyNot {
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
     obstacles = findings.rows.sorted { $0.key < $1.key }.map { Obstacle(node: $0.key, text: wording.row($0.value, of: $0.key)) }
     let outlook: [Claim] = findings.status == .pending ? search.claims(about: findings.goal) : []
-    noSolutionText = outlook.isEmpty || !search.ways.isEmpty ? "No way forward was found." : wording.sentences(outlook) + "."
+    noSolutionText =
+      outlook.isEmpty || !search.ways.isEmpty ? "The search found no steps that would help." : wording.sentences(outlook) + "."
     claims = findings.stateClaims + outlook
     statements = claims.map { Statement($0, text: wording.sentences([$0])) }
   }
@@ -130,10 +131,11 @@ extension WhyNot {
   public var waysTitle: String {
     if ways.first?.steps.isEmpty == true { return "Running \(commands(opening)) is enough:" }
     let title: String? = choice.map { count, groups in
-      (count == groups.count ? "one step from each line is" : "any \(count) of these \(groups.count) are")
-        + " enough, and \(ways[0].outcome):"
+      "if you take " + (count == groups.count ? "one step from each line" : "any \(count) of these \(groups.count) steps")
+        + ", \(ways[0].outcome):"
     }
-    return (Wording.after(opening) + (title ?? (ways.count == 1 ? "this is enough:" : "any one of these is enough:"))).asSentence
+    return (Wording.after(opening) + (title ?? (ways.count == 1 ? "the following is enough:" : "any one of the following is enough:")))
+      .asSentence
   }
 
   /// One line of text per solution. If the solutions amount to "any n of these steps", there is instead one line per group of
@@ -164,7 +166,7 @@ extension WhyNot {
   public var lines: [String] {
     var lines: [String] = [headline] + needs.map { "  \($0.text)" } + obstacles.map { "  \(nodeName($0.node)): \($0.text)" }
     if !hasHappened && !isImpossible { lines += ways.isEmpty ? [noSolutionText] : [waysTitle] + wayTexts.map { "  \($0)" } }
-    if !isComplete { lines.append("There are too many messages to try every combination.") }
+    if !isComplete { lines.append("The search did not try every delivery order, so there may be other solutions.") }
     if let rule { lines.append(rule.citation) }
     return lines
   }

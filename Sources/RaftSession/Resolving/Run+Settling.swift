@@ -8,8 +8,8 @@ extension Run {
     while true {
       switch settling.next(cluster) {
       case .apply(let input): apply(input)
-      case .end(.settled): return "quiet after \(counted(cursor - start, "event"))"
-      case .end(.withoutQuorum): return "quiet after \(counted(cursor - start, "event")); \(cluster.noQuorumReason)"
+      case .end(.settled): return "idle after \(counted(cursor - start, "event"))"
+      case .end(.withoutQuorum): return "idle after \(counted(cursor - start, "event")); \(cluster.noQuorumReason)"
       case .end(.stuck(let ticks)):
         let reasons =
           cluster.unsettledReasons.isEmpty

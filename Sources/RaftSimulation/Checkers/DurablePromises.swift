@@ -134,7 +134,8 @@ extension DurablePromises {
   private func violation(toAcknowledgement message: Message, _ disk: MemoryStorage) -> String? {
     if Self.lastTerm(on: disk) > message.term { return nil }
     if disk.lastIndex() < message.index {
-      return "acknowledges index \(message.index), but its log on disk ends at index \(disk.lastIndex())"
+      return
+        "acknowledges index \(message.index), but its log on disk \(disk.lastIndex() == 0 ? "is empty" : "ends at index \(disk.lastIndex())")"
     }
     guard let sent = leaderLogs[message.term]?.entry(at: message.index), message.index >= disk.firstIndex() else { return nil }
     guard let held = disk.entry(at: message.index) else { return nil }

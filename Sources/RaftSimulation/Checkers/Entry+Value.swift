@@ -15,8 +15,8 @@ extension Entry {
   /// Returns a short label for this entry's value. If `other` holds a different value with the same label, as with two no-ops, the content
   /// ID or term is appended to tell them apart.
   func tag(beside other: Entry) -> String {
-    let tag = EntryValue(self).quoted
-    if tag != EntryValue(other).quoted || hasSameValue(as: other) { return tag }
+    let tag: String = EntryValue(self) == .noop ? "a no-op" : EntryValue(self).quoted
+    if EntryValue(self).quoted != EntryValue(other).quoted || hasSameValue(as: other) { return tag }
     return content != other.content ? "\(tag) (\(content.isNone ? "no content ID" : "content ID \(content)"))" : "\(tag) (term \(term))"
   }
 }

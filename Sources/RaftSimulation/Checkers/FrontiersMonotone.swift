@@ -4,7 +4,7 @@ import Raft
 struct FrontiersMonotone: Checker {
   static let name = "frontiers"
   static let rule = "R15"
-  static let claim = "While a node runs, its commit index, fast frontier and applied index never decrease."
+  static let claim = "While a node runs, its commit indexes and its applied index never decrease."
 
   private struct Known: Sendable {
     var commit: LogIndex = 0
@@ -31,7 +31,7 @@ struct FrontiersMonotone: Checker {
     known[node, default: Known()].commit = commit
     known[node, default: Known()].fast = fast
     if commit < before.commit { return "\(nodeName(node)) lowers its commit index from \(before.commit) to \(commit)" }
-    if fast < before.fast { return "\(nodeName(node)) lowers its fast frontier from \(before.fast) to \(fast)" }
+    if fast < before.fast { return "\(nodeName(node)) lowers its fast commit index from \(before.fast) to \(fast)" }
     return nil
   }
 

@@ -20,7 +20,7 @@ extension Invariants {
     let claim = catalogue.first { $0.name == checker }?.claim ?? ""
     if fastPath { return claim }
     return switch checker {
-    case LogMatching.name: "Entries with the same index and term hold the same value and follow the same entry."
+    case LogMatching.name: "Entries with the same index and term have the same value and the same preceding entry."
     case LeaderCompleteness.name: "A new leader's log holds every value that was committed in an earlier term."
     case FrontiersMonotone.name: "While a node runs, its commit index and applied index never decrease."
     case AppliedBounded.name: "A node applies nothing beyond its commit index."

@@ -65,6 +65,7 @@ struct LeaderCompleteness: Checker {
     guard position < election.log.count else { return "\(who): \(EntryValue(record.entry).quoted) \(committed)" }
     let entry = election.log[position]
     if entry.hasSameValue(as: record.entry) { return nil }
-    return "\(who): \(record.entry.tag(beside: entry)) \(committed), but it has \(entry.tag(beside: record.entry)) there"
+    return
+      "\(who): \(record.entry.tag(beside: entry)) \(committed), but \(nodeName(election.leader)) has \(entry.tag(beside: record.entry)) there"
   }
 }

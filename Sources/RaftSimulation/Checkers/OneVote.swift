@@ -20,7 +20,7 @@ struct OneVote: Checker {
       guard let vote = state.vote else {
         return "\(nodeName(node)) has forgotten that it voted for \(nodeName(former)) in term \(state.term)"
       }
-      return "\(nodeName(node)) votes for \(nodeName(vote)) in term \(state.term), after it had voted for \(nodeName(former))"
+      return "\(nodeName(node)) votes for \(nodeName(vote)) in term \(state.term), after already voting for \(nodeName(former))"
     }
     return nil
   }

@@ -7,7 +7,7 @@ extension Mutant {
       rule: "thesis 3.6.1", .logsNotCompared, nodes: 3, "votes are granted without comparing logs", "a leader lacks committed entries"
     ),
     Mutant(
-      rule: "thesis 3.8", .voteForgotten, nodes: 3, "a restart forgets the vote",
+      rule: "thesis 3.8", .voteForgotten, nodes: 3, "a node forgets its vote when it restarts",
       "a node votes twice in a term, and two leaders are elected"),
     Mutant(
       rule: "thesis 3.8", .grantBeforeDurable, nodes: 3, "a vote is granted before it is durable",
@@ -23,7 +23,7 @@ extension Mutant {
       "a candidate wins although a quorum rejected it"),
     Mutant(
       rule: "thesis 4.3", .electionByUnion, nodes: 4,
-      "in a joint configuration, a majority of the old and new voters combined can elect a leader",
+      "in a joint configuration, a single majority of all voters, old and new together, can elect a leader",
       "two leaders are elected in one term, or a leader lacks entries that the old or the new voters committed"),
     Mutant(
       rule: "thesis 4.3", .electionByIncomingHalf, nodes: 4, "in a joint configuration, the new voters alone can elect a leader",

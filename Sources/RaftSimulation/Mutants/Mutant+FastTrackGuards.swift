@@ -33,17 +33,18 @@ extension Mutant {
       rule: "R11", .slotsWrittenAfterEntries, nodes: 3, "demoted entries reach the disk later than the entries that replaced them",
       "a crash between the two writes loses a vote that was part of a fast quorum"),
     Mutant(
-      rule: "R7", .formerSlotContentWins, nodes: 4, "a slot's old content takes precedence over a demoted entry",
+      rule: "R7", .formerSlotContentWins, nodes: 4, "a truncated entry does not replace the value that is already in its slot",
       "a former leader reports its vote instead of the value that it decided"),
     Mutant(
       rule: "R15", .fastFrontierClampedByOwnLog, nodes: 3, verdict: .safeWhereSearched,
-      "a follower caps an append's fast frontier at the end of its own log",
+      "a follower caps an append's fast commit index at the end of its own log",
       "nothing: an accepted append never leaves stale entries at the end of the log"),
     Mutant(
-      rule: "R15", .heartbeatFastUnclamped, nodes: 3, "a heartbeat's fast frontier is not capped at the follower's match index",
+      rule: "R15", .heartbeatFastUnclamped, nodes: 3, "a heartbeat's fast commit index is not capped at the follower's match index",
       "a follower applies stale entries"),
     Mutant(
-      rule: "R15", .fastFrontierFalls, nodes: 3, "a late message lowers the fast frontier", "a node retracts a commit that it has reported"),
+      rule: "R15", .fastFrontierFalls, nodes: 3, "a late message lowers the fast commit index",
+      "a node retracts a commit that it has reported"),
     Mutant(
       rule: "L1", .refusalMovesProposal, nodes: 3, "a proposer moves to another index as soon as its proposal is refused",
       "one proposal commits at two indexes"),
@@ -107,7 +108,7 @@ extension Mutant {
       rule: "R9", .grantCountsInParts, nodes: 4, "a vote counts before all parts of its report have arrived",
       "a report from a member of a fast quorum is missing"),
     Mutant(
-      rule: "R9", .repeatedGrantWithoutHints, nodes: 4, "a vote that is granted a second time reports no entries",
+      rule: "R9", .repeatedGrantWithoutHints, nodes: 4, "the reply to a repeated vote request omits the voter's entries",
       "a report from a member of a fast quorum is missing"),
     Mutant(
       rule: "R9", .olderReportsKept, nodes: 4, "reports are kept from one campaign to the next",

@@ -1,14 +1,14 @@
 extension Mutant {
   static let membershipGuards = [
     Mutant(
-      rule: "thesis 4.1, R14.1", .confChangeDespitePending, nodes: 3, "a configuration change is appended while another is not applied",
+      rule: "thesis 4.1, R14.1", .confChangeDespitePending, nodes: 3, "a membership change is appended while another is not applied",
       "two configurations that differ by two voters have disjoint quorums"),
     Mutant(
-      rule: "R14.1", .inheritedConfChangesForgotten, nodes: 3, "a new leader does not look for configuration changes in its log",
+      rule: "R14.1", .inheritedConfChangesForgotten, nodes: 3, "a new leader ignores pending membership changes in its log",
       "two unapplied changes lead to disjoint quorums"),
     Mutant(
       rule: "R14.1", .confChangeBeforeNoop, nodes: 4, verdict: .safeWhereSearched,
-      "a configuration change is appended before the leader's no-op has committed",
+      "a membership change is appended before the leader's no-op has committed",
       "nothing found by any search: the whole log of a new leader counts as pending"),
     Mutant(
       rule: "thesis 4.1", .severalVotersAtOnce, nodes: 4, verdict: .safeWhereSearched, "a simple change may change several voters",
@@ -17,12 +17,12 @@ extension Mutant {
       rule: "R14.2", .fastWhileJoint, nodes: 3, "the fast track stays open in a joint configuration",
       "the old voters elect a leader that never learns of the fast commit"),
     Mutant(
-      rule: "R14.2", .fastDespiteConfChange, nodes: 3, "the fast track stays open with an unapplied configuration change",
-      "an election under the other configuration gets too few reports of a fast commit"),
+      rule: "R14.2", .fastDespiteConfChange, nodes: 3, "the fast track stays open with an unapplied membership change",
+      "a leader elected under a different configuration misses a fast commit"),
     Mutant(
       rule: "R14.2", .fastDespiteInheritedConfChange, nodes: 4,
-      "the fast track opens although an inherited configuration change is not applied",
-      "an election under the other configuration gets too few reports of a fast commit"),
+      "the fast track can open before an earlier leader's membership change is applied",
+      "a leader elected under a different configuration misses a fast commit"),
     Mutant(
       rule: "R14.3", .barrierUnheeded, nodes: 3, "the fast track opens before the barrier has committed",
       "fast commits resume before a quorum of the new configuration has the earlier entries"),

@@ -19,7 +19,7 @@ extension Mutant {
       rule: "thesis 3.3", .acknowledgementsOfOlderTermsCount, nodes: 3, "acknowledgements of older terms count",
       "a re-elected leader counts entries that have since been replaced"),
     Mutant(
-      rule: "thesis 3.8", .acknowledgementBeforeDurable, nodes: 3, "an acknowledgement is sent before its entries are durable",
+      rule: "thesis 3.8", .acknowledgementBeforeDurable, nodes: 3, "a follower acknowledges entries before they are on disk",
       "a crash loses an entry that counted toward a commit"),
     Mutant(
       rule: "thesis 10.2.1", .leaderCountsUnwritten, nodes: 3, "a leader counts itself before its entries are durable",
@@ -30,7 +30,7 @@ extension Mutant {
       "a later leader that lacks those entries overwrites them"),
     Mutant(
       rule: "thesis 4.3", .commitByUnion, nodes: 4,
-      "in a joint configuration, a majority of the old and new voters combined can commit an entry",
+      "in a joint configuration, a single majority of all voters, old and new together, can commit an entry",
       "the old or the new voters may elect a leader without the entry"),
     Mutant(
       rule: "thesis 4.3", .commitByIncomingHalf, nodes: 4, "in a joint configuration, the new voters alone can commit an entry",
@@ -52,7 +52,8 @@ extension Mutant {
       rule: "etcd/raft", .staleRefusalsHeeded, nodes: 3, verdict: .livenessOnly, "every refusal sends the leader back to probing",
       "late refusals slow replication down"),
     Mutant(
-      rule: "R11, thesis 10.2.1", .olderWritesCountByIndex, nodes: 3, "a completed write from an older term is matched by index alone",
+      rule: "R11, thesis 10.2.1", .olderWritesCountByIndex, nodes: 3,
+      "a completed write marks entries as durable by index, without checking their term",
       "unwritten entries are treated as durable, and stale ones are read from disk"),
     Mutant(
       rule: "R11, thesis 10.2.1", .replacedEntriesCountAsWritten, nodes: 3,

@@ -9,7 +9,8 @@ extension FastTrackClosedReason {
     case .noopUncommitted(let noop, let commit): "its no-op at index \(noop) is not committed yet (commit index \(commit))"
     case .confChangePending(let index): "the membership change at index \(index) is not applied yet"
     case .jointConfiguration: "the configuration is joint"
-    case .barrierUncommitted(let barrier, let commit): "the barrier no-op at index \(barrier) is not committed yet (commit index \(commit))"
+    case .barrierUncommitted(let barrier, let commit):
+      "the no-op after the membership change, at index \(barrier), is not committed yet (commit index \(commit))"
     }
   }
 }

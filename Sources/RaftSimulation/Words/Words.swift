@@ -9,18 +9,6 @@ package func counted(_ count: Int, _ one: String, _ many: String) -> String { co
 /// Rewrites node IDs in a message from the Raft core as display names: `node 3` becomes `S3`.
 package func withNodeNames(_ reason: String) -> String { reason.replacing(/node (\d)/) { "S\($0.1)" } }
 
-/// Formats an ordinal: `1st`, `2nd`, `3rd`, `4th`, `11th`.
-package func ordinal(_ number: Int) -> String {
-  let ending: String =
-    switch (number % 10, number % 100) {
-    case (1, let hundred) where hundred != 11: "st"
-    case (2, let hundred) where hundred != 12: "nd"
-    case (3, let hundred) where hundred != 13: "rd"
-    default: "th"
-    }
-  return "\(number)\(ending)"
-}
-
 /// Formats a range of log indexes as `6–8`, or as `6` if it has only one index.
 package func indexes(_ first: LogIndex, _ last: LogIndex) -> String { first >= last ? "\(first)" : "\(first)–\(last)" }
 

@@ -180,7 +180,7 @@ struct LogsDrawing {
     if cells.contains(where: { $0.state == .conflict }) { parts.append(StyledText("conflict ≠", .conflict, .reverse)) }
     if cells.contains(where: { !$0.isDurable }) { parts.append(StyledText("{ not on disk", .dim)) }
     if cells.contains(where: { $0.state == .compacted }) { parts.append(StyledText("-- in snapshot", .dim)) }
-    parts.append(StyledText(isClassic ? "t1, colour = term" : "t1 = term 1", .dim))
+    parts.append(StyledText(isClassic ? "t1 = term 1, by colour" : "t1 = term 1", .dim))
     return StyledText(" ") + StyledText.joining(parts, within: width - 1, glyphs)
   }
 }

@@ -93,8 +93,11 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // The last threshold determines the outcome, so list it first in case the others don't fit on the line.
-    return StyledText.joining(parts + tally.thresholds.reversed().map(text), within: width, glyphs)
+    // List first the threshold that determines the outcome, in case the others don't fit on the line. That is the last one, except that
+    // in a joint configuration either half may be the one that is missing.
+    let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
+    return StyledText.joining(
+      parts + (thresholds.filter { !$0.isReached } + thresholds.filter(\.isReached)).map(text), within: width, glyphs)
   }
 }
 

@@ -30,13 +30,13 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case voteBeforeDurable
   /// R5: an index is fast-committed before the indexes below it.
   case fastCommitOutOfOrder
-  /// R10: recovered entries keep their old term.
+  /// R10: a new leader keeps the old term on the entries that it recovers.
   case recoveredKeepOldTerm
   /// R10 (a harmless mutant): recovery stops at the first index where no value has a majority of the reports.
   case recoveryStopsWithoutMajority
   /// R10 (a harmless mutant): if no value at an index has a majority of the reports, recovery appends an empty entry and continues.
   case recoveryFillsWithoutMajority
-  /// R10: recovery requires a majority of all voters instead of a majority of those that granted their vote.
+  /// R10: a value is recovered only if a majority of the whole cluster reports it instead of a majority of those that granted their vote.
   case recoveryByMajorityOfAllVoters
   /// R4: the leader replaces a value that it has already decided.
   case decisionReplaced
@@ -46,7 +46,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case slotsAboveConflictDropped
   /// R14.3: the leader appends no barrier entry (a no-op) after a configuration change.
   case barrierMissing
-  /// R14.5: nodes campaign with unapplied configuration changes.
+  /// R14.5: a node can campaign before it has applied a committed membership change.
   case campaignWithUnappliedConfChange
   /// R14.4: the commit index is persisted later than the entries it arrived with.
   case commitIndexStoredLate
@@ -129,7 +129,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case appendsOfOlderTermsTaken
   /// Raft thesis 3.3: acknowledgements from earlier terms are counted.
   case acknowledgementsOfOlderTermsCount
-  /// Raft thesis 3.8: an acknowledgement is sent before its entries are durable.
+  /// Raft thesis 3.8: a follower acknowledges entries before they are on disk.
   case acknowledgementBeforeDurable
   /// Raft thesis 10.2.1: the leader counts itself toward a quorum before its entries are durable.
   case leaderCountsUnwritten
@@ -221,7 +221,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastFrontierClampedByOwnLog
   /// R15: a heartbeat's fast frontier is not clamped to the follower's match index.
   case heartbeatFastUnclamped
-  /// R15: a late message lowers the fast frontier.
+  /// R15: a late message lowers the fast commit index.
   case fastFrontierFalls
   /// L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
   case refusalMovesProposal

@@ -54,11 +54,11 @@ extension EventWording {
         .because("\(nodeName(leader))'s append starts \(previous.index > 0 ? "right after " + logPosition(previous) : "at index 1").")
         .inGeneral(previous.index > 0 ? matching : "There is no earlier entry that could conflict.")
     case .appendRejected(let leader, let previous, let ownTerm, let hint):
-      let start: String = hint == 0 ? "from the start of the log" : "after index \(hint)"
+      let start: String = hint == 0 ? "no entry matches" : "the logs match at most up to index \(hint)"
       let own: String =
         ownTerm == 0
         ? "it has no entry \(previous.index)" : "its entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
-      let text: String = "rejects the append: \(own). It asks \(nodeName(leader)) to retry \(start)"
+      let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) that \(start)"
       return line(node, text, .refused, .r7)
         .because("\(nodeName(leader))'s append requires an entry at \(logPosition(previous)), and \(name) does not have that entry.")
         .comparing(ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
@@ -84,7 +84,7 @@ extension EventWording {
       return line(node, text, .neutral, .r12)
         .because("\(name) pauses replication to \(nodeName(to)) until it learns whether the snapshot arrived.")
     case .snapshotWithheld(let to, let position):
-      let text: String = "needs a newer snapshot for \(nodeName(to)), which joined after the one at \(logPosition(position)) was taken"
+      let text: String = "needs a newer snapshot for \(nodeName(to)), which is not a member in the snapshot at \(logPosition(position))"
       return line(node, text, .refused, .r12)
         .because("A node rejects a snapshot that does not list it as a member, so \(name) asks its application for a newer one.")
 
@@ -105,10 +105,10 @@ extension EventWording {
       return line(node, text, .selfApproved, .r7)
         .because("\(leading(leader)). A leader's entry overrides the value in a slot, and the losing proposer can try another index.")
     case .demoted(let index, let content, let term):
-      let text: String = "moves the conflicting \(explainer.quoted(content)) (term \(term)) from its log to slot \(index)"
+      let text: String = "moves \(explainer.quoted(content)) (term \(term)) from its log to slot \(index), because of a conflict"
       return line(node, text, .selfApproved, .r7)
         .because(
-          "The entry has to leave \(name)'s log. It may be part of a fast commit that counted \(name), so \(name) keeps it in a slot."
+          "\(name) must truncate the entry, but a fast commit may have relied on this copy, so \(name) keeps it in a slot."
         )
         .inGeneral("A node reports its slots when it votes in an election.")
     case .fastVoteSent(let leader, _, let first, let last):
@@ -127,7 +127,7 @@ extension EventWording {
         }
       let vote: String = reason == .repeated ? "repeated vote" : "vote"
       return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused, .r2)
-        .inGeneral("A leader counts one vote per voter for each uncommitted index within a fixed window past the end of its log.")
+        .inGeneral("A leader counts one vote per voter and index, and only for uncommitted indexes near the end of its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
@@ -137,20 +137,22 @@ extension EventWording {
     case .recoveryEnded(let index, let grants):
       let cause: String =
         explainer.isOff(.recoveryStopsWithoutMajority)
-        ? ", where its no-op will go" : ": no voter reported a value for that index, so it appends its no-op there"
+        ? ", where its no-op will go" : ": no node reported a value for that index, so it appends its no-op there"
       return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
-        .inGeneral("None of its voters (\(nodeNames(grants))) had a value at that index, so no fast commit can have reached it.")
+        .inGeneral(
+          "None of the nodes that elected it (\(nodeNames(grants))) had a value at that index, so none can have been committed there.")
     case .fastTrackOpened(let commit, let barrier):
       let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
-      let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " at commit index \(commit)")"
+      let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " (commit index \(commit))")"
       return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
         .because("\(name)'s commit index is \(commit).")
-        .inGeneral("A majority has \(name)'s log and no membership change is under way, so fast votes can now commit entries.")
+        .inGeneral("A majority has replicated \(name)'s no-op and no membership change is under way, so fast votes can now commit entries.")
         .comparing(barrier == 0 ? [] : [comparison(commit, barrier)])
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
-        .because("Until the fast track reopens, fast votes cannot commit anything, so \(name) decides each index without waiting for them.")
+        .because(
+          "Until the fast track reopens, fast votes cannot commit anything, so \(name) chooses each value without waiting for votes.")
 
     // MARK: Membership, reads and errors
 
@@ -174,7 +176,7 @@ extension EventWording {
           .because("\(why) If another leader has been elected, the answer may be stale.")
         : line(node, text, .read, .r16)
           .because(why)
-          .inGeneral("A quorum confirmed the leader after the read arrived, so the read index covers every earlier commit.")
+          .inGeneral("A quorum confirmed the node's leadership after the read arrived, so the read index covers every earlier commit.")
     case .readPostponed(let noop, let commit):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
@@ -187,7 +189,7 @@ extension EventWording {
         .because("The error may be temporary.")
     case .halted(let reason):
       return line(node, "halts: \(withNodeNames(reason))", .violation)
-        .because("\(name) detected something that cannot happen unless a rule is broken or a disk has lost data. Continuing could do harm.")
+        .because("\(name) reached a state that implies a broken rule or lost data. It halts rather than risk corrupting the log.")
     }
   }
 
@@ -243,7 +245,7 @@ extension EventWording {
     let verdict: String = count.missing("acknowledgement").map { "A correct node would wait for \($0)." } ?? "That is a quorum."
     let isNew: Bool = claims.details.isEmpty
     let text: String =
-      (isNew ? "commits \(values)\(explainer.onTrack(.classic))" : "confirms the fast commit of \(values) on the classic track")
+      (isNew ? "commits \(values)\(explainer.onTrack(.classic))" : "commits \(values) on the classic track too")
       + ": \(holders)"
     return line(
       node, text, isNew ? .classicCommit : .leaderApproved, count.isReached ? .r6 : count.outgoing == nil ? .majority : .jointQuorums

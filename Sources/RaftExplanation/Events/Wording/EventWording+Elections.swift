@@ -4,7 +4,7 @@ import RaftSimulation
 extension EventWording {
   func causeOfElection(_ name: String) -> String {
     switch facts.first {
-    case .campaignAsked?: "\(name) was told to start an election."
+    case .campaignAsked?: "\(name) was asked to start an election."
     case .ticked?: "\(name) has not heard from a leader for an election timeout."
     case .delivered(let item)? where item.message.kind == .timeoutNow:
       "\(nodeName(item.sender)) is transferring leadership and told \(name) to start an election."
@@ -41,7 +41,7 @@ extension EventWording {
         }
       let news: String = leader.map { "\(nodeName($0)) is the leader of term \(term)" } ?? "it has seen term \(term)"
       let plain: String =
-        leader.map { "follows \(nodeName($0)) in term \(term)" } ?? "moves to term \(term) and does not know its leader yet"
+        leader.map { "follows \(nodeName($0)) in term \(term)" } ?? "moves to term \(term), with no known leader yet"
       return line(node, former.map { "\($0): \(news)" } ?? plain, .election, .terms)
         .because(
           "\(name) was \(was.phrase) and received a message from term \(term).\(was.term < term ? " It adopts the higher term." : "")"
@@ -56,13 +56,13 @@ extension EventWording {
         node, "steps down as leader of term \(term): it \(was.isVoter ? "has not heard from a quorum" : "is no longer a voter")", .election
       )
       .because(
-        was.isVoter ? "The others may have elected a new leader." : "It has applied a membership change that removes it from the voters.")
+        was.isVoter ? "The others may have elected a new leader." : "It has applied a membership change that removes it as a voter.")
     case .candidate: line(node, "loses the election for term \(term)", .election, .r1).because("\(refused) It becomes a follower again.")
     case .preCandidate:
       line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
     case .follower:
       line(node, "is \(was.phrase) with no known leader", .election)
-        .because("A node does not store on disk who the leader is, so it has to wait for a message from the leader.")
+        .because("The leader's ID is not stored on disk, so the node has to wait for a message from the leader.")
     }
   }
 
@@ -72,12 +72,13 @@ extension EventWording {
     let (name, who): (String, String) = (nodeName(node), nodeName(candidate))
     let rest: String =
       hints > 0
-      ? " and reports \(counted(hints, "entry", "entries")) above index \(last.index)"
-      : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as its own" : "\(logEnd(last)), and its own \(logEnd(own))")"
-    let report: String = hints > 0 ? " It reports everything it has above index \(last.index), because those entries may be committed." : ""
-    let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is older and may lack committed entries"
+      ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
+      : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
+    let report: String = hints > 0 ? " It reports everything it has after index \(last.index), because those entries may be committed." : ""
+    let voterEnd: String = last == own ? "and so \(last.index == 0 ? "is" : "does") \(name)'s" : "and \(name)'s \(logEnd(own))"
+    let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
-      .because("\(who)'s \(explainer.log) \(logEnd(last)), and \(name)'s \(logEnd(own)). The candidate's log \(verdict).")
+      .because("\(who)'s \(explainer.log) \(logEnd(last)), \(voterEnd). The candidate's log \(verdict).")
       .inGeneral(
         preVote
           ? "A pre-vote is not binding." : "A node votes once per term, and never for a candidate whose log is behind its own.\(report)"
@@ -89,7 +90,7 @@ extension EventWording {
     _ node: NodeID, _ candidate: NodeID, _ term: Term, _ preVote: Bool, _ reason: VoteRefusal, _ last: EntryPosition, _ own: EntryPosition
   ) -> Line {
     var text: String =
-      "denies \(nodeName(candidate)) its \(preVote ? "pre-vote" : "vote") for term \(term): "
+      "refuses \(nodeName(candidate))'s \(preVote ? "pre-vote" : "vote") request for term \(term): "
       + reason.phrase(voter: node, candidate: candidate, last, own)
     switch reason {
     case .votedFor: return line(node, text, .refused, .oneVote).because("A node votes once per term.")
@@ -99,7 +100,7 @@ extension EventWording {
     case .staleTerm: return line(node, text, .refused, .terms).because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
     case .logNotUpToDate:
       return line(node, text, .refused, .r8)
-        .because("The candidate's log is older and may lack committed entries.")
+        .because("The candidate's log is less up to date and may lack committed entries.")
         .comparing([Self.compare(last, own)])
     case .belowCompacted(let index):
       return line(node, text, .refused, .r12)

@@ -4,12 +4,12 @@ import RaftSimulation
 extension EventWording {
   func line(for fact: Fact) -> Line {
     func external(_ cause: String, _ node: NodeID?, _ text: String, _ kind: LineKind = .neutral, _ rule: Rule? = nil) -> Line {
-      line(node, text, kind, rule).because("This is an external event, caused by \(cause) and not by a rule of Raft.")
+      line(node, text, kind, rule).because("This is \(cause), not a step of the protocol.")
     }
-    func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("the network", nil, text, kind) }
-    func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator", node, text, kind) }
+    func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
+    func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
     func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
-      external("the node's environment", node, text, kind, rule)
+      external("a change to the node's machine", node, text, kind, rule)
     }
     func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
@@ -20,11 +20,11 @@ extension EventWording {
 
     // MARK: Requests
 
-    case .requested(let request, let value): return external("a client", request.client, "is asked to propose \(value.phrase)")
-    case .readAsked(let request): return external("a client", request.node, "is asked to read the key ‘\(request.key)’", .read)
-    case .campaignAsked(let node): return admin(node, "is told to start an election", .election)
-    case .transferAsked(let node, let to): return admin(node, "is told to transfer leadership to \(nodeName(to))", .election)
-    case .forgetAsked(let node): return admin(node, "is told to forget its leader", .election)
+    case .requested(let request, let value): return external("a client's request", request.client, "is asked to propose \(value.phrase)")
+    case .readAsked(let request): return external("a client's request", request.node, "is asked to read the key ‘\(request.key)’", .read)
+    case .campaignAsked(let node): return admin(node, "is asked to start an election", .election)
+    case .transferAsked(let node, let to): return admin(node, "is asked to transfer leadership to \(nodeName(to))", .election)
+    case .forgetAsked(let node): return admin(node, "is asked to forget its leader", .election)
     case .memberAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
     case .jointAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
     case .leaveAsked(let leader): return admin(leader, "is asked to leave the joint configuration", .membership)
@@ -34,7 +34,7 @@ extension EventWording {
       return line(nil, "nothing changes: this cluster has no fast track", .refused, .throughLeader)
     case .fastProposalsSwitched(let isOn):
       let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
-      return external("an operator", nil, "new proposals \(text)", .neutral, .r17)
+      return external("an operator's action", nil, "new proposals \(text)", .neutral, .r17)
     case .refused(let node, let reason): return line(node, "rejects the request: \(reason)", .refused)
     case .impossible(let reason): return line(nil, "nothing happens: \(reason)", .refused, reason.contains(" its log") ? .r12 : nil)
     case .denied(let node, let reason): return rejected(node, reason)
@@ -58,9 +58,9 @@ extension EventWording {
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
       return lost(
-        item, "\(name(item)) is lost: the link is cut or blocks this kind of message", "The link does not let this message through.")
+        item, "\(name(item)) is lost: the link does not let it through", "The link is cut, or blocks this kind of message.")
     case .duplicated(let item):
-      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as message \(item.number)")
+      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as #\(item.number)")
     case .held(let item): return network("\(name(item)) is held back: \(explainer.text(of: item.message))")
     case .released(let item): return network("\(name(item)) is released", .heal)
     case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
@@ -103,10 +103,12 @@ extension EventWording {
     case .writeWaits(let node, let write, let count):
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r11).areBroken)
       let text: String =
-        "queues \(write.phrase) for its disk\(count > 1 ? ", after \(counted(count - 1, "other write"))" : "")"
-        + (isSafe ? "; replies that depend on it have to wait" : "")
+        "queues a disk write of \(write.phrase)\(count > 1 ? ", after \(counted(count - 1, "other write"))" : "")"
+        + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
-        .because("\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued. `persist \(node)` completes the oldest.")
+        .because(
+          "\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued. Run `persist \(node)` to complete the next one."
+        )
         .inGeneral("A crash would lose this write, so every message that depends on it waits until it is on disk.")
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
     case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault, .r11)
@@ -133,9 +135,9 @@ extension EventWording {
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
     case .snapshotTaken(let node, let index, .command), .snapshotTaken(let node, let index, .compaction):
       return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
-        .because("The snapshot contains the result of all entries up to index \(index), so \(nodeName(node)) may now compact them.")
+        .because("The snapshot holds the state as of index \(index), so \(nodeName(node)) can now compact its log up to that index.")
     case .snapshotTaken(let node, let index, let cause):
-      let reason: String = cause == .members ? "the membership has changed" : "the old one does not list the node that needs it"
+      let reason: String = cause == .members ? "the membership has changed" : "the receiver is not a member in the old one"
       return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
         .because("A new node may need a snapshot to catch up, and it rejects one that does not list it as a member.")
     case .snapshotWaits(let node, let index, let commit):
@@ -153,14 +155,15 @@ extension EventWording {
         .because("These entries are applied and covered by a snapshot. A leader sends its snapshot to a node that still needs them.")
     case .applicationRestored(let node, let index):
       return line(node, "restores its state machine from the snapshot at index \(index)")
-        .because("The snapshot contains the result of all entries up to index \(index), so they do not have to be applied one by one.")
+        .because("The snapshot holds the state as of index \(index), so the entries up to that index do not have to be applied.")
     case .confirming(let node, let index):
       return line(node, "asks a quorum to confirm its leadership before serving the read at index \(index)", .read, .r16)
-        .because("A leader can be replaced without knowing it. Replies from a quorum prove that it still led when the read began.")
+        .because(
+          "A leader can be replaced without knowing it. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
       let text: String = "answers the read at index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
       return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .r16)
-        .because("\(nodeName(answer.request.node)) has applied the read index, so it can answer from its own store.")
+        .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
         .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
     case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read, .throughLeader)
     case .readsLost(let node, let reads):
@@ -209,7 +212,7 @@ extension EventWording {
   }
 
   private static let durability: String =
-    "A message is sent only after the writes that it depends on are on disk, so no other node relies on the lost data."
+    "A message is sent only after the writes that it depends on are on disk, so no other node relies on what was only in memory."
 
   private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String, _ why: String) -> Line {
     line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer).because(why)
@@ -239,7 +242,7 @@ extension EventWording {
     }
     if write.isEmpty {
       return line(node, "has nothing new to write, and releases the replies that were waiting for its disk", .neutral, .r11)
-        .because("Some replies, including those to the node itself, wait until all earlier writes are on disk.")
+        .because("Some replies, including the node's own vote or acknowledgement, wait until all earlier writes are on disk.")
     }
     if claims.details.contains(.lyingDisk(node: node)) {
       let text: String = "believes it has written \(write.phrase), but its disk only pretended to\(rest)"
@@ -249,7 +252,7 @@ extension EventWording {
       write.isReliedOn
       ? "The write will now survive a crash."
       : write.hardState?.incarnation ?? 0 > 0
-        ? "A node counts its starts and puts that number in the identifier of each proposal, so no identifier is reused after a crash."
+        ? "A node increments this number each time it starts and includes it in every content ID, so that no ID is reused after a crash."
         : "No other node depends on this write."
     return line(node, "writes \(write.phrase) to disk\(rest)", .neutral, .r11)
       .because(why)

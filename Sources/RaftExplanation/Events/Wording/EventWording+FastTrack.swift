@@ -22,7 +22,7 @@ extension EventWording {
 
   func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
     let what: String =
-      leader.map { $0 == node ? "uses the classic track as the leader" : "forwards the proposal to \(nodeName($0)) on the classic track" }
+      leader.map { $0 == node ? "uses the classic track" : "forwards the proposal to \(nodeName($0)) on the classic track" }
       ?? "cannot propose"
     let (cause, rule): (String, Rule?) = reason.words
     return line(node, "\(what): \(cause)", rule == nil ? .refused : .neutral, rule)
@@ -36,7 +36,7 @@ extension EventWording {
         .because("\(nodeName(node)) no longer has to resend it.")
     case .reproposed(let content, let from, let to):
       line(
-        node, "lost index \(from) to another value and moves its proposal \(explainer.quoted(content)) to index \(to)", .selfApproved, .l1
+        node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
       .inGeneral("A proposal moves only after another value is committed at its index, so it cannot be committed twice.")
     case .unknown(let content, let index):
@@ -50,11 +50,11 @@ extension EventWording {
     let vote: String =
       isVoted
       ? isLearner ? " and reports it to the leader" : " and votes for it"
-      : before?.leader == noNode ? ", but cannot vote until it knows the leader" : ""
+      : before?.leader == noNode ? ", but cannot vote until it learns who the leader is" : ""
     return line(node, "stores \(explainer.quoted(content)) in slot \(index)\(vote)", .selfApproved, .r2)
       .because(
-        "\(nodeName(node)) is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
-          + (isLearner ? " It is a learner, so its vote does not count." : "")
+        (isLearner ? "\(nodeName(node)) is a learner, so its vote does not count. It" : nodeName(node))
+          + " is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
       )
       .inGeneral("Its log is therefore a prefix of the leader's. A slot keeps the first proposal that arrives for it.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
@@ -62,11 +62,10 @@ extension EventWording {
 
   func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
     let value: String = explainer.quoted(held)
-    let kept: String = isVoted ? "votes for \(value), which is already in slot \(index)," : "keeps \(value) in slot \(index)"
     let text: String =
       held == proposed
       ? "already has \(value) in slot \(index)\(isVoted ? " and repeats its vote" : "")"
-      : "\(kept) and rejects \(explainer.quoted(proposed))"
+      : "rejects \(explainer.quoted(proposed)): slot \(index) already holds \(value)\(isVoted ? ", so it votes for \(value)" : "")"
     return line(node, text, .selfApproved, held == proposed ? .l4 : .r2)
       .inGeneral("A proposal never overwrites a slot, because a node that changed its vote could be counted twice.")
   }
@@ -80,7 +79,7 @@ extension EventWording {
         .comparing(["\(index) ≤ \(last)"])
     case .covered(let last, let other):
       line(
-        node, "\(what): \(other.isNone ? "its log already reaches index \(last)" : "the leader has put \(explainer.quoted(other)) there")",
+        node, "\(what): \(other.isNone ? "its log already reaches index \(last)" : "its log already has \(explainer.quoted(other)) there")",
         .refused, .r2
       )
       .because("A proposal never replaces an entry from a leader.")
@@ -124,7 +123,9 @@ extension EventWording {
     let text: String =
       "counts \(whose(voter, at: node)) vote for \(value) at index \(index) (\(progress))\(blocker.map { "; \($0)" } ?? "")"
     return line(node, text, .selfApproved, .r4)
-      .because("Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted so far, \(share) for \(value). \(needs)\(outlook)")
+      .because(
+        "Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted so far. \(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
+      )
       .comparing(math)
   }
 
@@ -137,7 +138,7 @@ extension EventWording {
       case .quorum:
         (
           ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose a value", .r4,
-          "Choosing only puts the value in the leader's log. It still needs a fast quorum of votes or a classic quorum to commit."
+          "Choosing only puts the value in the leader's log. To commit, the value still needs a fast quorum of votes or a majority of acknowledgements."
         )
       case .eager where votes == 0 && ownSlot.isNone:
         (
@@ -153,7 +154,7 @@ extension EventWording {
           "The value was sent only to the leader, so no other votes will come."
         )
       case .fastTrackClosed:
-        (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
+        (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so there is no reason to wait.")
       }
     // The value in the leader's own slot affects the choice even before the leader's vote is counted.
     let own: String? = ownSlot.isNone ? nil : "its own slot has \(explainer.quoted(ownSlot))"
@@ -167,7 +168,10 @@ extension EventWording {
     if case .quorum(let quorum) = cause { math = [comparison(votes, quorum)] }
     return line(node, "puts \(value) at index \(index)\(when). \(support.asSentence)", .decision, rule)
       .because(why)
-      .inGeneral(votes == 0 ? "" : "The value with the most votes wins, counting the leader's own slot. Ties go to the lowest content ID.")
+      .inGeneral(
+        votes == 0
+          ? "" : "The value with the most votes wins, and the leader's own slot counts as a vote. Ties go to the lowest content ID."
+      )
       .comparing(math)
   }
 
@@ -183,12 +187,12 @@ extension EventWording {
     let witnesses: Int = classic + quorum - voters
     let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
     let argument: String =
-      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). That is "
-      + (isSafe ? "a majority of them, so the value will be recovered." : "not a majority of them, so a later leader may miss it.")
+      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). "
+      + "\(witnesses) of \(classic) is \(isSafe ? "a majority, so that leader will recover the value" : "not a majority, so that leader may miss the value")."
     return line(node, "commits \(value) at index \(index) on the fast track: \(count) (\(quorum) needed)", .fastCommit, .r5)
       .because(
-        "\(holders.count) of the \(voters) voters (\(nodeNames(holders))) have \(value) at index \(index), as shown by their votes in this "
-          + "term\(votes < holders.count ? " or the leader's log" : ""), and a fast quorum is \(quorum).\(isSafe ? "" : " \(argument)")"
+        "\(subject(holders, "has", "have")) \(value) at index \(index). The leader knows that from their votes in this term"
+          + "\(votes < holders.count ? " and from its own log" : ""). A fast quorum is \(quorum) of the \(voters) voters.\(isSafe ? "" : " \(argument)")"
       )
       .inGeneral(isSafe ? "All earlier indexes are already committed. \(argument)" : "")
       .comparing([comparison(holders.count, quorum), "2·\(witnesses) \(isSafe ? ">" : "≤") \(classic)"])
@@ -199,8 +203,7 @@ extension EventWording {
   {
     let (value, majority): (String, Int) = (explainer.quoted(content), QuorumSize.reports(grants: grants.count))
     let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
-    let all: String = grants.count == 1 ? "its only voter" : grants.count == 2 ? "both voters" : "all \(grants.count) voters"
-    let share: String = supporters.count < grants.count ? "\(supporters.count) of \(grants.count) voters" : all
+    let share: String = "\(supporters.count) of the \(counted(grants.count, "node")) that elected \(nodeName(node)) reported it"
     // Find the value that a majority reported, if any. It differs from the recovered value only if a safety rule is disabled.
     let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
@@ -211,10 +214,13 @@ extension EventWording {
     let verdict: String =
       byMajority
       ? ", so it must be kept"
-      : rival.map { ", although a majority reported \(explainer.quoted($0))" } ?? ". No value has a majority, so any choice is safe"
-    let text: String = "recovers \(value) at index \(index): \(share) reported it\(verdict)"
+      : rival.map { ". It should have kept \(explainer.quoted($0)), which a majority reported" }
+        ?? ". No value has a majority, so any choice is safe"
+    let text: String = "recovers \(value) at index \(index): \(share)\(verdict)"
     return line(node, text, .recovery, .r10)
-      .because("\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority is \(majority).")
+      .because(
+        "\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority of the \(counted(grants.count, "report")) is \(majority)."
+      )
       .inGeneral("\(principle) The recovered entry gets the new leader's term.")
       .comparing([comparison(supporters.count, majority)])
   }

@@ -9,7 +9,7 @@ extension EventWording {
       return line(item.message.to, text).because(purpose(of: item))
     }
     var line: Line = self.line(for: last)
-    (line.text, line.rule) = ("\(text) (\(Self.change(from, to)))", nil)
+    (line.text, line.rule) = ("\(text); \(Self.change(from, to))", nil)
     return line
   }
 
@@ -42,23 +42,23 @@ extension EventWording {
         + (message.index == 0
           ? "This append starts at the beginning of the log." : "This append starts right after index \(message.index).")
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
-    case .appendResponse where message.index == 0: "\(from) replies only to tell \(to) that the current term is \(message.term)."
-    case .appendResponse: "\(from) acknowledges \(to)'s entries up to index \(message.index)."
-    case .vote: "\(from) asks for \(to)'s vote in term \(message.term)."
-    case .preVote: "\(from) asks whether \(to) would vote for it in term \(message.term)."
-    case .voteResponse: "\(from) replies to \(to)'s vote request."
-    case .preVoteResponse: "\(from) replies to \(to)'s pre-vote request."
+    case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) that the current term is \(message.term)."
+    case .appendResponse: "\(from) acknowledged \(to)'s entries up to index \(message.index)."
+    case .vote: "\(from) asked for \(to)'s vote in term \(message.term)."
+    case .preVote: "\(from) asked whether \(to) would vote for it in term \(message.term)."
+    case .voteResponse: "\(from) replied to \(to)'s vote request."
+    case .preVoteResponse: "\(from) replied to \(to)'s pre-vote request."
     case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
     case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election at once."
-    case .propose: "\(from) forwards its client's proposal, because only the leader appends to the log."
-    case .readIndex: "\(from) asks for the index at which it may serve its client's read."
+    case .propose: "\(from) forwarded its client's proposal, because only the leader appends to the log."
+    case .readIndex: "\(from) asked for the index at which it may serve its client's read."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
     case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
-      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) votes for the values that it has stored in its slots."
+      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) voted for the values that it had stored in its slots."
     default: "\(from) sent it to \(to)."
     }
   }
@@ -71,14 +71,15 @@ extension EventWording {
       isReported ? "Snapshots are large, so the transport reports the failure to \(sender)." : "\(sender) is not notified."
     let remedy: String =
       switch item.message.kind {
-      case .timeoutNow: "It is not resent. If \(receiver) does not take over within an election timeout, a leader abandons the transfer."
-      case .transferLeader, .propose: "It is not resent, so the client has to retry."
+      case .timeoutNow:
+        "The message is not resent. If \(receiver) does not take over within an election timeout, a leader abandons the transfer."
+      case .transferLeader, .propose: "The message is not resent, so the client has to retry."
       case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
-      case .appendResponse, .heartbeat, .heartbeatResponse: "It is not resent, because the next message of the same kind supersedes it."
+      case .appendResponse, .heartbeat, .heartbeatResponse: "The message is not resent, because the next one of its kind supersedes it."
       case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
       case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
-      case .fastVote: "A later message can repeat the vote, and a leader that has waited too long chooses a value without a quorum."
+      case .fastVote: "The voter may resend the vote. Otherwise the leader times out and chooses a value without a quorum."
       default: "Anything important is resent or superseded by a later message."
       }
     return line(nil, text, .fault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
@@ -128,7 +129,7 @@ extension EventWording {
     case .refusal(let index, let follower, let progress) where progress.state != .snapshot && index <= progress.match:
       let text: String = "ignores the rejection: \(nodeName(follower)) has already acknowledged index \(progress.match)"
       return line(node, text, .refused, .flowControl)
-        .because("A leader never resends entries that were acknowledged.")
+        .because("The leader treats the rejection as stale, because it never resends entries that were acknowledged.")
         .inGeneral("A node keeps the entries that it has acknowledged, unless a newer leader replaces them.")
         .comparing(["\(index) ≤ \(progress.match)"])
     case .refusal(_, let follower, let progress):

@@ -63,16 +63,14 @@ struct EventWording {
 
   /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
   func paragraph(of line: Line) -> String {
-    var premise: String = ""
-    switch claims.premise {
-    case .afterwards(let rule)? where line.principle.isEmpty: premise = "\(sentence(.afterwards(rule)))."
-    case .afterwards(let rule)?:
-      premise = "\(sentence(.afterwards(rule))). That may invalidate the usual reasoning, which is that \(line.principle.afterColon)"
-    case .diskFault(let fault)? where !line.principle.isEmpty:
-      premise =
-        "\(fault.summaryText(in: event).asSentence). That may invalidate the usual reasoning, which is that \(line.principle.afterColon)"
-    default: premise = line.principle
-    }
+    func doubting(_ reason: String) -> String { "The usual argument is: “\(line.principle)” That may not hold here: \(reason)." }
+    let premise: String =
+      switch claims.premise {
+      case .afterwards(let rule)? where line.principle.isEmpty: "\(sentence(.afterwards(rule)))."
+      case .afterwards(let rule)?: doubting(Wording(explainer: explainer).clause(rule))
+      case .diskFault(let fault)? where !line.principle.isEmpty: doubting(fault.summaryText(in: event))
+      default: line.principle
+      }
     return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
   }
 
@@ -102,7 +100,7 @@ struct EventWording {
     case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
     case .configured(let node, .snapshot): "\(nodeName(node)) took this configuration from the snapshot that it restored"
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
-    case .nothingSent: "This event sends no messages"
+    case .nothingSent: "No messages are sent in response"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .countsOwnEntries(let node, let index):
@@ -131,9 +129,9 @@ struct EventWording {
     case .avoidable(.without(let event, _)): "Without event \(event), the same commands cause no violation"
     case .avoidable(.withAllRules(let isComplete, let divergence)):
       [
-        "With all rules on, the same commands cause no violation\(isComplete ? "" : " (some of them can no longer be run)")",
-        divergence.map { "The runs diverge at event \($0.event)" }, divergence?.here.map { "Only in this run: \($0)" },
-        divergence?.there.map { "Only with all rules on: \($0)" },
+        "A replay of the same commands with all rules enabled has no violation\(isComplete ? "" : ", though it has to skip some commands")",
+        divergence.map { "The two runs diverge at event \($0.event)" }, divergence?.here.map { "Only in this run, \($0)" },
+        divergence?.there.map { "Only in the replay, \($0)" },
       ].compactMap { $0 }.joined(separator: ". ")
     }
   }
@@ -151,7 +149,7 @@ struct EventWording {
       else { return "\(nodeName(voter)) \(granted ? "granted" : "refused") its vote" }
       return "\(nodeName(voter)) reported \(content.isNone ? "nothing" : explainer.quoted(content)) at index \(index)"
     case .delivered(let item):
-      let number: String = item.copyOf.map { "\($0), which the network duplicated as message \(item.number)" } ?? "\(item.number)"
+      let number: String = item.copyOf.map { "\($0), which the network duplicated as #\(item.number)" } ?? "\(item.number)"
       return "\(nodeName(item.sender)) sent \(item.message.kind) #\(number)"
     default: return line(for: fact).sentence
     }
@@ -163,16 +161,16 @@ struct EventWording {
     let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
     let off: [Rule] = settings.mutants.flatMap(\.switchedOff).compactMap(explainer.cited)
     let rule: Rule? = off.first(where: rules.contains) ?? off.first ?? rules.first
-    let note: String = settings.mutants.first { $0.hasEffect(on: rule) }.map { " (\(explainer.switchedOff($0, rule: rule)))" } ?? ""
+    let note: String =
+      settings.mutants.first { $0.hasEffect(on: rule) }.map { ". \(explainer.switchedOff($0, rule: rule).asSentence)" } ?? ""
     let mutants: [String] = settings.mutants.map { mutant in
-      let names: Set<String> = Set(mutant.switchedOff.compactMap(explainer.cited).map(\.name))
-      let rules: String = settings.fastPath || names.isEmpty ? mutant.rule : names.sorted().joined(separator: ", ")
-      return " \(mutant.name) switches a rule off (\(rules)): \(mutant.title). As a result, \(mutant.consequence)."
+      " This run has the injected bug \(mutant.name): \(mutant.title). The risk is that \(mutant.consequence)."
     }
     let isRaft: Bool = violation.diskFault == nil
+    let basis: String = list(
+      (rules.isEmpty ? [violation.rule] : rules.map(\.phrase)) + (isRaft ? [] : ["disks that never lose acknowledged writes"]))
+    let claim: String = Invariants.claim(of: violation.checker, fastPath: settings.fastPath)
     return line(nil, "\(isRaft ? "SAFETY BROKEN" : "SAFETY BROKEN BY A DISK FAULT"): \(violation.description)\(note)", .violation, rule)
-      .because(
-        "\(violation.explanation). The invariant is: \(Invariants.claim(of: violation.checker, fastPath: settings.fastPath)) It depends "
-          + "on \(violation.rule)\(isRaft ? "" : ", and on disks that never lose acknowledged writes").\(mutants.joined())")
+      .because("\(violation.explanation). That violates the invariant “\(claim)” The invariant relies on \(basis).\(mutants.joined())")
   }
 }

@@ -11,7 +11,7 @@ struct HeadlineBuilder {
   /// The event's headline. Nil for less common events, for which the caller shows a line from the event log instead.
   var headline: Headline? {
     if let violation = record.violations.first {
-      return Headline(.violation, "The \(violation.checker) invariant is violated.", violation.explanation + ".")
+      return Headline(.violation, "Safety violation: \(violation.checker).", violation.explanation + ".")
     }
     if let elected = first(election) { return elected }
     if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
@@ -103,7 +103,8 @@ struct HeadlineBuilder {
       let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not to commit it" : ""
       return Headline(
         .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
-        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose a value\(rest).")
+        "\(votes) nodes have voted, \(votesForValue == votes ? "all" : "\(votesForValue)") of them for this value. That is enough to choose a value\(rest)."
+      )
     case .entriesCut(let leader, let positions, _):
       return positions.first.map {
         Headline(

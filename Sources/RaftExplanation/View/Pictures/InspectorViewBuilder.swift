@@ -39,17 +39,17 @@ private struct InspectorViewBuilder {
     rows += [
       .field("vote", node.vote == noNode ? "none" : nodeName(node.vote)),
       .field("leader", node.leader == noNode ? "unknown" : nodeName(node.leader)),
-      .field("commit", commitText(node.commit, node.fast)), .field("applied", "\(node.applied)"),
+      .field("commit index", commitText(node.commit, node.fast)), .field("applied", "\(node.applied)"),
       .field("log", "\(node.logFirst)…\(node.logLast)" + fastOnly(" leader-approved")),
     ]
-    if node.snapshotIndex > 1 { rows.append(.field("snapshot", "at \(node.snapshotIndex)")) }
+    if node.snapshotIndex > 1 { rows.append(.field("snapshot", "index \(node.snapshotIndex)")) }
     if let progress = node.progress, node.role != .leader { rows.append(.field("progress", progress.text)) }
     rows += node.waitingWrites.map { .field("writes", $0.text) }
     if let clock = node.electionClock {
       rows.append(.field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed"))
     }
     if let reason = node.fastTrackClosedText { rows.append(.field("fast track", "closed: \(reason)")) }
-    rows += node.pendingProposals.map { .field("proposing", "at \($0.index), attempt \($0.attempt)") }
+    rows += node.pendingProposals.map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
     if let reason = node.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
     if !node.keyValues.isEmpty {
       let rest: [String] = node.keyValues.count > keyLimit ? ["and \(node.keyValues.count - keyLimit) more"] : []
@@ -67,9 +67,9 @@ private struct InspectorViewBuilder {
     var rows: [InspectorView.Row] = [.field("content", item.text)]
     if message.term > 0 { rows.append(.field("term", "\(message.term)")) }
     if message.index > 0 { rows.append(.field("index", "\(message.index)" + (message.logTerm > 0 ? ", term \(message.logTerm)" : ""))) }
-    if !message.entries.isEmpty { rows.append(.field("entries", message.entries.map { "\($0.index)" }.joined(separator: " "))) }
+    if !message.entries.isEmpty { rows.append(.field("entry indexes", message.entries.map { "\($0.index)" }.joined(separator: " "))) }
     if message.commit > 0 || message.fastCommit > 0 {
-      rows.append(.field(isFast ? "commit indexes" : "commit", commitText(message.commit, message.fastCommit)))
+      rows.append(.field("commit index", commitText(message.commit, message.fastCommit)))
     }
     if message.reject { rows.append(.remark("rejects the request", .fault)) }
     rows.append(.field("sent", item.delayText))
@@ -90,12 +90,12 @@ private struct InspectorViewBuilder {
       isFast
         ? .field("quorums", "classic \(members.classicQuorum)\(outgoing), fast \(members.fastQuorum)")
         : .field("quorum", "\(members.classicQuorum)\(outgoing)"))
-    if let pending = members.pending { rows.append(.field("pending change", "\(pending.tag) at \(pending.index)")) }
+    if let pending = members.pending { rows.append(.field("pending change", "\(pending.tag) at index \(pending.index)")) }
     if let barrier = members.barrier { rows.append(.field("fast barrier", "\(barrier), not committed yet")) }
     return InspectorView.Section("configuration", rows: rows)
   }
 
   private func fastOnly(_ text: String) -> String { isFast ? text : "" }
 
-  private func commitText(_ commit: LogIndex, _ fast: LogIndex) -> String { "\(commit)" + fastOnly(" classic, \(fast) fast") }
+  private func commitText(_ commit: LogIndex, _ fast: LogIndex) -> String { "\(commit)" + fastOnly(" (fast track: \(fast))") }
 }

@@ -86,7 +86,7 @@ public struct MessageHistory: Hashable, Sendable {
     case .readAsked(let request): Note(kind: .request, node: request.node, text: "client at \(nodeName(request.node)) reads")
     case .readAnswered(let answer): Note(kind: .other, node: answer.request.node, text: "\(nodeName(answer.request.node)) answers the read")
     case .memberAsked(_, let node), .jointAsked(_, let node), .leaveAsked(let node):
-      Note(kind: .request, node: node, text: "\(nodeName(node)) is asked to reconfigure")
+      Note(kind: .request, node: node, text: "\(nodeName(node)) is asked to change the membership")
     case .crashed(let node, _): Note(kind: .crash, node: node, text: "\(nodeName(node)) crashes")
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")

@@ -60,7 +60,7 @@ struct MessageViewBuilder {
     switch message.kind {
     case .propose: "forward"
     case .fastProposal: "propose"
-    case .fastVote: !message.reject ? "vote" : message.rejectHint == 0 ? "ask for value" : "index taken"
+    case .fastVote: !message.reject ? "vote" : message.rejectHint == 0 ? "ask for value" : "reject"
     case .append: "append"
     case .appendResponse: message.reject ? "reject" : "ack"
     case .vote: "request vote"

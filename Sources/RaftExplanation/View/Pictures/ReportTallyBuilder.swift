@@ -46,7 +46,7 @@ struct ReportTallyBuilder {
       }
       var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
       let needed: String = counted(QuorumSize.reports(grants: reports.count), "equal report")
-      tally.thresholds = [VoteTally.Threshold("\(needed) to force a value", isReached: recovery.isByMajority)]
+      tally.thresholds = [VoteTally.Threshold("\(needed) to require keeping it", isReached: recovery.isByMajority)]
       tally.outcome = .reached("kept")
       return tally
     }

@@ -148,8 +148,8 @@ struct TallyViewBuilder {
       return [VoteTally.Threshold("\(counted(count.incoming.needed, noun, plural)) to \(effect)", isReached: count.isReached)]
     }
     return [
-      VoteTally.Threshold("\(count.incoming.needed) of the new voters, and", isReached: count.incoming.isReached),
-      VoteTally.Threshold("\(outgoing.needed) of the old to \(effect)", isReached: outgoing.isReached),
+      VoteTally.Threshold("\(count.incoming.needed) new voters needed", isReached: count.incoming.isReached),
+      VoteTally.Threshold("\(outgoing.needed) old voters needed", isReached: outgoing.isReached),
     ]
   }
 

@@ -11,7 +11,7 @@ struct Wording {
   /// Provides the cluster's settings and the names of its values.
   let explainer: Explainer
 
-  private static let inOrder: String = "if messages arrive in order"
+  private static let inOrder: String = "if messages arrived in order"
 
   /// Renders claims as sentences, without the final period.
   func sentences(_ claims: [Claim]) -> String {
@@ -47,7 +47,7 @@ struct Wording {
     case .notYet(.commit(let index, let content)):
       (nil, content.map { "\(explainer.quoted($0)) is not committed at index \(index)" } ?? "index \(index) is not committed")
     case .notYet(.elect(let node)): (node, "is not the leader")
-    case .notYet(.fastTrack): (nil, "the fast track needs a working leader")
+    case .notYet(.fastTrack): (nil, "the fast track cannot open without a current leader")
     case .notYet(.read(let number)): (nil, "read \(number) has not been answered")
     case .notYet(.lag(let node)): (node, "has not caught up")
     case .noSuchNode(let node): (nil, "there is no \(nodeName(node))")
@@ -72,8 +72,8 @@ struct Wording {
     case .lastLeaderDown(let node, let term): (nil, "\(nodeName(node)), which led term \(term), is down")
     case .knowsNoLeader(let node): (node, "does not know of a leader")
     case .deposed(let node, let term, let others):
-      (node, "has lost its quorum for term \(term) without knowing it: \(subject(others, "is", "are")) in a higher term")
-    case .higherTerm(let node, let term, let other): (node, "is already in term \(term), which is higher than term \(other)")
+      (node, "is a stale leader, because \(subject(others, "has", "have")) moved past term \(term)")
+    case .higherTerm(let node, let term, let other): (node, "has moved past term \(other) and is in term \(term)")
     case .campaigning(let nodes, let isPreVote):
       (
         nodes.count == 1 ? nodes[0] : nil,
@@ -87,7 +87,7 @@ struct Wording {
     case .refused(let node, let candidate): (node, "has refused to vote for \(nodeName(candidate))")
     case .votedFor(let node, let other, let term): (node, "voted for \(other == node ? "itself" : nodeName(other)) in term \(term)")
     case .newerLog(let node, let last, let candidate, let other):
-      (node, "has a newer log: it \(logEnd(last)), while \(nodeName(candidate))'s \(logEnd(other))")
+      (node, "has a more up-to-date log: it \(logEnd(last)), while \(nodeName(candidate))'s \(logEnd(other))")
     case .lease(let node, let leader, _) where node == leader: (node, "ignores vote requests while it is the leader (check-quorum is on)")
     case .lease(let node, let leader, let ticks):
       (node, "ignores vote requests until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
@@ -109,7 +109,7 @@ struct Wording {
       )
     case .holds(let node, let index, let value): (node, "has \(value.phrase) at index \(index)")
     case .nothingAt(let leader, let index): (leader, "has no entry at index \(index) yet")
-    case .appendLost(let node, _, let index): (node, "lacks index \(index): the append that carried it was lost or rejected")
+    case .appendLost(let node, _, let index): (node, "is missing entry \(index), because the append that carried it was lost or rejected")
     case .proposalLost(let request):
       (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message, so the client has to propose it again")
     case .proposalStranded(let request, let node, let index):
@@ -119,10 +119,10 @@ struct Wording {
           + "conflicts with another leader's entries, so the client may have to propose it again"
       )
 
-    case .noLeaderToFollow(let node): (node, "has no working leader to catch up with")
+    case .noLeaderToFollow(let node): (node, "cannot catch up, because there is no current leader")
     case .commitUnknown(let node, _, let index): (node, "does not know yet that index \(index) is committed")
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
-    case .lacks(let node, _, let first, let last): (node, "lacks \(indexRange(first, last))")
+    case .lacks(let node, _, let first, let last): (node, "is missing \(first < last ? "entries" : "entry") \(indexes(first, last))")
     case .unacknowledged(let node, let leader, let last):
       (node, "has the whole log, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
     case .conflict(let node, let leader, let index):
@@ -184,14 +184,16 @@ struct Wording {
 
     case .fastPathOff: (nil, "this cluster runs classic Raft and has no fast track")
     case .fastProposalsOff: (nil, "fast proposals are switched off (fix: \(commands([.fastProposals(true)])))")
+    // A leader reports this reason only if it runs without the fast track (mutant M25).
+    case .fastTrack(let leader, .notLeader?): (leader, "runs without the fast track")
     case .fastTrack(let leader, let closure):
       (nil, "the fast track is \(closure == nil ? "open" : "closed") at \(nodeName(leader))\(closure.map { ": \($0.phrase)" } ?? "")")
     case .undecided(let leader, let index, let voted, let needed):
       (
         leader,
         "has not chosen a value for index \(index) yet"
-          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and normally waits for \(needed)" : "")
-          + ". Its own choice will then count as one vote"
+          + (voted.count < needed ? ", because it waits for \(needed) fast votes and has \(voted.count)" : "")
+          + (voted.contains(leader) ? "" : ". Its own choice will count as one fast vote")
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
     case .fastQuorumLost(let leader, let index):
@@ -202,9 +204,13 @@ struct Wording {
     case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
-      (node, Self.response(verdict, of: node) + (overtaking == nil ? "" : " if the request overtook the other messages"))
+      (
+        node,
+        Self.response(verdict, of: node)
+          + (overtaking == nil ? "" : " if the request arrived before the messages that are already in flight")
+      )
     case .wouldRespondLater(let node, let verdict):
-      (nil, "once earlier messages arrive, \(nodeName(node)) \(Self.response(verdict, of: node))")
+      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node))")
     case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
@@ -224,17 +230,18 @@ struct Wording {
           + (voters.count >= needed
             ? " \(Self.inOrder)"
             : ": that takes \(counted(needed, "vote")), and "
-              + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would be counted")")
+              + "\(voters.isEmpty ? "none would reach the leader and count" : "the leader would count only those of \(nodeNames(voters))")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
-    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering all messages in order is not enough")
-    case .wait(_, let wait) where wait.ticks == 0: (nil, "if \(wait.condition), \(wait.outcome)")
+    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
+    case .wait(_, let wait) where wait.ticks == 0: (nil, "\(wait.condition), \(wait.outcome)")
     case .wait(_, let wait):
       (
         nil,
-        "waiting \(wait.isEnough ? "is enough" : "does not help"): if \(wait.condition), then after \(counted(wait.ticks, "tick")) \(wait.outcome)"
+        "\(wait.isEnough ? "time has to pass" : "waiting does not help"): after \(counted(wait.ticks, "tick")) \(wait.condition), \(wait.outcome)"
       )
-    case .remedy(_, let remedy): (nil, "to unblock it, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
+    case .remedy(_, let remedy):
+      (nil, "to make progress, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
     }
   }
 }
@@ -302,7 +309,7 @@ extension Wording {
       "would refuse: \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
     case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
-    case .refusesProposal(_, .gateClosed(_, let term)): "cannot vote, because it has no entry from the leader of term \(term) yet"
+    case .refusesProposal(_, .gateClosed(_, let term)): "cannot cast a fast vote, because it has no entry from term \(term) yet"
     case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
     case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because it accepts proposals only up to index \(last)"
     }
@@ -328,7 +335,7 @@ extension Wording {
   private static func reply(_ quorum: Quorum) -> String {
     switch quorum {
     case .acknowledgements(let index): "acknowledge index \(index)"
-    case .fastVotes(let index): "vote on or acknowledge index \(index)"
+    case .fastVotes(let index): "send a vote or an acknowledgement for index \(index)"
     case .votes: "have its vote counted"
     case .confirmations: "confirm the leader"
     }
@@ -361,8 +368,8 @@ extension Quorum.Count {
   }
 
   fileprivate var progress: String {
-    (counted.count > needed ? "\(counted.count), more than the \(needed) needed" : "\(counted.count) of the \(needed) needed")
-      + (counted.isEmpty ? "" : " (\(nodeNames(counted)))")
+    (counted.isEmpty ? "none" : nodeNames(counted))
+      + (counted.count > needed ? " (\(counted.count), more than the \(needed) needed)" : " (\(counted.count) of the \(needed) needed)")
   }
 }
 
@@ -371,17 +378,17 @@ extension Outcome {
     let what: String =
       switch result {
       case .commits(let index, let value, let track):
-        "\(value == .noop ? "a no-op" : value.phrase) commits at index \(index)"
+        "\(value == .noop ? "the leader's no-op" : value.phrase) commits at index \(index)"
           + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
       case .elected(let node): "\(nodeName(node)) is elected"
       case .fastTrackOpens: "the fast track opens"
       case .reads(let node, let key, let value): "\(nodeName(node)) answers that \(Self.reading(key, value))"
-      case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) at index \(last)"
+      case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) through index \(last)"
       }
-    if let replaced { return "\(what) instead of \(replaced.phrase)" }
-    let leader: String = if case .elected = result { "the new leader" } else { "the leader" }
-    if !lost.isEmpty { return "\(what), but \(leader) lacks the committed \(valuesAt(lost)), which violates safety" }
-    return endangered.isEmpty ? what : "\(what), but \(leader) lacks \(valuesAt(endangered)), which may be lost"
+    if let replaced { return "\(what), replacing \(replaced.phrase)" }
+    let leader: String = if case .elected(let node) = result { nodeName(node) } else { "The leader" }
+    if !lost.isEmpty { return "\(what). \(leader) then lacks the committed \(valuesAt(lost)), so safety is violated" }
+    return endangered.isEmpty ? what : "\(what). \(leader) then lacks \(valuesAt(endangered)), which could be overwritten"
   }
 
   static func reading(_ key: String, _ value: String?) -> String { "‘\(key)’ \(value.map { "is ‘\($0)’" } ?? "has no value")" }
@@ -390,13 +397,16 @@ extension Outcome {
 extension WhyNot.Step {
   /// The step as an instruction: `deliver MsgFastVote #17 S5>S1`.
   public var text: String {
-    if isEverything { return "deliver every message in flight and all the messages that result" }
-    let rest: String = includesCascade ? " and all the messages that result" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
+    if isEverything { return "deliver messages until none are in flight" }
+    func reply(to node: NodeID) -> String {
+      node == link.from ? " and its reply" : " and \(nodeName(link.to))'s response to \(nodeName(node))"
+    }
+    let rest: String = includesCascade ? " and all resulting messages" : answerTo.map(reply) ?? ""
     guard let message, let kind else {
       let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
       let what: String = write.map { "write \($0.phrase)" } ?? "finish \(counted(writeCount, "write"))"
-      return "let \(nodeName(link.from)) \(what) (\(persist))"
-        + (rest.isEmpty ? "" : includesCascade ? " and deliver all the messages that result" : " and deliver its reply")
+      return "run \(persist) to let \(nodeName(link.from)) \(what)"
+        + (rest.isEmpty ? "" : includesCascade ? ", then deliver all resulting messages" : ", then deliver its reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
     let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") \(link)"
