@@ -138,7 +138,7 @@ struct KeyboardTests {
     let terminal = screen.terminal
     try screen.command("propose 3 precious")
     try screen.command("settle")
-    try terminal.wait(for: "quiet after")
+    try terminal.wait(for: "idle after")
     try terminal.press("l")
     try terminal.press("K")
     try screen.wait(for: "crashed", inRowOf: "S1")

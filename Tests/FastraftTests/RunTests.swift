@@ -27,7 +27,7 @@ struct RunTests {
     let result = try Fastraft.run(["run", "/dev/stdin"], input: "# A title\ncampaign 3\nsettle\nexpect leader 3\n")
     #expect(result.errors == "")
     #expect(result.status == 0)
-    #expect(result.output.hasPrefix("> campaign 3\n  1  S3  is told to start an election\n"))
+    #expect(result.output.hasPrefix("> campaign 3\n  1  S3  is asked to start an election\n"))
     #expect(result.output.contains("\n> expect leader 3\n"))
     #expect(result.output.hasSuffix(", 1 expectation\n"))
   }

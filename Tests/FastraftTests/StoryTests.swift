@@ -112,7 +112,7 @@ struct StoryTests {
     let file = screen.terminal.file("mine.fastraft")
     try screen.command("propose 3 mine")
     try screen.command("settle")
-    try screen.terminal.wait(for: "quiet after")
+    try screen.terminal.wait(for: "idle after")
     try screen.command("save \(file.path)")
     try screen.terminal.wait(for: "Saved ")
     try screen.command("save \(file.path)")

@@ -6,7 +6,7 @@ import Testing
     let all = try Fastraft.run(["why", "classic-commit"])
     #expect(all.status == 0 && all.errors == "" && !all.output.isEmpty)
     let broken = try Fastraft.run(["why", "break-m4"])
-    #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("R7 is switched off here"))
+    #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("R7 (appending) is disabled"))
     let line = try Fastraft.run(["why", "fast-commit", "--at", "1.1"])
     #expect(line.output.hasPrefix("1.1  S1 becomes a candidate in term 1\n"))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1.1", "--json"])
@@ -18,7 +18,7 @@ import Testing
 
   @Test("--not is answered as text and as JSON") func missing() throws {
     let text = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1"])
-    #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("Any 2 of these 4 are enough, and S1 is elected"))
+    #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("If you take any 2 of these 4 steps, S1 is elected"))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1", "--json"])
     let object = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any])
     #expect(object["hasHappened"] as? Bool == false && (object["ways"] as? [Any])?.isEmpty == false && object["rule"] as? String != nil)
@@ -59,7 +59,7 @@ import Testing
       ["--plain", "--nodes", "3", "--classic"], input: "propose 1 x\nwhy not commit\nwhy not lag 3\nwhy 1\nwhy not\n")
     #expect(
       result.output.contains("Index 2 is not committed.") && result.output.contains("S3 has not caught up.")
-        && result.output.contains("1  S1 is told to start"))
+        && result.output.contains("1  S1 is asked to start"))
     #expect(result.status == 1 && result.errors.hasPrefix("fastraft: standard input:5: \"why not\" is not a valid question; expected why "))
   }
 }

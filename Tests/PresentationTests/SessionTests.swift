@@ -145,7 +145,7 @@ import Testing
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("One step from each line is enough"))
+    #expect(driver.shows("If you take one step from each line"))
     driver.press(.enter)
     #expect(driver.application.run.view().rows.contains { max($0.commit, $0.fast) >= 2 })
   }
@@ -199,7 +199,7 @@ import Testing
     #expect(driver.shows("joint configuration"))
     driver.press(.escape)
     driver.command("explain R10")
-    #expect(driver.shows("R10"))
+    #expect(driver.picture(120, 36).ranges(of: "Rule R10 (recovery):").count == 1)
     driver.press(.escape)
     driver.command("export mermaid /tmp/never-written.mmd")
     guard case .save(_, let text)? = driver.effects().first else {

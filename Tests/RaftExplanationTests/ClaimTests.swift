@@ -81,7 +81,7 @@ import Testing
     let statements = try Self.run("nodes=3 classic", "campaign 1; settle; propose 1 a; drop all; crash 3").whyNot(.lag(3)).statements
     let lacks = try #require(statements.first { $0.kind == "lacks" })
     #expect(lacks.fields == ["node": .number(3), "leader": .number(1), "first": .number(2), "last": .number(2)])
-    #expect(lacks.text == "S3 lacks index 2")
+    #expect(lacks.text == "S3 is missing entry 2")
     #expect(statements.first { $0.kind == "fault" }?.fields == ["fix": .text("`restart 3`")])
   }
 

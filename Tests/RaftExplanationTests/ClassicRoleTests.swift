@@ -35,7 +35,7 @@ import Testing
       possible.headline.contains(
         "After `campaign 4`, S4 cannot win term 1: S1 and S2 are no longer free to vote for it"))
     let free = try Story("nodes=3 classic", "").run.whyNot(.elect(3))
-    #expect(free.waysTitle == "After `campaign 3`, any one of these is enough:")
+    #expect(free.waysTitle == "After `campaign 3`, any one of the following is enough:")
     #expect(free.obstacles.first?.text.hasPrefix("would grant S3 its vote") == true)
     #expect(story.run.whyNot(.commit(index: 1, content: nil)).headline.contains("S1 has started an election. It would win"))
   }
@@ -147,7 +147,7 @@ import Testing
     let mutant = try #require(runner.run.settings.mutants.first)
     let event = try #require(runner.run.cluster.violations.first?.event)
     let line = try #require(runner.run.lines(of: event).last)
-    #expect(line.kind == .violation && line.text.contains("is switched off here: \(mutant.title)"), "\(line.text)")
+    #expect(line.kind == .violation && line.text.contains("is disabled, so \(mutant.title)"), "\(line.text)")
     let why = try #require(runner.run.explainWhy(event: event, part: line.part))
     #expect(why.rule == line.rule && why.rule?.name == mutant.rule && why.paragraph.contains(mutant.consequence))
   }

@@ -52,7 +52,7 @@ import Testing
     }
     #expect(run.eventCount < end)
     #expect(try moment(at: fork + 2) == [fork + 2, fork + 2])
-    #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 2), where you are")
+    #expect(run.compare(branch: 0)?.momentText == "both at the current event, \(fork + 2)")
     #expect(try moment(at: fork) == [fork + 5, fork + 5], "there they are still one")
     #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 5), the last one they both have")
     run.checkout(0)

@@ -45,7 +45,7 @@ import Testing
     }
     let view = run.view()
     #expect(run.viewBuilder.counts.open.first?.ballots.map(\.state) == [.agrees, .noReply, .noReply])
-    #expect(view.rows.map(\.waitingWrites.count) == [0, 1, 1] && view.rows[1].waitingWrites[0].text.contains("2 a"))
+    #expect(view.rows.map(\.waitingWrites.count) == [0, 1, 1] && view.rows[1].waitingWrites[0].text.contains("a at 2"))
     let durable = view.rows.map { row in row.cells.last.map { if case .entry(let entry) = $0 { entry.isDurable } else { false } } }
     #expect(durable == [true, false, false])
   }

@@ -28,7 +28,7 @@ import Testing
   @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
-    #expect(why.paragraph.contains("S3's disk was rolled back to its state at event 14 (see event 25). That may invalidate"))
+    #expect(why.paragraph.contains("That may not hold here: S3's disk was rolled back to its state at event 14 (see event 25)."))
     #expect(throws: CommandFailure.self) { try story.perform("settle") }
     #expect(story.run.cursor < 20_000)
   }
@@ -42,7 +42,8 @@ import Testing
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
       elected.paragraph.hasPrefix(
-        "S2's disk came back empty (see event 27). That may invalidate the usual reasoning, which is that a quorum voted for S1 in term 1")
+        "The usual argument is: “A quorum voted for S1 in term 1, so no other node can win that term.” "
+          + "That may not hold here: S2's disk came back empty (see event 27).")
     )
   }
 
@@ -82,7 +83,7 @@ import Testing
         + "play 60")
     #expect(!story.texts.contains { $0.contains("entries are compacted") || $0.contains("malformed") })
     let stopped = try why(story, "halts: S3 has acknowledged 2, and this log ends at 1")
-    #expect(stopped.paragraph.hasPrefix("S1 detected something that cannot happen"))
+    #expect(stopped.paragraph.hasPrefix("S1 reached a state that implies a broken rule or lost data"))
   }
 
   @Test("A node rejects conflicting entries from a leader that was elected after a disk rollback") func committedDiffers() throws {
@@ -94,15 +95,16 @@ import Testing
     let why = try why(story, "rejects the entries from S2: it has a different entry committed at index 2; S2's disk")
     #expect(
       why.paragraph.contains(
-        "(see event 22). That may invalidate the usual reasoning, which is that every leader has all committed entries."))
+        "The usual argument is: “Every leader has all committed entries.” "
+          + "That may not hold here: S2's disk was rolled back to its state at event 14 (see event 22)."))
   }
 
   @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
-    let lie = try why(story, "S2's disk lost writes that it had acknowledged (event \(accepted.event - 1));")
+    let lie = try why(story, "S2's disk lost writes that it had acknowledged (see event \(accepted.event - 1));")
     #expect(lie.paragraph.hasPrefix("Other nodes rely on what S2 has acknowledged"))
     let crash = try why(story, "crashes and loses its memory, along with the writes that its disk only pretended to make")
-    #expect(!crash.paragraph.contains("No other node relies"))
+    #expect(!crash.paragraph.contains("no other node relies"))
   }
 }

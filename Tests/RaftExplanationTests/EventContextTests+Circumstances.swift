@@ -9,7 +9,7 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; tick 1", line: "all clocks tick",
       present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "No message"]),
-    Case(lines: "tick 1", line: "all clocks tick", present: ["This event sends no messages."]),
+    Case(lines: "tick 1", line: "all clocks tick", present: ["No messages are sent in response."]),
     Case(
       lines: "campaign 1; settle; tick 1; deliver 1>2", line: "receives MsgHeartbeat",
       present: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], absent: ["No message"]),
@@ -86,7 +86,7 @@ extension EventContextTests {
       absent: ["heard of none", "election"]),
     Case(
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
-      present: ["does not store on disk who the leader is"],
+      present: ["The leader's ID is not stored on disk"],
       absent: ["heard of no leader"]),
     // Disk writes: when a node may count itself towards a quorum, and disks that falsely report success.
     Case(
@@ -102,7 +102,7 @@ extension EventContextTests {
       absent: ["S2 has written", "S2 has stored", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      present: ["That may invalidate", "S2's disk lost writes"]),
+      present: ["That may not hold here", "S2's disk lost writes"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
@@ -111,16 +111,16 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
-      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["may invalidate"]),
+      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["may not hold"]),
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; crash 3; wipe 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
       line: "becomes the leader of term 2",
-      absent: ["may invalidate"]),
+      absent: ["may not hold"]),
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
-      present: ["That may invalidate"]),
+      present: ["That may not hold here"]),
     // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",

@@ -43,7 +43,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
       line: "stores ‘a’ in slot 2",
-      present: ["but cannot vote until it knows the leader"], absent: ["votes for it"]),
+      present: ["but cannot vote until it learns who the leader is"], absent: ["votes for it"]),
     // A node learns of a commit, but has already applied the entries or cannot apply them yet.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
@@ -91,12 +91,12 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
-      line: "queues the no-op at index 1",
-      present: ["That may invalidate the usual reasoning, which is that a crash would lose this write"],
+      line: "queues a disk write of the no-op at index 1",
+      present: ["The usual argument is: “A crash would lose this write", "That may not hold here"],
       absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(
-      lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(event"]),
+      lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(see event"]),
     Case(
       lines: "campaign 1; settle; backup 2; propose 1 a; settle; crash 2; rollback 2",
       line: "S2's disk was rolled back to its state at event 14;",
@@ -108,7 +108,7 @@ extension EventContextTests {
     // Proposals for an index that is already taken.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>2 MsgFastProp",
-      line: "votes for ‘x’, which is already in slot 2, and rejects ‘y’"),
+      line: "rejects ‘y’: slot 2 already holds ‘x’, so it votes for ‘x’"),
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended + "deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp 2; deliver 2>3 MsgFastProp",
@@ -116,17 +116,18 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 3>1 MsgFastProp",
-      line: "rejects ‘y’ for index 2", present: ["the leader has put ‘x’ there"]),
+      line: "rejects ‘y’ for index 2", present: ["its log already has ‘x’ there"]),
     // Why a message is lost, and how the protocol recovers.
     Case(
       lines: "campaign 1; settle; transfer 3; crash 3; tick 2", line: "MsgTimeoutNow",
-      present: ["S3 is down", "It is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
+      present: ["S3 is down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
     Case(
-      lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat", present: ["The link does not let this message through."],
+      lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat",
+      present: ["the link does not let it through", "The link is cut, or blocks this kind of message."],
       absent: ["A network may"]),
     Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
     // Membership changes are described by what they do.
-    Case(lines: "campaign 1; settle; remove 3", line: "appends the removal of S3"),
-    Case(lines: "campaign 1; settle; learner 2", line: "appends the change that makes S2 a learner"),
+    Case(lines: "campaign 1; settle; remove 3", line: "appends the membership change (remove S3)"),
+    Case(lines: "campaign 1; settle; learner 2", line: "appends the membership change (make S2 a learner)"),
   ]
 }

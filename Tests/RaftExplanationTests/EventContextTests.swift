@@ -64,14 +64,14 @@ import Testing
       line: "discards ‘b’ from slot 2", present: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
-      line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at 2 is lost"], absent: ["ends at 1 now"]),
+      line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at index 2 is lost"], absent: ["last log index went from"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
       present: ["Another value won the index"], absent: ["may have been lost"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "stores ‘v’ in slot 2",
-      present: ["It is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
+      present: ["S6 is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",

@@ -66,7 +66,7 @@ import Testing
     // A membership change has no content identifier to look up.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; remove 3; propose 2 x; deliver 2>1 MsgFastVote",
-      present: ["S1 has already put the removal of S3 at that index"], absent: ["‘none’"]),
+      present: ["S1 has already put the membership change (remove S3) at that index"], absent: ["‘none’"]),
     // A snapshot replaces the whole log, including entries that conflict with it.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 a; drop all; campaign 2; play until commit 3 2; compact 2; heal; drop all; settle",

@@ -34,7 +34,7 @@ import Testing
     var settings = ClusterSettings(nodeCount: 3, seed: 7)
     settings.hasSlowDisks = true
     let lines = try log(["campaign 1", "settle", "add 4"], settings: settings)
-    #expect(find("appends the addition", in: lines)?.text == "appends the addition of S4 at index 2 (term 1)")
+    #expect(find("appends the membership change", in: lines)?.text == "appends the membership change (add S4) at index 2 (term 1)")
   }
 
   @Test("A classic commit names the values that it commits") func classicCommit() throws {
@@ -49,10 +49,10 @@ import Testing
       "settle",
     ])
     let recovery = try #require(find("recovers ‘a’ at index 2", in: lines))
-    #expect(recovery.text.contains("all 3 voters reported it"))
+    #expect(recovery.text.contains("3 of the 3 nodes that elected S5 reported it"))
     #expect(recovery.text.hasSuffix("so it must be kept"))
     #expect(recovery.kind == .recovery)
-    #expect(find("reports 1 entry above index 1", in: lines)?.rule == .r9)
+    #expect(find("reports 1 entry after index 1", in: lines)?.rule == .r9)
   }
 
   @Test("Values are named in classic mode too, where entries have no identifiers") func classicValues() throws {
@@ -138,7 +138,14 @@ import Testing
     #expect(Rule.allCases.filter { !$0.isOfRaft }.map(\.name) == numbered)
     for rule in Rule.allCases {
       #expect(rule.sentence.hasSuffix("."))
-      #expect(rule.citation.hasPrefix("Rule ") && rule.citation.contains(rule.name) && rule.citation.contains("(\(rule.title)): "))
+      // A Raft rule is cited by a name that fits before the word "rule", and a fast-track rule by its number.
+      let modifiers: [Rule: String] = [
+        .terms: "term", .oneVote: "one-vote-per-term", .throughLeader: "request forwarding", .commitRule: "commit", .snapshots: "snapshot",
+        .jointQuorums: "joint consensus", .oneChange: "one-change-at-a-time", .learners: "learner", .leaseReads: "lease read",
+      ]
+      let modifier = modifiers[rule] ?? rule.name
+      let name = rule.isOfRaft ? "\(modifier.prefix(1).uppercased())\(modifier.dropFirst()) rule" : "Rule \(rule.name)"
+      #expect(rule.citation.hasPrefix("\(name) (\(rule.title)): "))
       #expect(rule.citation.count <= 170, "\(rule.citation) does not fit under the events")
       #expect(Rule(name: rule.name) == rule)
     }

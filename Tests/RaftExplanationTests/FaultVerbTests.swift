@@ -84,7 +84,7 @@ import Testing
 
   @Test("Commands can be sent to a deposed leader") func oldLeader() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nadd 4 at 1\ntransfer 3 from 1")
-    #expect(story.texts.contains { $0.hasPrefix("appends the addition of S4 at index 2 (term 1)") })
+    #expect(story.texts.contains { $0.hasPrefix("appends the membership change (add S4) at index 2 (term 1)") })
     #expect(try story.line { $0.contains("transferring leadership to S3") }.node == 1 && story.run.cluster.leader == 2)
     let follower = try Story("nodes=3 classic", "campaign 1\nsettle\ntransfer 3 from 2")
     #expect(follower.run.cluster.leader == 1)

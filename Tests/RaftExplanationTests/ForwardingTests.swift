@@ -36,12 +36,12 @@ import Testing
 
   @Test("A node's higher term is given as the reason that it cannot catch up") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))
-    #expect(answer.obstacles.first?.text.contains("is already in term 2, which is higher than term 1") == true)
+    #expect(answer.obstacles.first?.text.contains("has moved past term 1 and is in term 2") == true)
   }
 
   @Test("A deposed leader may still commit what was acknowledged") func deposed() throws {
     var story = try story("propose 1 x; deliver 1>2; campaign 2; deliver 2>3; deliver 3>2")
-    #expect(story.run.whyNot(.elect(1)).headline.contains("has lost its quorum for term 1"))
+    #expect(story.run.whyNot(.elect(1)).headline.contains("is a stale leader, because S2 and S3 have moved past term 1"))
     try story.perform("deliver 2>1 MsgAppResp\nexpect committed 2 x")
   }
 }

@@ -13,10 +13,11 @@ import Testing
 
   @Test("A rule's number finds the rule, and an unknown word finds nothing") func rules() {
     #expect(Glossary.entry(for: "r10")?.text == Rule.r10.citation)
-    #expect(Glossary.entry(for: "L3")?.rules == [.l3])
+    // The text is the citation, so listing the rule as well would print it twice.
+    #expect(Glossary.entry(for: "L3")?.text == Rule.l3.citation && Glossary.entry(for: "L3")?.rules == [])
     #expect(Glossary.entry(for: "spoon") == nil && Glossary.entry(for: "") == nil && Glossary.entry(for: "s") == nil)
     #expect(Glossary.suggestions(for: "fast").first == "fast commit")
-    #expect(Glossary.suggestions(for: "voter") == ["voter", "eligible voter"])
+    #expect(Glossary.suggestions(for: "voter") == ["vote request", "voter", "eligible voter"])
   }
 
   @Test("Every entry is unique, consists of sentences and refers only to existing entries") func wellFormed() {

@@ -14,7 +14,7 @@ import Testing
   }
 
   static let cases = [
-    Case(lines: "campaign 2", line: "becomes a candidate in term 1", paragraph: "S2 was told to start an election. It moves to term 1"),
+    Case(lines: "campaign 2", line: "becomes a candidate in term 1", paragraph: "S2 was asked to start an election. It moves to term 1"),
     Case(
       lines: "tick 20", line: "becomes a candidate in term 1",
       paragraph: "has not heard from a leader for an election timeout. It moves to term 1"),

@@ -29,7 +29,7 @@ import Testing
     let answer = story.run.whyNot(.lag(4))
     #expect(
       answer.headline
-        == "S4 has not caught up. It lacks indexes 1–3. S1 cannot send its snapshot at index 2, which does not list S4 as a member.")
+        == "S4 has not caught up. It is missing entries 1–3. S1 cannot send its snapshot at index 2, which does not list S4 as a member.")
     #expect(
       answer.needs.map(\.text) == [
         "S4 needs a snapshot, because S1 has compacted its log up to index 2"
@@ -43,7 +43,7 @@ import Testing
   @Test("is sent the newer one as soon as the leader hears from it") func ready() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\npersist 1")
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.headline == "S4 has not caught up. It lacks indexes 1–3.")
+    #expect(answer.headline == "S4 has not caught up. It is missing entries 1–3.")
     #expect(
       answer.needs.map(\.text) == ["S4 needs a snapshot, because S1 has compacted its log up to index 2"]
         && !answer.obstacles.contains { $0.node == 1 })

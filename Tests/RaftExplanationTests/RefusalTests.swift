@@ -126,7 +126,7 @@ import Testing
           event % 13 == 0 ? Self.order(event, run) : settings.hasSlowDisks && event % 3 > 0 ? run.nextStepInput() : inputs.next(run.cluster)
         )
         let lines = run.lines(of: run.cursor)
-        let isAsked = lines[0].text.hasPrefix("is asked to ") || lines[0].text.hasPrefix("is told to ")
+        let isAsked = lines[0].text.hasPrefix("is asked to ")
         if isAsked && lines.count < 2 { Issue.record("seed \(seed), event \(run.cursor): nothing came of: \(lines[0].plainText)") }
         // If the event has only one line in the log, its explanation must say more than that line.
         if lines.count == 1, case .deliver? = run.input(of: run.cursor), let why = run.explainWhy(event: run.cursor) {

@@ -17,56 +17,57 @@ import Testing
   static let cases = [
     Case(
       name: "break-logs-not-compared",
-      line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
+      line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and S2's ends at index 2",
       paragraph: [
-        "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "That may invalidate the usual reasoning, which is that a node votes once per term, "
-          + "and never for a candidate whose log is behind its own.",
+        "The candidate's log is less up to date and may lack committed entries. The usual argument is: “",
+        "The usual argument is: “A node votes once per term, "
+          + "and never for a candidate whose log is behind its own.” "
+          + "That may not hold here: the election restriction rule is disabled, so ",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a node forgets its vote when it restarts. "
-          + "That may invalidate the usual reasoning, which is that a node votes "
-          + "once per term"
+        "That may not hold here: the one-vote-per-term rule is disabled, so a node forgets its vote when it restarts.",
+        "The usual argument is: “A node votes once per term",
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "The rule “read index” is switched off here: ", "That may invalidate the usual reasoning, which is that a quorum confirmed",
+        "That may not hold here: the read index rule is disabled, so ", "The usual argument is: “A quorum confirmed",
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
       paragraph: [
-        "The rule “joint quorums” is switched off here: ", "A correct node would wait for 1 more acknowledgement from the old voters.",
+        "That may not hold here: the joint consensus rule is disabled, so ",
+        "A correct node would wait for 1 more acknowledgement from the old voters.",
       ]),
     Case(
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "The rule “commit rule” is switched off here: ",
-        "That may invalidate the usual reasoning, which is that entry 2 is from the leader's own term",
+        "That may not hold here: the commit rule is disabled, so ",
+        "The usual argument is: “Entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
-        "R10 is switched off here: ",
-        "That may invalidate the usual reasoning, which is that a value that was committed on the fast track",
+        "That may not hold here: rule R10 (recovery) is disabled, so ",
+        "The usual argument is: “A value that was committed on the fast track",
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
-        "R9 is switched off here: voters do not report their entries to the candidate. "
-          + "That may invalidate the usual reasoning, which is that none of its voters (S2, S3 and S4)"
+        "That may not hold here: rule R9 (voters' reports) is disabled, so voters do not report their entries to the candidate.",
+        "The usual argument is: “None of the nodes that elected it (S2, S3 and S4)",
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
-        "That may invalidate the usual reasoning, which is that if no value has a majority, none was committed",
+        "The usual argument is: “If no value has a majority, none was committed",
         "a new leader keeps the old term on the entries that it recovers",
       ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
-      paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
+      paragraph: ["rule R2 (casting fast votes) is disabled, so a newer proposal overwrites a slot."]),
   ]
 
   @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func wording(_ reason: Case) throws {
@@ -76,7 +77,7 @@ import Testing
     let line = try #require(lines.last { $0.text.hasPrefix(reason.line) })
     let why = try #require(runner.run.explainWhy(event: line.event, part: line.part))
     for part in reason.paragraph { #expect(why.paragraph.contains(part), "\(why.paragraph)") }
-    #expect(why.paragraph.ranges(of: " is switched off here").count == 1, "\(why.paragraph)")
+    #expect(why.paragraph.ranges(of: " is disabled, so ").count == 1, "\(why.paragraph)")
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
 
@@ -95,8 +96,8 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("R1 is switched off here: exactly half of the voters is enough for a classic quorum."))
-    #expect(why.paragraph.contains("the usual reasoning, which is that any two quorums share a voter"))
+    #expect(why.paragraph.contains("rule R1 (quorums) is disabled, so exactly half of the voters is enough for a classic quorum."))
+    #expect(why.paragraph.contains("The usual argument is: “Any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 
@@ -107,7 +108,8 @@ import Testing
     let run = runner.run
     let line = try #require(run.lines(of: run.eventCount).last)
     let why = try #require(run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("switches a rule off (one change at a time)") && !why.paragraph.contains("R14"))
+    #expect(line.text.contains("The one-change-at-a-time rule is disabled") && !line.text.contains("R14"), "\(line.text)")
+    #expect(why.paragraph.contains("This run has the injected bug") && !why.paragraph.contains("R14"), "\(why.paragraph)")
     #expect(!why.paragraph.contains("recovers"))
   }
 

@@ -16,7 +16,7 @@ struct TextWitness {
 
   /// Describes an error in the explanation of a delivery or a tick, or returns nil if there is none.
   mutating func objection(toReason reason: String, of message: Message?, after: Cluster) -> String? {
-    if reason.hasSuffix("This event sends no messages."), let problem = silence(after) { return problem }
+    if reason.hasSuffix("No messages are sent in response."), let problem = silence(after) { return problem }
     guard reason.contains("resets its election timer"), let message, let now = after.node(message.to)?.raft?.replica else { return nil }
     return hold(
       "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have passed"),

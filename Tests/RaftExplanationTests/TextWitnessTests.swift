@@ -51,7 +51,7 @@ import Testing
     }
     #expect(witness.counts["commits", default: 0] > 0 && witness.counts["ballots", default: 0] > 10, "\(witness.counts)")
     // Each check must have run. Otherwise rewording a sentence could silently disable its check.
-    for name in ["accepted", "leaders"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
+    for name in ["accepted", "leaders", "nothing more"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
       #expect(witness.counts[name, default: 0] > 0, "\(name)")
     }
     #expect(answers.ways > 0 && answers.none > 0, "\(answers)")
@@ -63,7 +63,7 @@ import Testing
   private static func silence(_ run: Run, before: Cluster, _ witness: inout TextWitness) -> String? {
     let lines = run.lines(of: run.cursor)
     guard lines.count == 1, let line = lines.first else { return nil }
-    if line.text.hasPrefix("is asked to ") || line.text.hasPrefix("is told to ") { return "nothing came of: \(line.plainText)" }
+    if line.text.hasPrefix("is asked to ") { return "nothing came of: \(line.plainText)" }
     if case .tick? = run.input(of: run.cursor) {
       let reason = run.explainWhy(event: run.cursor)?.paragraph ?? ""
       return witness.objection(toReason: reason, of: nil, after: run.cluster).map { "\(reason) \($0)" }

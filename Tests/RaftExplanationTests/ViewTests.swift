@@ -101,7 +101,7 @@ extension Run {
     #expect(view.flow.first { $0.status == .inFlight }?.number == run.cluster.network.nextDeliverable?.number)
     let lost = try #require(view.flow.first { $0.to == 4 })
     #expect(lost.statusText == "S4 is down")
-    #expect(lost.delayText == "1st delay")
+    #expect(lost.delayText == "in message delay 1")
     #expect(lost.text == "‘e’ at index 2")
     #expect(view.links.downNodes == [4])
     run.apply(.tick(nil))

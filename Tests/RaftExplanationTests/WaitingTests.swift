@@ -15,14 +15,14 @@ import Testing
     let story = try Story("nodes=3 classic slow-disks", waiting)
     #expect(
       try story.line { $0.hasPrefix("queues") }.text
-        == "queues ‘a’ at index 2 for its disk; replies that depend on it have to wait")
+        == "queues a disk write of ‘a’ at index 2; replies that depend on the write have to wait")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: S1 (1 of the 2 needed)"])
     #expect(answer.obstacles.map(\.text) == Array(repeating: "has not written ‘a’ at index 2 to disk yet (1 write queued)", count: 2))
     #expect(
       answer.ways.map { $0.steps.map(\.text) } == [
-        ["let S2 write ‘a’ at index 2 (`persist 2`) and deliver its reply"],
-        ["let S3 write ‘a’ at index 2 (`persist 3`) and deliver its reply"],
+        ["run `persist 2` to let S2 write ‘a’ at index 2, then deliver its reply"],
+        ["run `persist 3` to let S3 write ‘a’ at index 2, then deliver its reply"],
       ])
     for way in answer.ways {
       var after = story.run
@@ -35,9 +35,9 @@ import Testing
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2\ndeliver 2>1 MsgAppResp")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S2)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: S2 (1 of the 2 needed)"])
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "has not written ‘a’ at index 2 to disk yet (1 write queued)")
-    #expect(answer.ways.first?.steps.map(\.text) == ["let S1 write ‘a’ at index 2 (`persist 1`)"])
+    #expect(answer.ways.first?.steps.map(\.text) == ["run `persist 1` to let S1 write ‘a’ at index 2"])
   }
 
   @Test("A candidate writes its own vote before it sends requests") func candidateWrites() throws {
@@ -86,7 +86,7 @@ import Testing
   @Test("A follower with a full window lags until it acknowledges") func fullWindow() throws {
     let story = try Story("nodes=3 classic inflight=1 message=0", "campaign 1\nsettle\npropose 1 a\npropose 1 b\npropose 1 c")
     let answer = story.run.whyNot(.lag(3))
-    #expect(answer.headline == "S3 has not caught up. It lacks indexes 2–4.")
+    #expect(answer.headline == "S3 has not caught up. It is missing entries 2–4.")
     #expect(
       answer.needs.map(\.text) == [
         "S1 is replicating to S3 (match index 1, next index 3) and is waiting for a reply",
@@ -94,7 +94,7 @@ import Testing
       ]
     )
     #expect(answer.obstacles.map(\.text) == ["MsgApp #14 S1>S3 (‘a’ at index 2) is in flight"])
-    #expect(answer.ways.first?.outcome == "S3 catches up with S1 at index 4")
+    #expect(answer.ways.first?.outcome == "S3 catches up with S1 through index 4")
   }
 
   @Test("A follower that needs compacted entries gets a snapshot") func snapshot() throws {
@@ -120,7 +120,7 @@ import Testing
 
   @Test("An acknowledgement says what the leader learns from it") func progress() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp")
-    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledgement of index 2 (match index 1 → 2)"))
+    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledgement of index 2; match index 1 → 2"))
   }
 
   // MARK: - Reads
@@ -131,7 +131,7 @@ import Testing
     try story.perform("deliver MsgReadIndex")
     let answer = story.run.whyNot(.read(1))
     #expect(answer.headline == "Read 1 has not been answered. S1 needs a quorum to confirm that it is still the leader.")
-    #expect(answer.needs.map(\.text) == ["Confirmations: 1 of the 2 needed (S1)"] && answer.ways.count == 2 && answer.rule == .readIndex)
+    #expect(answer.needs.map(\.text) == ["Confirmations: S1 (1 of the 2 needed)"] && answer.ways.count == 2 && answer.rule == .readIndex)
     story = try Story("nodes=3 classic", "read 1 k")
     #expect(story.run.whyNot(.read(1)).headline.hasSuffix("There is no leader."))
   }

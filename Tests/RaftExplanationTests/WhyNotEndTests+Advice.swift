@@ -25,34 +25,36 @@ extension WhyNotEndTests {
     // Pre-votes are summarized like votes.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
-      present: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], absent: ["every message", "all messages"]),
+      present: ["After `campaign 3`, if you take any 2 of these 4 steps, S3 is elected"],
+      absent: ["until none are in flight", "all messages"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
-      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"], absent: ["too many", "every message", "all messages"]),
+      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"],
+      absent: ["did not try every delivery order", "until none are in flight", "all messages"]),
   ]
 
   private static let prices = [
     Case(
       lines: "campaign 1; settle; propose 1 a", subject: .elect(2),
-      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["may be lost"]),
+      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["could be overwritten"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
-      present: ["lacks ‘a’ at index 2, which may be lost", "After `deliver 13` and `campaign 2`"]),
+      present: ["lacks ‘a’ at index 2, which could be overwritten", "After `deliver 13` and `campaign 2`"]),
     // Held messages can be released, and then the leader can transfer leadership.
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; propose 1 d; hold all to 3; deliver all to 2; deliver all to 1",
-      subject: .elect(3), present: ["release", "transfer 3"], absent: ["may be lost"]),
+      subject: .elect(3), present: ["release", "transfer 3"], absent: ["could be overwritten"]),
     Case(
       cluster: "nodes=3 classic break=logsNotCompared", lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal",
       subject: .elect(3), present: ["lacks the committed ‘x’ at index 2", "After `transfer 3`"]),
     Case(
       cluster: "nodes=3 classic break=logsNotCompared",
       lines: "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; crash 1; heal",
-      subject: .elect(3), present: ["lacks the committed ‘x’ at index 2, which violates safety"]),
+      subject: .elect(3), present: ["lacks the committed ‘x’ at index 2, so safety is violated"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; cut 1 2; propose 1 a", subject: .elect(2),
-      present: ["S2 is elected, but the new leader lacks ‘a’ at index 2"]),
+      present: ["S2 is elected. S2 then lacks ‘a’ at index 2"]),
   ]
 
   private static let waysBack = [
@@ -82,7 +84,7 @@ extension WhyNotEndTests {
       lines:
         "campaign 1; settle; cut 1 2; propose 1 a; deliver S1>S3 MsgApp 2; campaign 2; deliver S2>S3 MsgVote; deliver S3>S2 MsgVoteResp",
       subject: .elect(2), isPossible: false,
-      present: ["has refused to vote for S2; has a newer log: it ends at index 2 (term 1), while S2's ends at index 1"]),
+      present: ["has refused to vote for S2; has a more up-to-date log: it ends at index 2 (term 1), while S2's ends at index 1"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; campaign 3; deliver all; deliver all", subject: .elect(2),
       present: ["has refused to vote for S2; voted for itself in term 2", "After `campaign 2`"]),
@@ -96,10 +98,10 @@ extension WhyNotEndTests {
     // A node that has not applied a membership change yet has an outdated view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
-      present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "too many"]),
+      present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "did not try every delivery order"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; joint add 4 remove 3 explicit; deliver all; deliver all; crash 1",
-      subject: .elect(4), isPossible: false, present: ["is a learner", "the change that adds S4 and removes S3"]),
+      subject: .elect(4), isPossible: false, present: ["is a learner", "the membership change (add S4, remove S3)"]),
     // Many unrelated messages are in flight.
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; cut 1 3; cut 1>2; propose 1 b",
@@ -133,7 +135,7 @@ extension WhyNotEndTests {
   private static let leaderless = [
     Case(
       lines: "campaign 1; settle; crash 1; crash 3", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["Votes after `campaign 2`: 1 of the 2 needed (S2)", "S1: is down", "S3: is down"]),
+      present: ["Votes after `campaign 2`: S2 (1 of the 2 needed)", "S1: is down", "S3: is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; cut 2 3", subject: .lag(3), isPossible: false,
       present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),
@@ -143,7 +145,7 @@ extension WhyNotEndTests {
       absent: ["not enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .commit(index: 2, content: nil),
-      present: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], absent: ["too many"]),
+      present: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], absent: ["did not try every delivery order"]),
     Case(
       lines: "campaign 1; settle; remove 1; deliver all; deliver all; deliver all; deliver all", subject: .lag(1), isPossible: false,
       present: ["is not a member of the cluster", "`add 1`"]),
@@ -158,7 +160,7 @@ extension WhyNotEndTests {
     ),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; block 3>1 MsgFastVote", subject: .fastTrack,
-      present: ["only S1 and S2 would be counted", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
+      present: ["the leader would count only those of S1 and S2", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; fast off", subject: .fastTrack,
       present: ["Fast proposals are switched off (fix: `fast on`)"]),

@@ -6,7 +6,7 @@ extension WhyNotEndTests {
     // Shrunk from classic seed 552: the append that lets S2 win overwrites an entry that only S2 has.
     Case(
       lines: "campaign 2; settle; propose 2 x; drop all; campaign 1; deliver 1>2; drop 2>1; deliver 1>3; deliver 3>1; deliver 1>3; crash 1",
-      subject: .elect(2), present: ["S2 is elected, but the new leader lacks ‘x’ at index 2"]),
+      subject: .elect(2), present: ["S2 is elected. S2 then lacks ‘x’ at index 2"]),
     Case(
       lines: settled + "propose 1 a; deliver all; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["S2: has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
@@ -15,7 +15,7 @@ extension WhyNotEndTests {
       subject: .commit(index: 2, content: nil), present: ["S3: has stored a value in slot 2, but its vote has not reached S1"]),
     Case(
       lines: settled + "crash 1", subject: .lag(2), isPossible: false,
-      present: ["S2 has no working leader to catch up with. S1, which led term 1, is down."], absent: ["has not caught up"]),
+      present: ["S2 cannot catch up, because there is no current leader. S1, which led term 1, is down."], absent: ["has not caught up"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all", subject: .lag(2), isPossible: false,
       present: ["It does not know yet that index 2 is committed"]),
@@ -29,24 +29,25 @@ extension WhyNotEndTests {
       present: ["No running node knows of that commit yet"]),
     Case(
       cluster: "nodes=3 classic uncommitted=4", lines: settled + "propose 1 aaaa; propose 1 bbbb", subject: .commit(index: 3, content: nil),
-      isPossible: false, present: ["its uncommitted entries have reached their limit", "To unblock it, wait 2 ticks, run `propose 1 new`"]),
+      isPossible: false,
+      present: ["its uncommitted entries have reached their limit", "To make progress, wait 2 ticks, run `propose 1 new`"]),
     Case(
       lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["To unblock it, run `propose 1 new`, then"]),
+      present: ["To make progress, run `propose 1 new`, then"]),
     Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2: would not use the fast track"]),
     Case(
-      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: 0"]),
+      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: none"]),
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
-      present: ["S3: has a newer log: it ends at index 2"], absent: ["once earlier"]),
+      present: ["S3: has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),
     // The deposed leader still has the fast track open.
     Case(
       cluster: "nodes=3 fast", lines: settled + "campaign 2; deliver 2>3", subject: .fastTrack,
-      present: ["The fast track needs a working leader. S1 has lost its quorum"], absent: ["closed"]),
+      present: ["The fast track cannot open without a current leader. S1 is a stale leader"], absent: ["closed"]),
     // A voter that crashes right after persisting its vote never sends the response.
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,
-      present: ["S3: is already in term 2"]),
+      present: ["S3: has moved past term 1 and is in term 2"]),
   ]
 }

@@ -2,49 +2,49 @@
 extension WhyNotEndTests {
   static let lookaheadCases = handovers + oldLeaders + changes
 
-  private static let abandonment = "S2 is elected, but the new leader lacks ‘x’ at index 2, which may be lost"
+  private static let abandonment = "S2 is elected. S2 then lacks ‘x’ at index 2, which could be overwritten"
 
   private static let handovers = [
     // A transfer is preferred to a campaign, which would lose entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      present: ["MsgApp #13 S1>S2 and all the messages that result: S2 is elected"], absent: ["campaign 2", "may be lost"]),
+      present: ["MsgApp #13 S1>S2 and all resulting messages: S2 is elected"], absent: ["campaign 2", "could be overwritten"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
       present: ["S1 is transferring leadership to S2"],
       absent: ["campaign 2"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
-      present: ["then after 1 tick S2 is elected"], absent: ["campaign 2"]),
+      present: ["after 1 tick with no delays on the working links, S2 is elected"], absent: ["campaign 2"]),
     // If only a campaign works, the answer names the entries at risk.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),
     Case(
       cluster: "nodes=5 classic", lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: [abandonment]),
-    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), absent: ["may be lost"]),
+    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), absent: ["could be overwritten"]),
   ]
 
   private static let oldLeaders = [
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal", subject: .lag(1),
-      isPossible: false, present: ["has lost its quorum for term 1 without knowing it: S2 and S3 are in a higher term"],
+      isPossible: false, present: ["is a stale leader, because S2 and S3 have moved past term 1"],
       absent: ["is the leader"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal",
-      subject: .commit(index: 3, content: nil), isPossible: false, present: ["has lost its quorum", "instead of ‘y’"],
+      subject: .commit(index: 3, content: nil), isPossible: false, present: ["is a stale leader", "replacing ‘y’"],
       absent: ["needed", "The leader,"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; campaign 2; settle; crash 2; crash 3; heal", subject: .lag(2), isPossible: false,
-      present: ["has lost its quorum"], absent: ["conflict"]),
+      present: ["is a stale leader"], absent: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      isPossible: false, present: ["has lost its quorum"], absent: ["would be counted", "is open"]),
+      isPossible: false, present: ["is a stale leader"], absent: ["would count only", "would reach the leader and count", "is open"]),
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
-      present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),
+      present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 have moved past term 1"]),
     // A leader that can still reach a quorum is treated as the leader, even if an isolated node has a higher term.
     Case(
-      lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), absent: ["lost its quorum"]
+      lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), absent: ["stale leader"]
     ),
     // An entry in a deposed leader's log cannot commit.
     Case(
@@ -61,28 +61,28 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; add 4", subject: .lag(4),
       present: [
-        "S4 is not a member of S1's configuration. Index 2, the addition of S4, is not committed yet",
-        "MsgApp #13 S1>S2 and all the messages that result",
+        "S4 is not a member of S1's configuration. Index 2, the membership change (add S4), is not committed yet",
+        "MsgApp #13 S1>S2 and all resulting messages",
       ]),
     Case(
       lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      present: ["is not a member of the cluster", "Index 2, the addition of S4"]),
+      present: ["is not a member of the cluster", "Index 2, the membership change (add S4)"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      present: ["is a learner, and only voters can be elected", "Index 2, the addition of S4"]),
+      present: ["is a learner, and only voters can be elected", "Index 2, the membership change (add S4)"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; apply 1 off; add 4; settle", subject: .lag(4), isPossible: false,
       present: ["is committed, but S1 has not applied it yet", "`apply 1 on`"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5", subject: .lag(5),
-      present: ["the change that adds S4 and adds S5", "S5 catches up"]),
+      present: ["the membership change (add S4, add S5)", "S5 catches up"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
-      present: ["Index 3, the removal of S3, is not committed yet"]),
+      present: ["Index 3, the membership change (remove S3), is not committed yet"]),
     // A pending membership change at a lower index alters the quorum, and the answer must say so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
-      present: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
+      present: ["S1 (1 of the 2 needed)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5 explicit; propose 1 x", subject: .commit(index: 3, content: nil),
       present: ["a majority of S1, S2, S3, S4 and S5, and a majority of S1, S2 and S3"]),

@@ -11,13 +11,13 @@ extension WhyNotEndTests {
       cluster: "nodes=4 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil),
-      present: ["Its own choice will then count as one vote", "‘x’ commits at index 2 on the fast track"],
+      present: ["Its own choice will count as one fast vote", "‘x’ commits at index 2 on the fast track"],
       absent: ["cannot commit", "S1: voted"]),
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       present: [
         "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
-        "S3: once earlier messages arrive, S3 would refuse: its log, which ends at index 2 (term 1), is newer",
+        "S3: once the messages in flight have arrived, S3 would refuse: its own log is more up to date. It ends at index 2 (term 1)",
       ],
       absent: ["overwritten", "lost"]),
     Case(
@@ -25,13 +25,13 @@ extension WhyNotEndTests {
       present: ["would not commit on the fast track", "S2: is down", "S3: is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
-      present: ["is already in term 2, which is higher than term 1", "`campaign 2` 3 times"], absent: ["MsgVote 6"]),
+      present: ["has moved past term 1 and is in term 2", "`campaign 2` (3 times)"], absent: ["MsgVote 6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
-      present: ["would not commit on the fast track", "S3: cannot vote", "the link S1>S3 blocks MsgApp"]),
+      present: ["would not commit on the fast track", "S3: cannot cast a fast vote", "the link S1>S3 blocks MsgApp"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; propose 1 b", subject: .commit(index: 2, content: nil),
-      present: ["S2: lacks index 2: the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
+      present: ["S2: is missing entry 2, because the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
     Case(
       lines:
         "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1; drop all; campaign 2; deliver 2>3 MsgVote; "

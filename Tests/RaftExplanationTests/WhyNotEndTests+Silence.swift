@@ -56,7 +56,7 @@ extension WhyNotEndTests {
     // A fast vote that was already cast counts, but a future vote counts only if it can reach the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
-      present: ["would not commit on the fast track: that takes 3 votes, and only S1 and S3 would be counted"]),
+      present: ["would not commit on the fast track: that takes 3 votes, and the leader would count only those of S1 and S3"]),
     // A candidate sends no vote requests until its own vote is persisted.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
@@ -85,16 +85,16 @@ extension WhyNotEndTests {
     // With CheckQuorum, a leader that gets no responses steps down, and its successor commits the entries that it had replicated.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["Waiting is enough"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["Time has to pass"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      absent: ["Waiting is enough"]),
+      absent: ["Time has to pass"]),
     // Messages that cannot reach the reading node are irrelevant.
     Case(
       lines:
         "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; "
         + "transfer 2 from 1; tick 10",
-      subject: .read(1), isPossible: false, absent: ["too many messages", "No way forward"]),
+      subject: .read(1), isPossible: false, absent: ["did not try every delivery order", "found no steps"]),
   ]
 
   private static let idleQuestions = [

@@ -32,20 +32,20 @@ import Testing
     Case(lines: "campaign 1", subject: .lag(2)),
     Case(
       lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
-      present: ["Waiting is enough"]),
+      present: ["Time has to pass"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["a no-op commits at index 2 instead of ‘a’"], absent: ["Waiting is enough"]),
+      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["Time has to pass"]),
     // Committing a different value does not count.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["a no-op commits at index 2 instead of ‘x’", "To unblock it, run `mend 1"], absent: ["Waiting is enough"]),
+      present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `mend 1"], absent: ["Time has to pass"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["instead of ‘a’"], absent: ["Waiting is enough"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["Time has to pass"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
-      isPossible: false, present: ["instead of ‘x’"]),
+      isPossible: false, present: ["replacing ‘x’"]),
     // Entries in flight can bring a node's log up to date, so that it wins an election or completes a leadership transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
@@ -65,20 +65,20 @@ import Testing
     // A timeout can elect a leader too.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
-      subject: .elect(3), isPossible: false, present: ["Waiting is enough"]),
+      subject: .elect(3), isPossible: false, present: ["Time has to pass"]),
     // Partial progress does not count.
     Case(
       lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3),
-      present: ["S3 catches up with S1 at index 3"]
+      present: ["S3 catches up with S1 through index 3"]
     ),
     Case(
       cluster: "nodes=1 classic learners=1 slow-disks", lines: "campaign 1; settle; propose 1 b; read 2 k", subject: .read(1),
       present: ["S2 answers that ‘k’ has no value"], absent: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      present: ["S2: is already in term 2, which is higher than term 1"]),
+      present: ["S2: has moved past term 1 and is in term 2"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["after 1 tick"]),
-    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Time has to pass"]),
     // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),

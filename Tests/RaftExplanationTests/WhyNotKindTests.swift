@@ -86,7 +86,7 @@ import Testing
 
   @Test("The 70 ways to pick four of eight acknowledgements are summarized as any four") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
-    #expect(commit.waysTitle == "Any 4 of these 8 are enough, and ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
+    #expect(commit.waysTitle == "If you take any 4 of these 8 steps, ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
   }
 
   @Test("A rejected append or a forwarded proposal can lead to the commit") func followers() throws {
@@ -167,7 +167,7 @@ import Testing
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
-    #expect(commit.ticks != nil && commit.noSolutionText.contains("Waiting is enough"), "\(text(commit))")
+    #expect(commit.ticks != nil && commit.noSolutionText.contains("Time has to pass"), "\(text(commit))")
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 
@@ -212,7 +212,7 @@ import Testing
 
   @Test("A node that is down has to be restarted first") func down() throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; crash 3; propose 1 a; settle", .lag(3))
-    #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It lacks index 2." && lag.ways.isEmpty)
+    #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It is missing entry 2." && lag.ways.isEmpty)
   }
 
   @Test("An undeliverable request or an unknown leader keeps a read waiting") func requests() throws {

@@ -34,7 +34,7 @@ import Testing
     let texts = ShownText.told(in: run, file: "r", known: &known)
     let commit = try #require(texts.first { $0.text.contains("commits ‘x’ at index 2") })
     #expect(commit.isNote && commit.problems.isEmpty)
-    let reason = try #require(texts.first { $0.text.contains("as shown by their votes") })
+    let reason = try #require(texts.first { $0.text.contains("The leader knows that from their votes") })
     #expect(!reason.isNote && reason.values == ["x"] && reason.place == commit.place)
     #expect(ShownText.told(in: run, file: "r", known: &known).isEmpty)
   }
