@@ -21,7 +21,7 @@ import Testing
     driver.type("Bk=")
     #expect(driver.shows("event 29 of branch 1  versus  event 29 of main"))
     #expect(driver.shows("they diverge at event 29: branch 1 continues with :crash 4, main continues with :deliver 29"))
-    #expect(driver.shows("first difference  S1 fast votes at index: 2: x by S1 vs. 2: x by S1 and S2"))
+    #expect(driver.shows("first difference  S1 fast votes: x at index 2 by S1 vs. x at index 2 by S1 and S2"))
     driver.press(.enter)
     #expect(driver.application.run.cursor == 29 && driver.application.run.branch == 1)
     driver.type("B=")

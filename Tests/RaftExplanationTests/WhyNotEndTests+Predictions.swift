@@ -11,7 +11,7 @@ extension WhyNotEndTests {
       cluster: "nodes=4 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil),
-      present: ["Its own choice will count as one fast vote", "‘x’ commits at index 2 on the fast track"],
+      present: ["Its own vote will go to the value that it chooses", "‘x’ commits at index 2 on the fast track"],
       absent: ["cannot commit", "S1: voted"]),
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),

@@ -63,7 +63,7 @@ struct StateComparer {
     field("snapshot") { "\($0.disk.snapshot().index)" }
     field("incarnation") { "\($0.currentHardState.incarnation)" }
     field("times started") { "\($0.startCount)" }
-    memory("fast votes at index") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
+    memory("fast votes") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
     memory("acknowledged") { replica in
       let voters: [NodeID] = replica.role == .leader ? replica.tracker.voterNodes : []
       return voters.map { "\(nodeName($0)) \(replica.tracker.progress[$0]?.match ?? 0)" }.joined(separator: ", ")
@@ -81,7 +81,7 @@ struct StateComparer {
   }
 
   private static func text(of tally: FastTally) -> String {
-    "\(tally.index): " + tally.candidates.map { "\(EntryValue($0.entry).tag) by \(nodeNames($0.voters))" }.joined(separator: ", ")
+    tally.candidates.map { "\(EntryValue($0.entry).tag) at index \(tally.index) by \(nodeNames($0.voters))" }.joined(separator: ", ")
   }
 
   private static func text(ofMessage number: MessageNumber, in cluster: Cluster) -> String {

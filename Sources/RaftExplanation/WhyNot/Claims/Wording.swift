@@ -193,7 +193,7 @@ struct Wording {
         leader,
         "has not chosen a value for index \(index) yet"
           + (voted.count < needed ? ", because it waits for \(needed) fast votes and has \(voted.count)" : "")
-          + (voted.contains(leader) ? "" : ". Its own choice will count as one fast vote")
+          + ". Its own vote will go to the value that it chooses"
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
     case .fastQuorumLost(let leader, let index):
