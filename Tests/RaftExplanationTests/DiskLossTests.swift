@@ -28,7 +28,7 @@ import Testing
   @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
-    #expect(why.paragraph.contains("That may not hold here: S3's disk was rolled back to its state at event 14 (see event 25)."))
+    #expect(why.paragraph.contains("That may not hold here. S3's disk was rolled back to its state at event 14 (see event 25)."))
     #expect(throws: CommandFailure.self) { try story.perform("settle") }
     #expect(story.run.cursor < 20_000)
   }
@@ -43,7 +43,7 @@ import Testing
     #expect(
       elected.paragraph.hasPrefix(
         "The usual argument is: “A quorum voted for S1 in term 1, so no other node can win that term.” "
-          + "That may not hold here: S2's disk came back empty (see event 27).")
+          + "That may not hold here. S2's disk came back empty (see event 27).")
     )
   }
 
@@ -96,7 +96,7 @@ import Testing
     #expect(
       why.paragraph.contains(
         "The usual argument is: “Every leader has all committed entries.” "
-          + "That may not hold here: S2's disk was rolled back to its state at event 14 (see event 22)."))
+          + "That may not hold here. S2's disk was rolled back to its state at event 14 (see event 22)."))
   }
 
   @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {

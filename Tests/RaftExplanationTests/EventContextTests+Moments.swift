@@ -123,7 +123,7 @@ extension EventContextTests {
       present: ["S3 is down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
     Case(
       lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat",
-      present: ["the link does not let it through", "The link is cut, or blocks this kind of message."],
+      present: ["is lost on a blocked link", "The link is cut, or blocks this kind of message."],
       absent: ["A network may"]),
     Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
     // Membership changes are described by what they do.

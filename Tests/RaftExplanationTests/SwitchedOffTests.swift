@@ -22,41 +22,42 @@ import Testing
         "The candidate's log is less up to date and may lack committed entries. The usual argument is: “",
         "The usual argument is: “A node votes once per term, "
           + "and never for a candidate whose log is behind its own.” "
-          + "That may not hold here: the election restriction rule is disabled, so ",
+          + "That may not hold here. Because of an injected bug, ", ", which breaks the election restriction rule.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "That may not hold here: the one-vote-per-term rule is disabled, so a node forgets its vote when it restarts.",
+        "That may not hold here. Because of an injected bug, a node forgets its vote when it restarts, which breaks the one-vote-per-term rule.",
         "The usual argument is: “A node votes once per term",
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "That may not hold here: the read index rule is disabled, so ", "The usual argument is: “A quorum confirmed",
+        "That may not hold here. Because of an injected bug, ", ", which breaks the read index rule.",
+        "The usual argument is: “A quorum confirmed",
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
       paragraph: [
-        "That may not hold here: the joint consensus rule is disabled, so ",
+        "That may not hold here. Because of an injected bug, ", ", which breaks the joint consensus rule.",
         "A correct node would wait for 1 more acknowledgement from the old voters.",
       ]),
     Case(
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "That may not hold here: the commit rule is disabled, so ",
+        "That may not hold here. Because of an injected bug, ", ", which breaks the commit rule.",
         "The usual argument is: “Entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
-        "That may not hold here: rule R10 (recovery) is disabled, so ",
+        "That may not hold here. Because of an injected bug, ", ", which breaks rule R10.",
         "The usual argument is: “A value that was committed on the fast track",
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
-        "That may not hold here: rule R9 (voters' reports) is disabled, so voters do not report their entries to the candidate.",
+        "That may not hold here. Because of an injected bug, voters do not report their entries to the candidate, which breaks rule R9.",
         "The usual argument is: “None of the nodes that elected it (S2, S3 and S4)",
       ]),
     Case(
@@ -67,7 +68,7 @@ import Testing
       ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
-      paragraph: ["rule R2 (casting fast votes) is disabled, so a newer proposal overwrites a slot."]),
+      paragraph: ["injected bug, a newer proposal overwrites a slot, which breaks rule R2."]),
   ]
 
   @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func wording(_ reason: Case) throws {
@@ -77,7 +78,7 @@ import Testing
     let line = try #require(lines.last { $0.text.hasPrefix(reason.line) })
     let why = try #require(runner.run.explainWhy(event: line.event, part: line.part))
     for part in reason.paragraph { #expect(why.paragraph.contains(part), "\(why.paragraph)") }
-    #expect(why.paragraph.ranges(of: " is disabled, so ").count == 1, "\(why.paragraph)")
+    #expect(why.paragraph.ranges(of: "Because of an injected bug, ").count == 1, "\(why.paragraph)")
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
 
@@ -96,7 +97,7 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("rule R1 (quorums) is disabled, so exactly half of the voters is enough for a classic quorum."))
+    #expect(why.paragraph.contains("injected bug, exactly half of the voters is enough for a classic quorum, which breaks rule R1."))
     #expect(why.paragraph.contains("The usual argument is: “Any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
@@ -108,7 +109,7 @@ import Testing
     let run = runner.run
     let line = try #require(run.lines(of: run.eventCount).last)
     let why = try #require(run.explainWhy(event: line.event, part: line.part))
-    #expect(line.text.contains("The one-change-at-a-time rule is disabled") && !line.text.contains("R14"), "\(line.text)")
+    #expect(line.text.contains("breaks the one-change-at-a-time rule") && !line.text.contains("R14"), "\(line.text)")
     #expect(why.paragraph.contains("This run has the injected bug") && !why.paragraph.contains("R14"), "\(why.paragraph)")
     #expect(!why.paragraph.contains("recovers"))
   }

@@ -122,7 +122,7 @@ extension Replica {
     return decide(at: index, cause: .eager, &leadership)
   }
 
-  /// Rule L3: decides every index up to the highest one with a slot or a vote, without waiting for a quorum.
+  /// Rule L3: decides every index up to the highest one that has a self-approved entry or a vote, without waiting for a quorum.
   ///
   /// - Returns: False if a leadership transfer or the uncommitted size limit prevented a decision.
   mutating func decideAllHeld(cause: DecisionCause, _ leadership: inout Leadership) -> Bool {

@@ -49,9 +49,10 @@ struct Explainer: Sendable {
   /// Returns a phrase such as ` on the fast track`, or an empty string if the cluster runs classic Raft only.
   func onTrack(_ track: CommitTrack) -> String { settings.fastPath ? " on the \(track == .fast ? "fast" : "classic") track" : "" }
 
-  /// Describes a disabled rule, as in `the one-vote-per-term rule is disabled, so a node forgets its vote when it restarts`.
+  /// Describes a mutant, as in `because of an injected bug, a newer proposal overwrites a slot, which breaks rule R2`.
   func switchedOff(_ mutant: Mutant, rule: Rule? = nil) -> String {
-    "\((rule ?? mutant.switchedOff.compactMap(cited).first)?.phrase ?? "a safety rule") is disabled, so \(mutant.title)"
+    let broken: String? = (rule ?? mutant.switchedOff.compactMap(cited).first).map { $0.isOfRaft ? $0.phrase : "rule \($0.name)" }
+    return "because of an injected bug, \(mutant.title)" + (broken.map { ", which breaks \($0)" } ?? "")
   }
 
   /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.

@@ -70,8 +70,8 @@ extension Rule {
       Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
     case .r17:
       Text(
-        "R17", "one setting",
-        "the fast track is enabled on all nodes or on none, for the life of the cluster. The run-time switch only pauses new fast proposals."
+        "R17", "all nodes or none",
+        "all nodes have the same fast track setting, for the life of the cluster. The run-time switch only pauses new fast proposals."
       )
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
     case .l1:

@@ -16,7 +16,7 @@ struct LogEncoder {
 
   /// The number of leading log indexes whose entries are not included in the page.
   private let base: LogIndex
-  /// The versions of each index, oldest first.
+  /// The versions of the entry at each index, oldest first.
   private var versions: [LogIndex: [Version]] = [:]
   private var cells: [LogCell] = []
   private var positions: [LogCell: Int] = [:]

@@ -2,7 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// The results of one proposal in both clusters of a race: the fast lane, which has the fast track, and the classic lane.
+/// The results of one proposal in both clusters of a race: the one with the fast track and the one without.
 public struct RaceRow: Hashable, Sendable {
   /// The ID of the proposal's first attempt in the fast-track cluster.
   public var request: RequestID

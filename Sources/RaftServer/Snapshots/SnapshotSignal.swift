@@ -5,8 +5,8 @@
   /// A message between servers that coordinates snapshots and their transfer. Only peers whose ``Credentials/level`` is 1 or higher
   /// understand it.
   ///
-  /// A signal travels in the context of a read response, which every transport can carry and which otherwise has no context. The receiving
-  /// server intercepts it before it reaches Raft.
+  /// A signal travels in the `context` field of a read response. Every transport carries that field, which is otherwise unused. The
+  /// receiving server intercepts it before it reaches Raft.
   enum SnapshotSignal {
     /// The sender is taking a snapshot.
     case busy

@@ -43,7 +43,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
 
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
 
-  /// The names, in both schemes, of every message kind that is sent between nodes.
+  /// The names that etcd/raft and the Raft paper use for the messages that are sent between nodes.
   static let networkKindNames: [String] = allCases.flatMap { MessageKind.networkKinds.map($0.name) }
 
   private static let kindsByKey: [String: MessageKind] = Dictionary(

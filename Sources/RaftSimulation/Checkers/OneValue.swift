@@ -24,6 +24,6 @@ struct OneValue: Checker {
     }
     if entry.hasSameValue(as: before.entry) { return nil }
     return "\(nodeName(node)) \(verb) \(entry.tag(beside: before.entry)) at index \(entry.index), "
-      + "where \(nodeName(before.node)) committed \(before.entry.tag(beside: entry))"
+      + "but \(nodeName(before.node)) committed a different entry there: \(before.entry.tag(beside: entry))"
   }
 }

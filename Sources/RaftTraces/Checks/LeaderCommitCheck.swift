@@ -38,7 +38,7 @@ struct LeaderCommitCheck {
     }
   }
 
-  /// Whether the leader advanced the commit index itself, as opposed to learning it from an append that also deposes it.
+  /// Whether the leader advanced the commit index itself, as opposed to learning of the commit from a newer leader.
   private func isOwnDecision(_ node: Node, _ line: Int) -> Bool {
     let history: NodeHistory = replay[node]
     if commits.firstPositions.contains(history.lines[line].position) { return true }

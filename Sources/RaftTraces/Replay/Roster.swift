@@ -1,4 +1,4 @@
-/// The nodes of a run and what each of them reports.
+/// The nodes of a run and the kinds of information that the trace has for each.
 struct Roster {
   private(set) var numbers: [Symbol: Node] = [:]
   private(set) var names: [String] = []

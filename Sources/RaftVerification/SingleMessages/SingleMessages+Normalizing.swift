@@ -25,7 +25,7 @@ extension SingleMessages {
     switch message.kind {
     // A leader that has stepped down never leads the same term again.
     case .appendResponse, .heartbeatResponse, .fastVote: return receiver.role != .leader
-    // Only a candidate counts votes. Once it has won, its set of voters is fixed (rule R10).
+    // Only a candidate counts votes. Once it has won, later votes and their reports are ignored (rule R10).
     case .voteResponse: return receiver.role != .candidate
     default: return false
     }

@@ -19,7 +19,8 @@ struct DisplayOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The terminal's colour depth: \(colorNames). With auto, setting NO_COLOR turns colour off. (default: auto)", valueName: "when"),
+      "When to use colour in the terminal (auto, always or never), or how many colours (16, 256, or true for 24-bit). "
+        + "With auto, setting NO_COLOR turns colour off. (default: auto)", valueName: "when"),
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 
@@ -52,6 +53,4 @@ struct DisplayOptions: ParsableArguments {
     }
     return choice
   }
-
-  private static let colorNames = ColorChoice.allCases.map(\.rawValue).joined(separator: ", ")
 }

@@ -4,298 +4,302 @@
 /// The mutant catalog describes the consequences of each mutant. Each one is implemented as a single conditional at the point where its
 /// rule is enforced.
 package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
-  /// R1: ⌈n/2⌉ counts as a classic quorum.
+  /// Breaks R1: ⌈n/2⌉ counts as a classic quorum.
   case halfIsClassicQuorum
-  /// R1: a classic quorum counts as a fast quorum.
+  /// Breaks R1: a classic quorum counts as a fast quorum.
   case classicQuorumCommitsFast
-  /// R3: the leader opens the fast track before its no-op commits.
+  /// Breaks R3: the leader opens the fast track before its no-op commits.
   case leaderGateAlwaysOpen
-  /// R2: a voter fills slots even though its last leader-approved entry is from an earlier term.
+  /// Breaks R2: a voter fills slots even though its last leader-approved entry is from an earlier term.
   case voterGateAlwaysOpen
-  /// R7: entries truncated by a conflict are dropped instead of moved into slots.
+  /// Breaks R7: entries truncated by a conflict are dropped instead of moved into slots.
   case cutEntriesDropped
-  /// R9: a voter reports only its slots, and omits the leader-approved entries that it holds above the candidate's log.
+  /// Breaks R9: a voter reports only its slots, and omits the leader-approved entries that it holds above the candidate's log.
   case staleEntriesUnreported
-  /// R8: self-approved slots count as log entries when a voter compares logs.
+  /// Breaks R8: self-approved slots count as log entries when a voter compares logs.
   case slotsCountAsLog
-  /// R2: fast votes from earlier terms are counted.
+  /// Breaks R2: fast votes from earlier terms are counted.
   case votesOfOlderTermsCount
-  /// R9: voters don't report their entries to the candidate.
+  /// Breaks R9: voters don't report their entries to the candidate.
   case nothingReported
-  /// R10: recovery always prefers the value in the candidate's own slot to the values that voters reported.
+  /// Breaks R10: recovery always prefers the value in the candidate's own slot to the values that voters reported.
   case ownSlotWins
-  /// R2: a newer proposal overwrites a slot.
+  /// Breaks R2: a newer proposal overwrites a slot.
   case slotOverwritten
-  /// R11: a fast vote is sent before its slot is durable.
+  /// Breaks R11: a fast vote is sent before its slot is durable.
   case voteBeforeDurable
-  /// R5: an index is fast-committed before the indexes below it.
+  /// Breaks R5: an index is fast-committed before the indexes below it.
   case fastCommitOutOfOrder
-  /// R10: a new leader keeps the old term on the entries that it recovers.
+  /// Breaks R10: a new leader keeps the old term on the entries that it recovers.
   case recoveredKeepOldTerm
-  /// R10 (a harmless mutant): recovery stops at the first index where no value has a majority of the reports.
+  /// Breaks R10 (a harmless mutant): recovery stops at the first index where no value has a majority of the reports.
   case recoveryStopsWithoutMajority
-  /// R10 (a harmless mutant): if no value at an index has a majority of the reports, recovery appends an empty entry and continues.
+  /// Breaks R10 (a harmless mutant): if no value at an index has a majority of the reports, recovery appends an empty entry and continues.
   case recoveryFillsWithoutMajority
-  /// R10: a value is recovered only if a majority of the whole cluster reports it instead of a majority of those that granted their vote.
+  /// Breaks R10: a value is recovered only if a majority of the whole cluster reports it instead of a majority of those that granted their
+  /// vote.
   case recoveryByMajorityOfAllVoters
-  /// R4: the leader replaces a value that it has already decided.
+  /// Breaks R4: the leader replaces a value that it has already decided.
   case decisionReplaced
-  /// R12: the log is compacted beyond the classic commit index.
+  /// Breaks R12: the log is compacted beyond the classic commit index.
   case compactionBeyondCommit
-  /// R7: when a conflict truncates the log, the slots above the conflict are cleared too.
+  /// Breaks R7: when a conflict truncates the log, the slots above the conflict are cleared too.
   case slotsAboveConflictDropped
-  /// R14.3: the leader appends no barrier entry (a no-op) after a configuration change.
+  /// Breaks R14.3: the leader appends no barrier entry (a no-op) after a configuration change.
   case barrierMissing
-  /// R14.5: a node can campaign before it has applied a committed membership change.
+  /// Breaks R14.5: a node can campaign before it has applied a committed membership change.
   case campaignWithUnappliedConfChange
-  /// R14.4: the commit index is persisted later than the entries it arrived with.
+  /// Breaks R14.4: the commit index is persisted later than the entries it arrived with.
   case commitIndexStoredLate
-  /// R13: configuration changes are treated like other entries: they are moved into slots, reported to candidates and recovered.
+  /// Breaks R13: configuration changes are treated like other entries: they are moved into slots, reported to candidates and recovered.
   case confChangesInSlots
-  /// R15: a fast commit advances the classic commit index.
+  /// Breaks R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
-  /// R15: a follower skips an append that starts below its fast frontier. It should skip only appends that start below its commit index.
+  /// Breaks R15: a follower skips an append that starts below its fast frontier. It should skip only appends that start below its commit
+  /// index.
   case appendShortcutReadsFast
-  /// R15: a follower uses the applied index instead of the commit index to detect obsolete snapshots.
+  /// Breaks R15: a follower uses the applied index instead of the commit index to detect obsolete snapshots.
   case snapshotShortcutReadsApplied
-  /// R15: the hard state stores the fast frontier as the commit index.
+  /// Breaks R15: the hard state stores the fast frontier as the commit index.
   case hardStateStoresFast
-  /// R15: the fast frontier is not clamped to the last index at which the follower's log matches the leader's.
+  /// Breaks R15: the fast frontier is not clamped to the last index at which the follower's log matches the leader's.
   case fastFrontierUnclamped
-  /// R15: restoring a snapshot clears the slots above it.
+  /// Breaks R15: restoring a snapshot clears the slots above it.
   case snapshotWipesSlots
-  /// R12: restoring a snapshot drops the log entries above it instead of moving them into slots.
+  /// Breaks R12: restoring a snapshot drops the log entries above it instead of moving them into slots.
   case rebasingDropsEntries
-  /// R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
+  /// Breaks R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
   case readsBeforeNoop
-  /// Content IDs: the incarnation (the node's start count) is not incremented on restart, so IDs can be reused.
+  /// Breaks content IDs: the incarnation (the node's start count) is not incremented on restart, so IDs can be reused.
   case incarnationForgotten
-  /// R17: messages from members with the fast track off are accepted.
+  /// Breaks R17: messages from members with the fast track off are accepted.
   case memberWithFastPathOff
-  /// R18: vote requests are sent before the state they advertise is durable.
+  /// Breaks R18: vote requests are sent before the state they advertise is durable.
   case voteRequestBeforeDurable
 
   // MARK: Elections
 
-  /// Raft thesis 3.4: a node votes for several candidates in one term.
+  /// Breaks Raft thesis 3.4: a node votes for several candidates in one term.
   case severalVotesInTerm
-  /// Raft thesis 3.6.1: a vote is granted regardless of the candidate's log.
+  /// Breaks Raft thesis 3.6.1: a vote is granted regardless of the candidate's log.
   case logsNotCompared
-  /// Raft thesis 3.8: a node forgets its vote on restart.
+  /// Breaks Raft thesis 3.8: a node forgets its vote on restart.
   case voteForgotten
-  /// Raft thesis 3.8: a vote response is sent before the vote is durable.
+  /// Breaks Raft thesis 3.8: a vote response is sent before the vote is durable.
   case grantBeforeDurable
-  /// Raft thesis 3.3: votes granted in earlier terms are counted.
+  /// Breaks Raft thesis 3.3: votes granted in earlier terms are counted.
   case grantsOfOlderTermsCount
-  /// Raft thesis 3.4: votes carry over from one campaign to the next.
+  /// Breaks Raft thesis 3.4: votes carry over from one campaign to the next.
   case olderGrantsKept
-  /// Raft thesis 3.4: a rejection counts as a granted vote.
+  /// Breaks Raft thesis 3.4: a rejection counts as a granted vote.
   case refusalCountsAsGrant
-  /// Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined wins an election.
+  /// Breaks Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined wins an election.
   case electionByUnion
-  /// Raft thesis 4.3: in a joint configuration, a majority of the new voters alone wins an election.
+  /// Breaks Raft thesis 4.3: in a joint configuration, a majority of the new voters alone wins an election.
   case electionByIncomingHalf
-  /// Raft thesis 9.6: granting a pre-vote records a real vote.
+  /// Breaks Raft thesis 9.6: granting a pre-vote records a real vote.
   case preVoteTakesVote
-  /// Raft thesis 9.6: a pre-vote request raises the recipient's term.
+  /// Breaks Raft thesis 9.6: a pre-vote request raises the recipient's term.
   case preVoteRaisesTerm
-  /// Raft thesis 4.2.3, 6.4.1: a follower of a live leader votes for another node.
+  /// Breaks Raft thesis 4.2.3, 6.4.1: a follower of a live leader votes for another node.
   case leaseNotHonoured
-  /// Raft thesis 6.2, 6.4.1: a leader that has lost its quorum doesn't step down.
+  /// Breaks Raft thesis 6.2, 6.4.1: a leader that has lost its quorum doesn't step down.
   case lostQuorumIgnored
-  /// Raft thesis 4.2.1: a learner campaigns.
+  /// Breaks Raft thesis 4.2.1: a learner campaigns.
   case learnerCampaigns
-  /// etcd/raft: a node campaigns while its snapshot is being installed.
+  /// Omits a check of etcd/raft: a node campaigns while its snapshot is being installed.
   case campaignBeforeSnapshotInstalled
-  /// Raft thesis 3.4: all election timeouts are equal.
+  /// Breaks Raft thesis 3.4: all election timeouts are equal.
   case timeoutsNotRandom
-  /// R10, R18: a candidate becomes leader before its own vote is durable.
+  /// Breaks R10, R18: a candidate becomes leader before its own vote is durable.
   case ledBeforeOwnVoteDurable
 
-  /// Raft thesis 9.6: pre-vote requests from earlier terms are processed.
+  /// Breaks Raft thesis 9.6: pre-vote requests from earlier terms are processed.
   case olderPreVotesHeard
 
   // MARK: Replication, storage and snapshots
 
-  /// Raft thesis 3.5: an append is accepted without checking the preceding entry.
+  /// Breaks Raft thesis 3.5: an append is accepted without checking the preceding entry.
   case previousEntryUnchecked
-  /// Raft thesis 3.5: an append truncates later entries even though there is no conflict.
+  /// Breaks Raft thesis 3.5: an append truncates later entries even though there is no conflict.
   case matchingTailCut
-  /// Raft thesis 3.5: a follower acknowledges its whole log instead of only the matched part.
+  /// Breaks Raft thesis 3.5: a follower acknowledges its whole log instead of only the matched part.
   case acknowledgesBeyondMatch
-  /// Raft thesis 3.5: a rejected append counts as an acknowledgement.
+  /// Breaks Raft thesis 3.5: a rejected append counts as an acknowledgement.
   case refusedAppendCounts
-  /// Raft thesis 3.3: appends from earlier terms are accepted.
+  /// Breaks Raft thesis 3.3: appends from earlier terms are accepted.
   case appendsOfOlderTermsTaken
-  /// Raft thesis 3.3: acknowledgements from earlier terms are counted.
+  /// Breaks Raft thesis 3.3: acknowledgements from earlier terms are counted.
   case acknowledgementsOfOlderTermsCount
-  /// Raft thesis 3.8: a follower acknowledges entries before they are on disk.
+  /// Breaks Raft thesis 3.8: a follower acknowledges entries before they are on disk.
   case acknowledgementBeforeDurable
-  /// Raft thesis 10.2.1: the leader counts itself toward a quorum before its entries are durable.
+  /// Breaks Raft thesis 10.2.1: the leader counts itself toward a quorum before its entries are durable.
   case leaderCountsUnwritten
-  /// Raft thesis 3.6.2, figure 3.7: entries from earlier terms are committed by counting replicas.
+  /// Breaks Raft thesis 3.6.2, figure 3.7: entries from earlier terms are committed by counting replicas.
   case olderTermsCommittedByCount
-  /// Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined commits an entry.
+  /// Breaks Raft thesis 4.3: in a joint configuration, a single majority of the old and new voters combined commits an entry.
   case commitByUnion
-  /// Raft thesis 4.3: in a joint configuration, a majority of the new voters alone commits an entry.
+  /// Breaks Raft thesis 4.3: in a joint configuration, a majority of the new voters alone commits an entry.
   case commitByIncomingHalf
-  /// Raft thesis 4.2.1: learners count towards a commit.
+  /// Breaks Raft thesis 4.2.1: learners count towards a commit.
   case learnersAcknowledge
-  /// etcd/raft: a heartbeat's commit index is not clamped to the follower's match index.
+  /// Omits a check of etcd/raft: a heartbeat's commit index is not clamped to the follower's match index.
   case heartbeatCommitUnclamped
-  /// Raft thesis 3.5: a follower clamps an append's commit index to its last index instead of the last matching one.
+  /// Breaks Raft thesis 3.5: a follower clamps an append's commit index to its last index instead of the last matching one.
   case commitClampedByOwnLog
-  /// etcd/raft: a commit index beyond the end of the log is accepted.
+  /// Omits a check of etcd/raft: a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
-  /// etcd/raft: the leader switches a follower to the probe state even if the follower's rejection is stale.
+  /// Omits a check of etcd/raft: the leader switches a follower to the probe state even if the follower's rejection is stale.
   case staleRefusalsHeeded
-  /// R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their terms.
+  /// Breaks R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their
+  /// terms.
   case olderWritesCountByIndex
-  /// R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
+  /// Breaks R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten
-  /// etcd/raft: entries are applied before this node has written them.
+  /// Omits a check of etcd/raft: entries are applied before this node has written them.
   case unwrittenEntriesApplied
-  /// Raft thesis 5.2: a snapshot below the commit index is restored.
+  /// Breaks Raft thesis 5.2: a snapshot below the commit index is restored.
   case olderSnapshotRestored
-  /// Raft thesis 5.2: a snapshot replaces a log that already contains the snapshot's last entry.
+  /// Breaks Raft thesis 5.2: a snapshot replaces a log that already contains the snapshot's last entry.
   case matchingLogRebased
-  /// etcd/raft: a node restores a snapshot whose configuration doesn't include it.
+  /// Omits a check of etcd/raft: a node restores a snapshot whose configuration doesn't include it.
   case snapshotOfStrangersRestored
-  /// etcd/raft: messages are not validated.
+  /// Omits a check of etcd/raft: messages are not validated.
   case messagesNotValidated
-  /// etcd/raft: responses from non-members are processed.
+  /// Omits a check of etcd/raft: responses from non-members are processed.
   case strangersHeard
-  /// etcd/raft: the uncommitted size limit is ignored.
+  /// Omits a check of etcd/raft: the uncommitted size limit is ignored.
   case uncommittedTailUnlimited
-  /// Raft thesis 3.10: the leader accepts proposals during a leadership transfer.
+  /// Breaks Raft thesis 3.10: the leader accepts proposals during a leadership transfer.
   case proposalsDuringTransfer
-  /// Raft thesis 3.10: the transfer target is told to campaign before its log has caught up.
+  /// Breaks Raft thesis 3.10: the transfer target is told to campaign before its log has caught up.
   case transferBeforeLogComplete
-  /// etcd/raft: leadership can be transferred to a learner.
+  /// Omits a check of etcd/raft: leadership can be transferred to a learner.
   case transferToLearner
 
   // MARK: Membership
 
-  /// Raft thesis 4.1, R14.1: a configuration change is appended while another is still unapplied.
+  /// Breaks Raft thesis 4.1, R14.1: a configuration change is appended while another is still unapplied.
   case confChangeDespitePending
-  /// R14.1: a new leader ignores unapplied configuration changes in its log.
+  /// Breaks R14.1: a new leader ignores unapplied configuration changes in its log.
   case inheritedConfChangesForgotten
-  /// R14.1: a configuration change is appended before the leader's no-op has committed.
+  /// Breaks R14.1: a configuration change is appended before the leader's no-op has committed.
   case confChangeBeforeNoop
-  /// Raft thesis 4.1: a change without joint consensus may add or remove several voters.
+  /// Breaks Raft thesis 4.1: a change without joint consensus may add or remove several voters.
   case severalVotersAtOnce
-  /// R14.2: the fast track stays open in a joint configuration.
+  /// Breaks R14.2: the fast track stays open in a joint configuration.
   case fastWhileJoint
-  /// R14.2: the fast track stays open with an unapplied configuration change.
+  /// Breaks R14.2: the fast track stays open with an unapplied configuration change.
   case fastDespiteConfChange
-  /// R14.2: the fast track opens although a configuration change from an earlier leader is not applied yet.
+  /// Breaks R14.2: the fast track opens although a configuration change from an earlier leader is not applied yet.
   case fastDespiteInheritedConfChange
-  /// R14.3: the fast track reopens before the barrier entry that follows a configuration change has committed.
+  /// Breaks R14.3: the fast track reopens before the barrier entry that follows a configuration change has committed.
   case barrierUnheeded
 
   // MARK: Fast votes and commits
 
-  /// R4, R5: a duplicated vote is counted twice.
+  /// Breaks R4, R5: a duplicated vote is counted twice.
   case repeatedVoteCounts
-  /// R5: the leader is counted twice, once for its vote and once for its log.
+  /// Breaks R5: the leader is counted twice, once for its vote and once for its log.
   case leaderCountedTwice
-  /// R5, R11: the leader's entry counts toward a fast quorum before it is durable.
+  /// Breaks R5, R11: the leader's entry counts toward a fast quorum before it is durable.
   case leaderVotesBeforeDurable
-  /// R14.6: learners' fast votes are counted.
+  /// Breaks R14.6: learners' fast votes are counted.
   case learnersCommitFast
-  /// R5: append acknowledgements count as fast votes.
+  /// Breaks R5: append acknowledgements count as fast votes.
   case acknowledgementsCountAsVotes
-  /// R5: an entry from an earlier term is fast-committed.
+  /// Breaks R5: an entry from an earlier term is fast-committed.
   case fastCommitOfOlderTerm
-  /// R2: a node votes for the proposed value even if its slot holds a different one.
+  /// Breaks R2: a node votes for the proposed value even if its slot holds a different one.
   case votesForWhatIsProposed
-  /// R2: a slot is filled although a leader-approved entry covers its index.
+  /// Breaks R2: a slot is filled although a leader-approved entry covers its index.
   case coveredSlotFilled
-  /// R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
+  /// Breaks R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// R11: entries moved from the log into slots are persisted later than the log entries that replaced them.
+  /// Breaks R11: entries moved from the log into slots are persisted later than the log entries that replaced them.
   case slotsWrittenAfterEntries
-  /// R7: when an entry is truncated from the log, its slot gets back the value that the slot held earlier instead of the truncated entry.
+  /// Breaks R7: when an entry is truncated from the log, its slot gets back the value that the slot held earlier instead of the truncated
+  /// entry.
   case formerSlotContentWins
-  /// R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
+  /// Breaks R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
   case fastFrontierClampedByOwnLog
-  /// R15: a heartbeat's fast frontier is not clamped to the follower's match index.
+  /// Breaks R15: a heartbeat's fast frontier is not clamped to the follower's match index.
   case heartbeatFastUnclamped
-  /// R15: a late message lowers the fast commit index.
+  /// Breaks R15: a late message lowers the fast commit index.
   case fastFrontierFalls
-  /// L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
+  /// Breaks L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
   case refusalMovesProposal
-  /// L5: slots are filled even beyond the fast window.
+  /// Breaks L5: slots are filled even beyond the fast window.
   case windowUnbounded
-  /// L4: vote messages don't repeat earlier fast votes, which may have been lost.
+  /// Breaks L4: vote messages don't repeat earlier fast votes, which may have been lost.
   case votesNotRepeated
-  /// L4: a node never votes for slots that it filled before it knew the leader.
+  /// Breaks L4: a node never votes for slots that it filled before it knew the leader.
   case heldSlotsNotVotedFor
-  /// L3: the leader's decision timeout never fires.
+  /// Breaks L3: the leader's decision timeout never fires.
   case undecidedForEver
-  /// L3: the leader doesn't decide pending indexes while the fast track is closed.
+  /// Breaks L3: the leader doesn't decide pending indexes while the fast track is closed.
   case heldUndecidedWhileClosed
-  /// L3: a classic entry is appended without first deciding pending fast-track indexes.
+  /// Breaks L3: a classic entry is appended without first deciding pending fast-track indexes.
   case classicPassesHeld
-  /// L3: the leader decides indexes during a leadership transfer.
+  /// Breaks L3: the leader decides indexes during a leadership transfer.
   case decidesDuringTransfer
-  /// L1: a proposer never retransmits.
+  /// Breaks L1: a proposer never retransmits.
   case proposalsSentOnce
 
   // MARK: Recovery from the entries that voters report
 
-  /// R9: a voter stops reporting its entries at the first index where it holds none.
+  /// Breaks R9: a voter stops reporting its entries at the first index where it holds none.
   case hintsCutAtGap
-  /// R9: a voter doesn't report entries that it knows to be committed.
+  /// Breaks R9: a voter doesn't report entries that it knows to be committed.
   case hintsCutAtCommit
-  /// R9: a voter reports only as many entries as fit in one message.
+  /// Breaks R9: a voter reports only as many entries as fit in one message.
   case hintsCutBySize
-  /// R9: a candidate counts a vote before all the messages with the voter's reported entries have arrived.
+  /// Breaks R9: a candidate counts a vote before all the messages with the voter's reported entries have arrived.
   case grantCountsInParts
-  /// R9: a repeated vote response doesn't report the voter's entries.
+  /// Breaks R9: a repeated vote response doesn't report the voter's entries.
   case repeatedGrantWithoutHints
-  /// R9: a candidate keeps the voters' reports from its previous campaign.
+  /// Breaks R9: a candidate keeps the voters' reports from its previous campaign.
   case olderReportsKept
-  /// R10: a candidate ignores its own slots during recovery.
+  /// Breaks R10: a candidate ignores its own slots during recovery.
   case ownSlotsNotRecovered
-  /// R10, content IDs: recovered entries get new content IDs.
+  /// Breaks R10, content IDs: recovered entries get new content IDs.
   case recoveredRenamed
-  /// R12: a node votes for a candidate whose log ends before the node's last compacted index.
+  /// Breaks R12: a node votes for a candidate whose log ends before the node's last compacted index.
   case belowCompactedGranted
 
   // MARK: Reads
 
-  /// Raft thesis 6.4: a read is served without a round of heartbeats.
+  /// Breaks Raft thesis 6.4: a read is served without a round of heartbeats.
   case readsUnconfirmed
-  /// Raft thesis 6.4: the leader of a single-voter configuration serves a read immediately, even if the voter is another node or nothing
-  /// has committed yet.
+  /// Breaks Raft thesis 6.4: the leader of a single-voter configuration serves a read immediately, even if the voter is another node or
+  /// nothing has committed yet.
   case loneVoterReadsAtOnce
-  /// Raft thesis 6.4: a read is served before an entry of the term has committed.
+  /// Breaks Raft thesis 6.4: a read is served before an entry of the term has committed.
   case readsBeforeFirstCommit
-  /// R16: a read uses the classic commit index instead of the fast frontier.
+  /// Breaks R16: a read uses the classic commit index instead of the fast frontier.
   case readsAtClassicCommit
-  /// Raft thesis 6.4: a single heartbeat response confirms a read.
+  /// Breaks Raft thesis 6.4: a single heartbeat response confirms a read.
   case oneAnswerConfirmsReads
-  /// Raft thesis 6.4: a response to an earlier heartbeat confirms a read.
+  /// Breaks Raft thesis 6.4: a response to an earlier heartbeat confirms a read.
   case olderRoundsConfirmReads
 
   // MARK: Content IDs and enabling the fast track
 
-  /// Content IDs: different payloads with the same ID go undetected.
+  /// Breaks content IDs: different payloads with the same ID go undetected.
   case payloadsNotCompared
-  /// R17: a node starts with a value of `enableFastPath` that differs from the one its storage was written with.
+  /// Breaks R17: a node starts with a value of `enableFastPath` that differs from the one its storage was written with.
   case otherFastPathAccepted
 
   // MARK: Optional extensions
 
-  /// E1, R5: a leader that appends eagerly counts votes for any value toward a fast commit.
+  /// Breaks E1, R5: a leader that appends eagerly counts votes for any value toward a fast commit.
   case eagerLeaderCountsAnyVote
-  /// E3: a rejection reports the sender's whole log as committed.
+  /// Breaks E3: a rejection reports the sender's whole log as committed.
   case rejectionOverstatesCommit
-  /// E3: a proposal moves to another index when a rejection shows that its index was compacted.
+  /// Breaks E3: a proposal moves to another index when a rejection shows that its index was compacted.
   case compactedRejectionMovesProposal
-  /// E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
+  /// Breaks E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
   case decidesWithoutPayload
-  /// Message merging: messages from different terms are merged into one.
+  /// Breaks message merging: messages from different terms are merged into one.
   case mergesAcrossTerms
 }

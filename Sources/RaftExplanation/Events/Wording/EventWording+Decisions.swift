@@ -140,7 +140,7 @@ extension EventWording {
         ? ", where its no-op will go" : ": no node reported a value for that index, so it appends its no-op there"
       return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
         .inGeneral(
-          "None of the nodes that elected it (\(nodeNames(grants))) had a value at that index, so none can have been committed there.")
+          "None of the nodes that elected it (\(nodeNames(grants))) had a value at that index, so no value can have been committed there.")
     case .fastTrackOpened(let commit, let barrier):
       let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)

@@ -53,15 +53,15 @@ extension EventWording {
 
     case .delivered(let item): return delivered(item)
     case .dropped(let item):
-      return lost(item, "\(name(item)) is dropped: \(explainer.text(of: item.message))", "A network may lose any message.")
+      return lost(item, "\(name(item)) is dropped. It carried: \(explainer.text(of: item.message))", "A network may lose any message.")
     case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
       return lost(
-        item, "\(name(item)) is lost: the link does not let it through", "The link is cut, or blocks this kind of message.")
+        item, "\(name(item)) is lost on a blocked link", "The link is cut, or blocks this kind of message.")
     case .duplicated(let item):
       return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as #\(item.number)")
-    case .held(let item): return network("\(name(item)) is held back: \(explainer.text(of: item.message))")
+    case .held(let item): return network("\(name(item)) is held back. It carries: \(explainer.text(of: item.message))")
     case .released(let item): return network("\(name(item)) is released", .heal)
     case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
     case .delayed(let item, let time):

@@ -63,11 +63,11 @@ struct EventWording {
 
   /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
   func paragraph(of line: Line) -> String {
-    func doubting(_ reason: String) -> String { "The usual argument is: “\(line.principle)” That may not hold here: \(reason)." }
+    func doubting(_ reason: String) -> String { "The usual argument is: “\(line.principle)” That may not hold here. \(reason.asSentence)." }
     let premise: String =
       switch claims.premise {
       case .afterwards(let rule)? where line.principle.isEmpty: "\(sentence(.afterwards(rule)))."
-      case .afterwards(let rule)?: doubting(Wording(explainer: explainer).clause(rule))
+      case .afterwards(let rule)?: doubting(sentence(.afterwards(rule)))
       case .diskFault(let fault)? where !line.principle.isEmpty: doubting(fault.summaryText(in: event))
       default: line.principle
       }
@@ -130,8 +130,9 @@ struct EventWording {
     case .avoidable(.withAllRules(let isComplete, let divergence)):
       [
         "A replay of the same commands with all rules enabled has no violation\(isComplete ? "" : ", though it has to skip some commands")",
-        divergence.map { "The two runs diverge at event \($0.event)" }, divergence?.here.map { "Only in this run, \($0)" },
-        divergence?.there.map { "Only in the replay, \($0)" },
+        divergence.map { "The two runs diverge at event \($0.event)" },
+        divergence?.here.map { "This run has the line “\($0)”\(divergence?.there == nil ? ", and the replay does not" : "")" },
+        divergence?.there.map { "The replay has the line “\($0)”\(divergence?.here == nil ? ", and this run does not" : " instead")" },
       ].compactMap { $0 }.joined(separator: ". ")
     }
   }
