@@ -18,9 +18,9 @@ public struct FastStatus: Hashable, Sendable {
     get { closedReason }
     set { closedReason = newValue }
   }
-  /// The fast frontier: the highest index known to be committed by a fast quorum (rule R15).
+  /// The fast commit index: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex
-  /// The self-approved entries (those that the node holds above its log, without a leader's approval), in index order.
+  /// The self-approved entries (those that the node holds beyond the end of its log, without a leader's approval), in index order.
   public var slots: [Entry]
   /// The leader's vote tallies for uncommitted indexes, decided or not, in index order.
   public var tallies: [FastTally]

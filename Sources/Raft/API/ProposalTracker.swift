@@ -75,7 +75,8 @@ public struct ProposalTracker: Sendable {
     if let number = fast.removeValue(forKey: content) { outcomes.append((number, outcome)) }
   }
 
-  /// Reports the proposals that a snapshot may cover as unknown, because a snapshot doesn't record which entries it contains.
+  /// Reports an unknown outcome for every proposal that a snapshot may include, because a snapshot doesn't record which entries it
+  /// contains.
   private mutating func reportUnknown(through index: LogIndex, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     for (place, entries) in appended where place <= index {
       outcomes += entries.map { ($0.number, .unknown) }

@@ -10,7 +10,7 @@ extension RawNode where Store == MemoryStorage {
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
-    // Raise the fast frontier to at least the commit index, because all lower values behave the same.
+    // Raise the fast commit index to at least the classic commit index, because all lower values behave the same.
     replica.log.fast = replica.log.frontier
     // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
     // leader's entries.
@@ -25,8 +25,8 @@ extension RawNode where Store == MemoryStorage {
     }
   }
 
-  /// Clears the fields that only control which messages are sent. They are irrelevant to a state-space search that can deliver any part of
-  /// the leader's log at any time.
+  /// Clears the fields that only control which messages are sent. A state-space search doesn't need these fields, because it can deliver
+  /// any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
     // A node that may not cast fast votes (rule R2) sends nothing to its leader, so the leader's identity is irrelevant.
     if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
@@ -40,7 +40,7 @@ extension RawNode where Store == MemoryStorage {
   }
 
   /// Clears the state of an election that can no longer be won. A candidate in such an election behaves like a follower, and it no longer
-  /// matters which other node this node voted for.
+  /// matters which other candidate received this node's vote.
   ///
   /// - Parameter isDurable: Whether the disk always matches the in-memory state.
   package mutating func eraseElection(isDurable: Bool) {

@@ -54,7 +54,7 @@ extension RawNode {
       previousSoftState = softState
     }
     var hardState = replica.hardState
-    // This mutant violates rule R14.4 by persisting the commit index one `Ready` later than the entries that it arrived with.
+    // This mutant violates rule R14.4 by persisting an append's commit index one `Ready` later than that append's entries.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
       !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term

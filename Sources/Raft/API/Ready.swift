@@ -44,7 +44,7 @@ extension Ready {
     _modify { yield &storageWrite.entries }
   }
 
-  /// Changes to the slots that hold self-approved entries above the log, to be persisted in order and atomically with the entries.
+  /// Changes to the self-approved entries, to be persisted in order and atomically with the log entries.
   @inlinable
   public var slotWrites: [SlotWrite] {
     get { storageWrite.slotWrites }

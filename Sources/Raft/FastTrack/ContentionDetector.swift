@@ -14,7 +14,7 @@
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Forwarded: Hashable, Sendable {
-    /// The value of `foreignEntryCount` when the proposal was made.
+    /// The number of other nodes' entries that had been appended (`foreignEntryCount`) when the proposal was made.
     var foreignEntryCountBefore: UInt64
     /// The proposal's log index, or 0 until it is appended.
     var index: LogIndex = 0
@@ -46,8 +46,9 @@ package struct ContentionDetector: Hashable, Sendable {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records an entry appended by the leader. A forwarded proposal gets its content ID from the leader, so this node cannot recognize it by
-  /// ID. Instead, entries whose content IDs were assigned by the leader are matched to the forwarded proposals in order.
+  /// Records an entry appended by the leader. A forwarded proposal gets its content ID from the leader, so this node cannot use the ID to
+  /// recognize its own proposal. Instead, entries whose content IDs were assigned by the leader are matched to the forwarded proposals in
+  /// order.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {
@@ -83,7 +84,7 @@ package struct ContentionDetector: Hashable, Sendable {
     caution = min(2 * caution, Self.cautionMax)
   }
 
-  /// Discards the proposals that were forwarded to a previous leader.
+  /// Stops tracking the proposals that were forwarded to a previous leader.
   mutating func discardForwarded() {
     forwarded = FrontTrimmedArray()
     placedCount = 0

@@ -10,7 +10,7 @@ package struct FastProposer: Hashable, Sendable {
     var ticks = 0
     /// The previous target index, at which another value was committed. Set only while the proposal is backing off.
     var lostAt: LogIndex?
-    /// The value of `ContentionDetector.foreignEntryCount` when the proposal was made.
+    /// The number of other nodes' entries that had been appended (`ContentionDetector.foreignEntryCount`) when the proposal was made.
     var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false
@@ -88,7 +88,7 @@ extension FastProposer {
     lastIndex = max(lastIndex, entry.index)
   }
 
-  /// Assigns a new target index to a proposal that lost its previous one.
+  /// Assigns a new target index to a proposal that lost its previous index to another value.
   mutating func aim(_ position: Int, at index: LogIndex) {
     inFlight[position].lostAt = nil
     inFlight[position].ticks = 0
@@ -98,7 +98,7 @@ extension FastProposer {
     lastIndex = max(lastIndex, index)
   }
 
-  /// Makes a proposal that lost its index wait `ticks` ticks before it is retried.
+  /// Makes a proposal that lost its index to another value wait for `ticks` ticks before it is retried.
   mutating func backOff(_ position: Int, ticks: Int) {
     inFlight[position].lostAt = inFlight[position].entry.index
     inFlight[position].ticks = ticks
@@ -110,7 +110,7 @@ extension FastProposer {
     inFlight[position].ticks = min(retransmitTicks, tickCountMax) - 1
   }
 
-  /// The `refusalMovesProposal` mutant: abandons a proposal's index even though nothing has committed there.
+  /// The `refusalMovesProposal` mutant: moves a proposal away from its target index even though nothing has committed at that index.
   mutating func moveProposal(at index: LogIndex) {
     guard let position = inFlight.indices.first(where: { inFlight[$0].entry.index == index && inFlight[$0].lostAt == nil }) else { return }
     backOff(position, ticks: 1)

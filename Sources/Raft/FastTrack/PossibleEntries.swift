@@ -54,7 +54,7 @@ package struct PossibleEntries: Hashable, Sendable {
     case counted(isNewValue: Bool)
     /// The voter has already voted at this index, and only its first vote counts.
     case repeated
-    /// The vote has the same content ID as the associated entry, which was counted earlier, but a different payload.
+    /// An earlier vote had the same content ID but a different payload. The associated value is that earlier vote's entry.
     case conflicting(Entry)
   }
 

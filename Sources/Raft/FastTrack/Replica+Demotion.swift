@@ -1,7 +1,7 @@
 extension Replica {
   /// Returns the leader-approved entries above `index` that are about to be truncated, excluding configuration changes (rules R7, R13).
   ///
-  /// - Throws: Any storage error. Entries must not be truncated unless they can be read and moved into slots.
+  /// - Throws: Any storage error. Entries must not be truncated unless they can be read and kept as self-approved entries.
   mutating func entriesToDemote(above index: LogIndex) throws(RaftError) -> [Entry] {
     guard fastPath, index < log.lastIndex else { return [] }
     let entries: [Entry]
@@ -9,8 +9,8 @@ extension Replica {
     return entries.filter { $0.kind.isAllowedInSlot(broken) && $0.index > index }
   }
 
-  /// Moves truncated entries into the slots at their indexes. They may be part of a fast quorum, so this node must still report them to
-  /// future candidates.
+  /// Keeps truncated entries as self-approved entries at the same indexes. They may be part of a fast quorum, so this node must still
+  /// report them to future candidates.
   mutating func demote(_ entries: [Entry]) {
     for entry in entries {
       slots.insert(demoted: entry)
@@ -29,7 +29,8 @@ extension Replica {
   mutating func requireSamePayloads(_ entries: ArraySlice<Entry>) throws(RaftError) {
     let last: LogIndex = log.lastIndex
     for position in entries.indices {
-      // Most entries are beyond the end of the log and don't conflict with a slot. Check for that case first, because it needs no copies.
+      // Most entries are beyond the end of the log and don't conflict with a self-approved entry. Check for that case first, because it
+      // needs no copies.
       let index: LogIndex = entries[position].index
       if index > last && !slots.conflicts(at: index, content: entries[position].content, data: entries[position].data) { continue }
       let entry: Entry = entries[position]

@@ -108,8 +108,8 @@ extension Replica {
     return decide(at: index, cause: .quorum(quorum), needsValue: true, &leadership)
   }
 
-  /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or if the index is a gap
-  /// below a proposal. Links normally deliver in order, so any proposal for the gap was probably lost.
+  /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or has none for it but holds
+  /// one for a later index. Messages normally arrive in order, so in the second case any proposal for the next index was probably lost.
   ///
   /// Both cases are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that
   /// value.
@@ -140,13 +140,13 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
-  /// The highest index for which the leader holds a slot or a vote, or 0.
+  /// The highest index for which the leader holds a self-approved entry or a vote, or 0.
   private mutating func heldIndexMax(_ leadership: inout Leadership) -> LogIndex {
     max(slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
   }
 
-  /// Appends the value with the most votes at the next index, breaking ties by lowest content ID. The leader's own slot counts as a vote.
-  /// Only values whose payload the leader has are considered (rule E2). If there are none, it appends an empty entry.
+  /// Appends the value with the most votes at the next index, breaking ties by lowest content ID. The leader's own self-approved entry
+  /// counts as a vote. Only values whose payload the leader has are considered (rule E2). If there are none, it appends an empty entry.
   ///
   /// - Parameter needsValue: Whether to leave the index undecided instead of appending an empty entry.
   /// - Returns: False if a leadership transfer or the uncommitted size limit prevents the append.
@@ -193,7 +193,7 @@ extension Replica {
 
   /// Rule R5: commits the next index if a fast quorum of voters holds the leader's value there. Indexes always commit in order.
   ///
-  /// - Returns: Whether the fast frontier advanced.
+  /// - Returns: Whether the fast commit index advanced.
   private mutating func commitFast(_ reader: inout LogReader, _ leadership: inout Leadership) -> Bool {
     let index =
       (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.frontier + 1
@@ -262,7 +262,7 @@ extension Replica {
     if broken.contains(.undecidedForEver) { return }
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1
-      // An index may already have a quorum of votes and be undecided only because an earlier index was. Decide it by its votes.
+      // This index may already have a quorum of votes, and have waited only for an earlier index. If so, decide it by those votes.
       if closedReason(&leadership) == nil && decideByQuorum(&leadership) { continue }
       if decide(at: index, cause: .overdue(ticks: leadership.fast.undecided.ticks(at: index)), &leadership) { continue }
       leadership.fast.undecided.undoTick()

@@ -50,19 +50,20 @@ extension Replica {
   /// Returns the first index above every index that this node holds, has proposed for, or knows to be occupied (rule L6). It also skips one
   /// index for each forwarded proposal that the leader has yet to append.
   ///
-  /// - Parameter base: The index after which the window starts. This is the end of the log, unless a later index is known to be committed.
+  /// - Parameter base: The index after which the fast window starts. This is the end of the log, unless a later index is known to be
+  ///   committed.
   private mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
     let last = max(base, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, base + config.fastWindow)) + 1
   }
 
-  /// Chooses a new index inside the fast window for a proposal that lost its previous index.
+  /// Chooses a new index inside the fast window for a proposal that lost its previous index to another value.
   ///
-  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because the free indexes
-  /// that rejections suggest are untrusted, and entries moved from the log into slots can lie beyond the window (rule L5). The second
+  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because rejections suggest
+  /// untrusted free indexes, and truncated entries that were kept as self-approved can lie beyond the window (rule L5). The second
   /// choice is the next free index when those suggestions are ignored. The last resort is the highest index in the window that this node is
-  /// not already proposing for, preferably one with an empty slot. Proposing there makes the leader decide all lower indexes, so the log
-  /// and the window advance even if the proposal loses again.
+  /// not already proposing for, preferably one with no self-approved entry. Proposing there makes the leader decide all lower indexes, so
+  /// the log and the window advance even if the proposal loses again.
   ///
   /// - Returns: Nil if this node's proposals already target every index in the window. Those proposals will advance the window.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
@@ -132,7 +133,8 @@ extension Replica {
     let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && retriesWithLeaderOnly
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
-    // The leader's log grows while the proposal is in transit, so target an index further ahead after each loss.
+    // The leader's log grows while the proposal is in transit, so target an index further ahead each time the proposal loses its index to
+    // another value.
     let spare: LogIndex = retriesWithLeaderOnly ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, base + config.fastWindow))
     proposer.aim(position, at: index)
@@ -209,7 +211,7 @@ extension Replica {
     retryLostProposals(committed: committed)
   }
 
-  /// Resolves a proposal whose index is committed in this node's own log or snapshot.
+  /// Determines a proposal's outcome once this node's own log or snapshot has a committed entry at the proposal's index.
   private mutating func settle(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
     let index: LogIndex = proposer.inFlight[position].entry.index
     if index < first { return settle(position, winner: nil) }
@@ -219,7 +221,8 @@ extension Replica {
 
   /// Completes a proposal whose target index has committed, or schedules a retry if another value was committed there.
   ///
-  /// - Parameter winner: The committed value, or nil if it was compacted. The proposal may then have won, so retrying could commit it twice.
+  /// - Parameter winner: The committed value, or nil if it was compacted. The proposal may then have won, so retrying could commit it
+  ///   twice.
   private mutating func settle(_ position: Int, winner: ContentID?) {
     let entry = proposer.inFlight[position].entry
     if let winner, winner != entry.content {

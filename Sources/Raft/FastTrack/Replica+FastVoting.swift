@@ -7,11 +7,11 @@ extension Replica {
   @inline(__always)
   private func opensGate(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
 
-  /// The highest index at which a slot may be filled or a vote counted (rule L5).
+  /// The highest index at which a node may store a self-approved entry or count a fast vote (rule L5).
   @inline(__always)
   func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
-  /// Handles a fast proposal by filling empty slots and then voting (rules R2, L4, L5).
+  /// Handles a fast proposal by storing its entries as self-approved, where the node has none yet, and then voting (rules R2, L4, L5).
   mutating func handleFastProposal(_ message: Message) {
     guard fastPath else { return }
     var held: ClosedRange<LogIndex>?
@@ -39,7 +39,7 @@ extension Replica {
     }
   }
 
-  /// Stores a proposed entry in its slot, if the slot is empty and the rules allow it.
+  /// Stores a proposed entry as a self-approved entry, if the node has none at that index and the rules allow it.
   private mutating func fillSlot(with entry: Entry, from proposer: NodeID, acceptsDigests: Bool) -> SlotOutcome {
     let last = log.lastIndex
     if entry.index <= last && !broken.contains(.coveredSlotFilled) {
@@ -89,15 +89,16 @@ extension Replica {
     send(rejection)
   }
 
-  /// Sends the leader votes for the slots from `first` through `last`. The message also repeats the votes for the first few slots below
-  /// that range, in case those votes were lost (rule L4). It is not sent until all of these slots are durable (rule R11).
+  /// Sends the leader votes for the self-approved entries from `first` through `last`. The message also repeats the votes for the lowest
+  /// few entries below that range, in case those votes were lost (rule L4). It is not sent until all of these entries are durable
+  /// (rule R11).
   ///
-  /// The leader decides indexes in order, so the lowest slots block all others. Once they are decided, the next slots become the lowest and
-  /// their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how long that
-  /// takes.
+  /// The leader decides indexes in order, so the lowest indexes block all others. Once they are decided, the next indexes become the lowest
+  /// and their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how long
+  /// that takes.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
-      // Forget where votes were last sent, so that the votes for all slots are sent once a leader is known.
+      // Forget where votes were last sent, so that the votes for all self-approved entries are sent once a leader is known.
       lastVoteTarget = nil
       return
     }
@@ -128,7 +129,7 @@ extension Replica {
     }
   }
 
-  /// Sends votes for all filled slots, once the node may vote (rule R2) and knows the leader (rule L4).
+  /// Sends votes for all self-approved entries, once the node may vote (rule R2) and knows the leader (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
     let target = LastVoteTarget(term: term, leader: leader)
@@ -138,12 +139,12 @@ extension Replica {
   }
 }
 
-/// The result of trying to store a proposed entry in its slot.
+/// The result of trying to store a proposed entry as a self-approved entry.
 private enum SlotOutcome {
-  /// The slot holds this entry or one that was proposed earlier, so the node can vote.
+  /// The node holds this proposal or an earlier one as its self-approved entry at the index, so it can vote.
   case held
-  /// The node may not fill the slot.
+  /// The rules forbid this node to store the proposal as a self-approved entry.
   case refused
-  /// The slot is beyond the window, which ends at `last` (rule L5).
+  /// The proposal's index is beyond the fast window, which ends at `last` (rule L5).
   case beyondWindow(last: LogIndex)
 }

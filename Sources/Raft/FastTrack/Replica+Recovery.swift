@@ -1,6 +1,7 @@
 extension Replica {
   /// Rule R9: returns the recovery hints for a candidate, which are all the entries that this node holds above the candidate's last index,
-  /// with their payloads. They include both slots and stale leader-approved entries, but never configuration changes (rule R13).
+  /// with their payloads. They include both self-approved entries and stale leader-approved entries, but never configuration changes
+  /// (rule R13).
   ///
   /// - Throws: Any storage error. A node that cannot report its entries must not grant its vote.
   func hints(above index: LogIndex) throws(StorageError) -> [Entry] {
@@ -12,8 +13,8 @@ extension Replica {
     return brokenHints(held, above: index)
   }
 
-  /// Grants a vote and attaches the recovery hints (the entries that this node holds above the candidate's log). Hints that exceed the size
-  /// limit are split across messages, never truncated (rule R9).
+  /// Grants a vote and attaches the recovery hints (the entries that this node holds beyond the end of the candidate's log). Hints that
+  /// exceed the size limit are split across messages, never truncated (rule R9).
   mutating func grantVote(to candidate: NodeID, term grantTerm: Term, hints: [Entry]) {
     var rest = hints
     var parts: [[Entry]] = []

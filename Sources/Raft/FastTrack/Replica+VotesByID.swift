@@ -18,8 +18,8 @@ extension Replica {
 
   /// Asks a voter to resend its votes with their payloads, which the leader needs in order to decide those indexes.
   ///
-  /// A vote can reach the leader before the proposal does, so the leader delays the request until its own vote is the only one missing from
-  /// a classic quorum. It asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
+  /// A vote can reach the leader before the proposal does, so the leader delays the request until only its own vote is needed to complete a
+  /// classic quorum. It asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
   ///
   /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
   mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {
@@ -41,7 +41,7 @@ extension Replica {
     sendVotes(slots.entries(at: positions, 0..<0))
   }
 
-  /// Returns the values that the leader can append because it has their payloads, either from a vote or from its own slot.
+  /// Returns the values that the leader can append because it has their payloads, either from a vote or from its own self-approved entry.
   mutating func withPayloads(_ values: [Entry], slot: Entry?) -> [Entry] {
     guard values.contains(where: \.lacksPayload) else { return values }
     var complete: [Entry] = []

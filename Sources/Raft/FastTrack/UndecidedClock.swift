@@ -1,8 +1,9 @@
-/// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a slot or
-/// a vote at that index or a higher one.
+/// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a
+/// self-approved entry or a vote at that index or a higher one.
 ///
-/// The leader retains slots and votes until its log covers them, so the highest index with a slot or vote never decreases. The age of every
-/// index can therefore be derived by recording one range of indexes (a `Step`) for each tick at which that highest index increased.
+/// The leader retains self-approved entries and votes until its log covers them, so the highest index that has either never decreases. The
+/// age of every index can therefore be derived by recording one range of indexes (a `Step`) for each tick at which that highest index
+/// increased.
 ///
 /// ```
 ///   lastLeader        3 ticks           1 tick
@@ -23,7 +24,8 @@ package struct UndecidedClock: Hashable, Sendable {
 
   init() {}
 
-  /// Advances the timers by one tick, given the highest index with a slot or vote (`held`) and the last log index (`last`).
+  /// Advances the timers by one tick, given the highest index with a self-approved entry or a vote (`held`) and the last log index
+  /// (`last`).
   ///
   /// Complexity: linear in the number of steps, which is bounded by the decision timeout in ticks.
   mutating func tick(held: LogIndex, after last: LogIndex) {

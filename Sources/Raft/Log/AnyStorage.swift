@@ -1,5 +1,5 @@
-/// Type-erased storage. It spares the Raft state machine a generic parameter, so the state machine is compiled only once and reads
-/// third-party storage as fast as the library's own storage.
+/// Type-erased storage. With it, the Raft state machine needs no generic parameter, so it is compiled only once and reads third-party
+/// storage as fast as the library's own storage.
 ///
 /// It has value semantics through copy-on-write: copies of a node share the object until one mutates it (``RawNode/storage``).
 package class AnyStorage: @unchecked Sendable {

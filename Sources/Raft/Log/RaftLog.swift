@@ -6,7 +6,7 @@
 /// ```
 ///
 /// `committed` is the classic commit index. As in etcd/raft, it governs restarts, compaction and the detection of obsolete appends and
-/// snapshots. Up to `fast` (the fast frontier), the entries' values are final but their terms may still change (rule R15). Entries are
+/// snapshots. Up to `fast` (the fast commit index), the entries' values are final but their terms may still change (rule R15). Entries are
 /// applied up to the higher of the two indexes. With the fast track off, `fast` is always 0.
 package struct RaftLog: Sendable {
   /// The stable part of the log, which the application writes.
@@ -108,7 +108,7 @@ extension RaftLog {
   /// All entries that are not compacted.
   package var allEntries: [Entry] { (try? entries(from: firstIndex, sizeInBytesMax: .max)) ?? [] }
 
-  /// The entry at `index`, if it is not compacted and not beyond the log.
+  /// The entry at `index`, if it is not compacted and not beyond the end of the log.
   package func entry(at index: LogIndex) -> Entry? {
     if index >= unstable.offset {
       let position = Int(index - unstable.offset)
@@ -173,7 +173,7 @@ extension RaftLog {
     if index > committed { committed = index }
   }
 
-  /// Advances the fast frontier, which never decreases while the node is running (rule R15).
+  /// Advances the fast commit index, which never decreases while the node is running (rule R15).
   mutating func commitFast(to index: LogIndex) {
     if index > fast { fast = index }
   }

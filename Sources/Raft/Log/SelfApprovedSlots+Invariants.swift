@@ -1,5 +1,5 @@
 extension SelfApprovedSlots {
-  /// Checks that the entries are in index order and are all valid for a slot.
+  /// Checks that the entries are in index order and that each is self-approved, has a content ID and is not a configuration change.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try invariant(stableSequence <= sequence, "change \(stableSequence) of the slots is durable, but the last one is \(sequence) (R11)")

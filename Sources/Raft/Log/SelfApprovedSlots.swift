@@ -1,4 +1,5 @@
-/// A node's self-approved entries: at most one per index, all above the leader-approved log (Fast Raft's sparse log).
+/// A node's self-approved entries: at most one per index, all beyond the end of the leader-approved log (Fast Raft's sparse log). A *slot*
+/// is the place for one such entry.
 ///
 /// Every change has a sequence number. Changes are persisted in order, atomically with log entries, and durability is tracked by sequence
 /// number rather than by index (rule R11).
@@ -11,7 +12,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// Whether cleared slots are remembered in `formerEntries`. Only the `formerSlotContentWins` mutant sets this.
   var keepsFormer = false
   package private(set) var formerEntries: [Entry] = []
-  /// The size of the previous batch of changes, used to reserve capacity for the next.
+  /// The size of the previous batch of writes, used to reserve capacity for the next batch.
   private var writeCountLast = 0
 
   package init(stored: [Entry]) {
@@ -91,7 +92,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     held.insert(entry, at: position)
   }
 
-  /// Clears every slot at or below `index`, because leader-approved entries or a snapshot now cover them.
+  /// Removes the self-approved entries at or below `index`, because the log or a snapshot now covers those indexes.
   mutating func removeCovered(through index: LogIndex) {
     guard !held.isEmpty, held[0].index <= index else { return }
     let end = held.position(of: index + 1)
@@ -100,14 +101,14 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     held.removeFirst(end)
   }
 
-  /// Clears the slot at `index`. A correct node does this only once its log or a snapshot covers the index.
+  /// Removes the self-approved entry at `index`. A correct node does this only once its log or a snapshot covers the index.
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)
     note(.remove(index))
   }
 
-  /// Clears the slot at the entry's index if it holds a different value. Used only by mutants.
+  /// Removes the self-approved entry at the same index as `entry` if their values differ. Used only by mutants.
   mutating func makeRoom(for entry: Entry) {
     if self.entry(at: entry.index)?.content != entry.content { remove(at: entry.index) }
   }
@@ -115,8 +116,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// Clears all slots. Used only by mutants.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
-  /// Moves an entry that was truncated from the log into its slot (rule R7). The `formerSlotContentWins` mutant restores the slot's earlier
-  /// value instead.
+  /// Keeps an entry that was truncated from the log as a self-approved entry (rule R7). The `formerSlotContentWins` mutant restores the
+  /// earlier self-approved entry at that index instead.
   mutating func insert(demoted entry: Entry) {
     var kept = formerEntries.last { $0.index == entry.index } ?? entry
     kept.insertedBy = .self

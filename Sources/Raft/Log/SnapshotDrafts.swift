@@ -16,7 +16,7 @@ public struct SnapshotDrafts: Hashable, Sendable {
   /// Creates an empty set of drafts.
   public init() {}
 
-  /// Whether no state is waiting to be published.
+  /// Whether no draft snapshot is waiting to be written to storage.
   public var isEmpty: Bool { states.isEmpty }
 
   /// Holds a copy of the application's state at `index` until it can be published. `members` must be the configuration at that index, as
@@ -29,7 +29,8 @@ public struct SnapshotDrafts: Hashable, Sendable {
     states.append(Snapshot(data: data, confState: members, index: index, term: 0))
   }
 
-  /// Removes and returns the newest state that can be published. Write it to storage before making any other write.
+  /// Removes and returns the newest draft snapshot whose index is committed in `storage`. Write the snapshot to storage before making any
+  /// other write.
   ///
   /// - Returns: The snapshot, or nil if none is ready.
   /// - Throws: Any error from reading storage. The drafts are kept.

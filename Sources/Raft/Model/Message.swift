@@ -23,8 +23,8 @@ public struct Message: Hashable, Sendable {
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
-  /// The sender's fast frontier: the highest index that it knows to be committed on the fast track (rule R15). In the rejection of a fast
-  /// proposal, the last index that the sender knows to be committed (rule E3).
+  /// The sender's fast commit index: the highest index that it knows to be committed on the fast track (rule R15). In the rejection of a
+  /// fast proposal, the last index that the sender knows to be committed (rule E3).
   public var fastCommit: LogIndex
   /// In a rejection, the index that the sender suggests trying next.
   public var rejectHint: LogIndex
@@ -97,13 +97,13 @@ extension Message {
     set { attachments = attached.with(incarnation: newValue) }
   }
 
-  /// The slot changes to persist, in ``MessageKind/storageAppend``.
+  /// The changes to self-approved entries that must be persisted, in ``MessageKind/storageAppend``.
   public var slotWrites: [SlotWrite] {
     get { attachments?.slotWrites ?? [] }
     set { attachments = attached.with(slotWrites: newValue) }
   }
 
-  /// The sequence number of the last slot change covered by an acknowledged write (rule R11).
+  /// The sequence number of the last change to the self-approved entries that the acknowledged write includes (rule R11).
   public var slotSequence: UInt64 {
     get { attachments?.slotSequence ?? 0 }
     set { attachments = attached.with(slotSequence: newValue) }
@@ -116,7 +116,7 @@ extension Message {
     set { attachments = attached.with(hintPart: newValue) }
   }
 
-  /// The number of vote responses that the voter's reported entries are split across, or zero if this message is the only one.
+  /// The number of parts, if the entries that a voter reports for recovery are split across several vote responses. Otherwise zero.
   public var hintPartCount: UInt32 {
     get { attachments?.hintPartCount ?? 0 }
     set { attachments = attached.with(hintPartCount: newValue) }

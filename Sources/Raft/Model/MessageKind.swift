@@ -12,7 +12,7 @@ public enum MessageKind: UInt8, Hashable, Sendable, CaseIterable {
   case appendResponse
   /// A candidate's request for a vote.
   case vote
-  /// The response to ``vote``. With the fast track, it carries the entries that the voter holds above the candidate's log.
+  /// The response to ``vote``. With the fast track, it carries the entries that the voter holds beyond the end of the candidate's log.
   case voteResponse
   /// A snapshot to restore.
   case snapshot

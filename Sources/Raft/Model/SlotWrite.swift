@@ -1,8 +1,8 @@
-/// A change to the persistent self-approved slots. Changes must be written in order, atomically with the entries of the same ``Ready``.
+/// A change to the stored self-approved entries. Changes must be written in order, atomically with the log entries of the same ``Ready``.
 public enum SlotWrite: Hashable, Sendable {
-  /// Stores the entry in the slot at its index.
+  /// Stores a self-approved entry at its index.
   case insert(Entry)
-  /// Clears the slot at the index, because a leader-approved entry or a snapshot now covers it.
+  /// Removes the self-approved entry at the index, because the log or a snapshot now covers that index.
   case remove(LogIndex)
 }
 

@@ -1,12 +1,12 @@
 /// Maps identifiers to aliases for symmetry reduction, so that states that differ only in their identifiers encode identically.
 @usableFromInline
 package protocol StateAliases: AnyObject, Sendable {
-  /// Returns the alias of a node. Several nodes may have the same alias.
+  /// Returns the number to encode in place of a node's ID. Nodes that are treated as interchangeable get the same number.
   func alias(of node: NodeID) -> UInt64
-  /// Returns the alias for one of the encoded node's incarnation numbers (start counts).
+  /// Returns the number to encode in place of `incarnation`, which is the current or an earlier start count of the node being encoded.
   func alias(ofIncarnation incarnation: UInt64) -> UInt64
   func alias(of content: ContentID) -> UInt64
-  /// Returns the alias of an entry's content ID and payload.
+  /// Returns the number to encode in place of the entry's content ID and payload, so that symmetric states get the same fingerprint.
   func alias(ofValueIn entry: Entry) -> UInt64
   /// The one peer whose progress and votes are included when a leader or candidate is encoded. The other peers are treated as
   /// indistinguishable.

@@ -4,7 +4,7 @@ package struct StateEncoder: Sendable {
   /// The fingerprint of everything encoded so far.
   @usableFromInline package var fingerprint = Fingerprint()
   @usableFromInline package let omissions: StateOmissions
-  /// The aliases to substitute for identifiers, or nil to encode identifiers as they are.
+  /// The mapping that replaces identifiers for symmetry reduction, or nil to encode identifiers as they are.
   @usableFromInline package let aliases: (any StateAliases)?
 
   @inlinable
@@ -53,17 +53,17 @@ package struct StateEncoder: Sendable {
 }
 
 extension StateEncoder {
-  /// Encodes an incarnation number, or its alias.
+  /// Encodes a node's start count, or the number that replaces it under symmetry reduction.
   package mutating func encode(incarnation: UInt64) { encode(aliases?.alias(ofIncarnation: incarnation) ?? incarnation) }
 
-  /// Encodes a list that is sorted by node ID. If aliases are in use, the list is encoded as unordered, because its order would depend on
-  /// the real IDs.
+  /// Encodes a list that is sorted by node ID. If symmetry reduction replaces the IDs (`aliases`), the list is encoded as unordered,
+  /// because its order would depend on the real IDs.
   package mutating func encode(byName states: [some StateEncodable]) {
     if aliases == nil { encode(states) } else { encode(unordered: states) }
   }
 
-  /// Selects which of a leader's or candidate's per-peer records to encode. If aliases are in use, only the records for `StateAliases.peer`
-  /// are selected. Otherwise all records are.
+  /// Selects which of a leader's or candidate's per-peer records to encode. With symmetry reduction (`aliases`), only the records for
+  /// `StateAliases.peer` are selected. Otherwise all records are.
   package func known<Item>(_ items: [Item], of node: (Item) -> NodeID) -> [Item] {
     guard let peer = aliases?.peer else { return items }
     return items.filter { node($0) == peer }

@@ -13,6 +13,6 @@ package struct StateOmissions: OptionSet, Sendable {
   @usableFromInline package static let arrivals = StateOmissions(rawValue: 2)
   /// Counters of slot writes, restarts and requests. They only generate IDs and don't affect decisions.
   @usableFromInline package static let counts = StateOmissions(rawValue: 4)
-  /// The term in which a slot was filled, which no rule depends on.
+  /// The terms of self-approved entries. No protocol rule depends on these terms.
   @usableFromInline package static let slotTerms = StateOmissions(rawValue: 8)
 }

@@ -1,7 +1,7 @@
 /// Everything that one ``Ready``, or one message to the append thread, requires storage to persist atomically.
 ///
-/// An append, a truncation, the move of truncated entries into slots, and the vote that accompanies them must survive a crash together or
-/// not at all (rule R11).
+/// An append, a truncation, the conversion of truncated entries into self-approved entries, and the vote that accompanies them must survive
+/// a crash together or not at all (rule R11).
 public struct StorageWrite: Hashable, Sendable {
   /// The new hard state, if it changed.
   public var hardState: HardState?
@@ -9,7 +9,7 @@ public struct StorageWrite: Hashable, Sendable {
   public var snapshot: Snapshot?
   /// Log entries to append. They replace all existing entries from the first one's index onward.
   public var entries: [Entry]
-  /// Changes to the self-approved slots, in order.
+  /// Changes to the self-approved entries, in order.
   public var slotWrites: [SlotWrite]
 
   /// Creates an empty write.

@@ -9,7 +9,7 @@ struct Plurality {
   /// Picks the winner, or returns nil if `values` is empty. `values` may contain duplicates.
   ///
   /// - Parameters:
-  ///   - liberties: Can override how ties are broken at this index. Any tie-break is safe, and model checking tries the alternatives.
+  ///   - tieBreaks: Can override how ties are broken at this index. Any tie-break is safe, and model checking tries the alternatives.
   ///   - supporters: Returns the vote count of a value.
   init?(of values: [Entry], at index: LogIndex, tieBreaks: BrokenRules, supporters: (ContentID) -> Int) {
     guard let first = values.first else { return nil }

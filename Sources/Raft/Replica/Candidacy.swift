@@ -1,4 +1,5 @@
-/// Candidate-only state: the votes received, and the entries that each voter reported holding above the candidate's log (rule R9).
+/// Candidate-only state: the votes received, and the entries that each voter reported holding beyond the end of the candidate's log
+/// (rule R9).
 package struct Candidacy: Hashable, Sendable {
   /// The entries that one voter reported with its vote (its recovery hints). They may arrive in several messages.
   package struct Report: Hashable, Sendable {

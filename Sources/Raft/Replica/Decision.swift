@@ -5,7 +5,8 @@ public enum Decision: Hashable, Sendable {
   case roleChanged(role: Role, term: Term, leader: NodeID?)
   /// The node started a campaign. `last` is the end of its leader-approved log (rule R8).
   case campaignStarted(term: Term, preVote: Bool, last: EntryPosition)
-  /// The node granted its vote. `hints` is the number of entries above the candidate's log that it reported (rules R8, R9).
+  /// The node granted its vote. `hints` is the number of entries that it reported holding beyond the end of the candidate's log (rules R8,
+  /// R9).
   case voteGranted(candidate: NodeID, term: Term, preVote: Bool, candidateLast: EntryPosition, ownLast: EntryPosition, hints: Int)
   /// The node rejected a vote request.
   case voteRefused(
@@ -26,11 +27,12 @@ public enum Decision: Hashable, Sendable {
   case fastProposalRepeated(index: LogIndex, content: ContentID)
   /// A self-approved entry was replaced by a different value from the leader (rule R7).
   case slotReplaced(index: LogIndex, content: ContentID, leader: NodeID)
-  /// A proposal filled an empty slot. Rule R2 requires the term of the last leader-approved entry, `lastLeaderTerm`, to equal `term`.
+  /// The node stored a proposal as a self-approved entry. Rule R2 requires the term of the last leader-approved entry, `lastLeaderTerm`, to
+  /// equal `term`.
   case slotFilled(index: LogIndex, content: ContentID, proposer: NodeID, lastLeaderTerm: Term, term: Term)
-  /// The slot was already occupied, so the node votes for the value it holds (rule R2).
+  /// The node already had a self-approved entry at the proposal's index, so it votes for that entry (rule R2).
   case slotTaken(index: LogIndex, held: ContentID, proposed: ContentID)
-  /// A fast proposal was not stored in a slot (rules R2, L5, L7).
+  /// A fast proposal was not stored as a self-approved entry (rules R2, L5, L7).
   case slotRefused(index: LogIndex, content: ContentID, reason: SlotRefusal)
   /// The node sent the leader its votes for these indexes (rules R2, L4).
   case fastVoteSent(leader: NodeID, term: Term, first: LogIndex, last: LogIndex)
@@ -38,8 +40,8 @@ public enum Decision: Hashable, Sendable {
   case fastVoteCounted(index: LogIndex, voter: NodeID, content: ContentID, votesForContent: Int, votes: Int, voters: Int)
   /// The leader ignored a fast vote (rules R2, R14).
   case fastVoteIgnored(voter: NodeID, index: LogIndex, reason: FastVoteRefusal)
-  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the value in the leader's own slot if the leader's own vote had
-  /// not been counted yet. That value influences the choice but is not included in the vote counts.
+  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the leader's self-approved value at that index, if the leader's
+  /// vote for it had not been counted yet. That value influences the choice but is not included in the vote counts.
   case decided(
     index: LogIndex, content: ContentID, votesForContent: Int, votes: Int, ownSlot: ContentID, voters: Int, cause: DecisionCause)
   /// An index committed on the fast track (rule R5). `holders` are the nodes that have the value, `quorum` is the number of holders
@@ -49,7 +51,7 @@ public enum Decision: Hashable, Sendable {
   /// The entries above index `from`, up to and including `to`, committed on the classic track (rule R6). `count` lists the voters that have
   /// replicated them.
   case committedClassic(from: LogIndex, to: LogIndex, count: QuorumCount)
-  /// A follower learned a new commit index or fast frontier from the leader (rule R15).
+  /// A follower learned a new classic or fast commit index from the leader (rule R15).
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
   /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
@@ -57,7 +59,7 @@ public enum Decision: Hashable, Sendable {
   case recoveryEnded(index: LogIndex, grants: [NodeID])
   /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])
-  /// An entry truncated by a conflict was moved into a slot (rule R7).
+  /// An entry truncated by a conflict was kept as a self-approved entry (rule R7).
   case demoted(index: LogIndex, content: ContentID, term: Term)
   /// The fast track opened on the leader (rules R3, R14).
   case fastTrackOpened(commit: LogIndex, barrier: LogIndex)
@@ -140,14 +142,14 @@ public enum ClassicReason: Hashable, Sendable {
   case contention(quiet: Int, caution: Int)
 }
 
-/// Why a fast proposal was not stored in a slot.
+/// Why a fast proposal was not stored as a self-approved entry.
 public enum SlotRefusal: Hashable, Sendable {
-  /// The leader-approved log already has an entry at the proposal's index. The first value is the log's last index. `by` is the content ID
-  /// of the existing entry, unless that entry was compacted.
+  /// The leader-approved log already has an entry at the proposal's index. The first associated value is the log's last index. `by` is the
+  /// content ID of the existing entry, unless that entry was compacted.
   case covered(LogIndex, by: ContentID)
   /// The node's last leader-approved entry is not from the current term (rule R2).
   case gateClosed(lastLeaderTerm: Term, term: Term)
-  /// The index is beyond the window, which ends at `last` (rule L5).
+  /// The index is beyond the fast window, which ends at `last` (rule L5).
   case beyondWindow(last: LogIndex)
 }
 
@@ -157,13 +159,13 @@ public enum FastVoteRefusal: Hashable, Sendable {
   case notVoter
   /// The sender has already voted at this index, and only its first vote counts.
   case repeated
-  /// The index is already committed or is beyond the window.
+  /// The index is already committed or is beyond the fast window (``Config/fastWindow``).
   case outOfRange
 }
 
 /// What triggered the leader's decision for an index.
 public enum DecisionCause: Hashable, Sendable {
-  /// A classic quorum had voted (rule R4).
+  /// A classic quorum had voted (rule R4). The associated value is the quorum size.
   case quorum(Int)
   /// The index timed out waiting for votes (rule L3). With zero ticks, the leader did not wait at all; see ``eager``.
   case overdue(ticks: Int)
@@ -174,8 +176,8 @@ public enum DecisionCause: Hashable, Sendable {
   /// The proposal was sent only to the leader, as a retry after losing an earlier index, so no votes will arrive (rule L1).
   case askedAlone
 
-  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or the index is a gap below a
-  /// proposal (``Config/avoidsStalls``).
+  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or it has none for this index
+  /// but holds one for a later index (``Config/avoidsStalls``).
   public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 

@@ -10,7 +10,8 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
-  /// The index of the latest snapshot if it was taken before some member joined and the leader has requested a newer one, otherwise 0.
+  /// The index of the snapshot that the leader has asked the application to replace, because a member joined after it was taken. 0 if there
+  /// is no such request.
   var snapshotOutgrown: LogIndex = 0
   package var fast: FastLeadership
 

@@ -49,7 +49,7 @@ struct MessageMerger {
 
   /// Merges `later` into `message`.
   ///
-  /// - Returns: False if `later` does not directly follow `message`, which is then left unchanged.
+  /// - Returns: False if the entries in `later` don't follow those in `message`. In that case `message` is unchanged.
   @inline(__always)
   private static func absorb(_ later: Message, into message: inout Message) -> Bool {
     switch message.kind {

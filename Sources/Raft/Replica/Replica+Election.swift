@@ -122,7 +122,7 @@ extension Replica {
     return nil
   }
 
-  /// Rule R8: logs are compared by their last leader-approved entry, ignoring slots.
+  /// Rule R8: logs are compared by their last leader-approved entry, ignoring self-approved entries.
   private var comparedPosition: EntryPosition {
     guard broken.contains(.slotsCountAsLog), let slot = slots.entries.last else { return log.lastPosition }
     return EntryPosition(term: max(slot.term, log.lastPosition.term), index: max(slot.index, log.lastIndex))

@@ -85,21 +85,21 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Clamps the leader's fast frontier to `lastMatching`, the last index at which the follower's log is known to match the leader's
+  /// Clamps the leader's fast commit index to `lastMatching`, the last index at which the follower's log is known to match the leader's
   /// (rule R15). The leader applies this limit when sending, and the follower applies it again when receiving.
   @inline(__always)
   func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
     broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
   }
 
-  /// Advances the fast frontier. A fast commit does not advance the classic commit index (rule R15).
+  /// Advances the fast commit index. A fast commit does not advance the classic commit index (rule R15).
   @inline(__always)
   mutating func raiseFastFrontier(to index: LogIndex) {
     log.commitFast(to: index)
     if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(index, log.lastIndex)) }
   }
 
-  /// Rule R15: updates the commit index and fast frontier together, clamping both to the last index known to match the leader's log.
+  /// Rule R15: updates the classic and fast commit indexes together, clamping both to the last index known to match the leader's log.
   mutating func learnFrontiers(_ message: Message, lastMatching: LogIndex) {
     let before = (log.committed, log.frontier)
     if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
@@ -108,7 +108,8 @@ extension Replica {
       let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
       raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
-    // Stop here if nothing new was committed. Raising the fast frontier to an index at or below the commit index commits nothing.
+    // Stop here if nothing new was committed. Raising the fast commit index to an index at or below the classic commit index commits
+    // nothing.
     guard (log.committed, log.frontier) != before else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
@@ -162,8 +163,8 @@ extension Replica {
         kind: .appendResponse, to: message.from, logTerm: hint.term, index: message.index, reject: true, rejectHint: hint.index))
   }
 
-  /// Appends the entries that the log doesn't have yet. On the fast track, truncated entries beyond `lastNew` are demoted to slots (rule
-  /// R7).
+  /// Appends the entries that the log doesn't have yet. On the fast track, truncated entries beyond `lastNew` are kept as self-approved
+  /// entries (rule R7).
   private mutating func append(_ entries: [Entry], lastNew: LogIndex, from leader: NodeID) throws(RaftError) {
     var found: LogIndex?
     do { found = try log.conflict(with: entries) } catch { throw .storage(error) }
@@ -191,13 +192,13 @@ extension Replica {
     }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
-    // Rule R7: retain both the truncated entries and the slots above the conflict.
+    // Rule R7: retain both the truncated entries and the self-approved entries after the conflict.
     if !broken.contains(.cutEntriesDropped) { demote(cut) }
     if broken.contains(.slotsAboveConflictDropped) && isConflict { slots.removeAll() }
   }
 
-  /// Records a decision that lists the entries discarded by a log truncation. An entry is not listed if it is moved to a slot, or if the
-  /// leader replaces it with the same value in a newer term.
+  /// Records a `Decision` that lists the entries discarded by a log truncation. An entry is not listed if it is kept as a self-approved
+  /// entry, or if the leader replaces it with the same value in a newer term.
   private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in

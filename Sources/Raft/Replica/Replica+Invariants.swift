@@ -16,8 +16,8 @@ extension Replica {
     }
   }
 
-  /// Checks rule R15. Without the fast track, only classically committed entries may be applied, as in etcd/raft. With it, all slots must
-  /// be above the end of the log.
+  /// Checks rule R15. Without the fast track, only classically committed entries may be applied, as in etcd/raft. With the fast track, all
+  /// self-approved entries must be beyond the end of the log.
   private mutating func checkFrontiers() throws(BrokenInvariant) {
     if fastPath {
       guard let slot = slots.firstIndex else { return }

@@ -1,5 +1,5 @@
 extension Replica {
-  /// Sends every follower its missing entries, or an empty append carrying the commit index and fast frontier.
+  /// Sends every follower its missing entries, or an empty append carrying the classic and fast commit indexes.
   mutating func broadcastAppend(_ leadership: inout Leadership) {
     var batch = AppendBatch()
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
@@ -7,7 +7,7 @@ extension Replica {
     }
   }
 
-  /// Sends a follower its missing entries, or an empty append carrying the commit index and fast frontier.
+  /// Sends a follower its missing entries, or an empty append carrying the classic and fast commit indexes.
   mutating func sendAppend(_ position: Int, _ leadership: inout Leadership) {
     _ = maybeSendAppend(position, evenIfEmpty: true, &leadership)
   }
@@ -59,7 +59,7 @@ extension Replica {
   }
 
   private mutating func sendHeartbeat(_ position: Int, context: [UInt8]) {
-    // Clamp the commit index and fast frontier to the follower's match index, since it may not have later entries (rule R15).
+    // Clamp the classic and fast commit indexes to the follower's match index, since it may not have later entries (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
     let fast = broken.contains(.heartbeatFastUnclamped) ? log.frontier : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
@@ -87,7 +87,7 @@ extension Replica {
     if didCommit && !defersCommitIndex {
       broadcastAppend(&leadership)
     } else if !isOwn && canBumpFrontiers(position) {
-      // The follower may not have the latest commit index or fast frontier. Send them now instead of with the next heartbeat.
+      // The follower may not have the latest classic and fast commit indexes. Send them now instead of with the next heartbeat.
       sendAppend(position, &leadership)
     }
     if fastPath { advanceFastTrack(&leadership) }

@@ -135,8 +135,8 @@ extension Replica {
     let emptyTracker = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
     let restored = try Changer(tracker: emptyTracker, lastIndex: snapshot.index).restore(snapshot.confState)
     note(.info, "log [\(log)] starts to restore snapshot [index: \(snapshot.index), term: \(snapshot.term)]")
-    // Rule R12: any entry above the snapshot may be part of a fast quorum, so move such log entries into slots and keep the existing slots
-    // above it.
+    // Rule R12: any entry above the snapshot may be part of a fast quorum, so keep all of those entries. The ones in the log become
+    // self-approved entries.
     let cut = try entriesToDemote(above: snapshot.index)
     log.restore(snapshot)
     slots.removeCovered(through: snapshot.index)

@@ -122,7 +122,8 @@ extension Replica {
     acknowledgeWrites(message)
   }
 
-  /// Acknowledges the parts of a write that are valid in any term: the snapshot, the slot changes and the node's start count (incarnation).
+  /// Acknowledges the parts of a write that are valid in any term: the snapshot, the changes to self-approved entries and the node's start
+  /// count (incarnation).
   private mutating func acknowledgeWrites(_ message: Message) {
     slots.stable(to: message.slotSequence)
     if fastPath && message.incarnation == proposer.incarnation { proposer.isIncarnationStable = true }

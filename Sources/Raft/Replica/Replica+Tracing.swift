@@ -17,7 +17,7 @@ extension Replica {
     if traces(form) { emit(name, detail: detail()) }
   }
 
-  /// Traces a change to a follower's log, along with any entries that it demoted.
+  /// Traces a change to a follower's log, along with any truncated entries that the follower kept as self-approved.
   @inline(__always)
   mutating func trace(_ name: TraceEventName, demoting cut: [Entry]) {
     guard traces(.full) else { return }

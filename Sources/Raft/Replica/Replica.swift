@@ -27,7 +27,7 @@ package struct Replica: Sendable {
   package internal(set) var state = RoleState.follower
   /// The leader-approved log.
   package var log: RaftLog
-  /// The self-approved entries above the log.
+  /// The self-approved entries beyond the end of the log.
   package internal(set) var slots: SelfApprovedSlots
   /// The configuration and each member's progress.
   package internal(set) var tracker: ProgressTracker
@@ -173,7 +173,7 @@ package struct Replica: Sendable {
 
   @inline(__always)
   package var hardState: HardState {
-    // Rule R15: persist the classic commit index, never the fast frontier.
+    // Rule R15: persist the classic commit index, never the fast commit index.
     let commit = broken.contains(.hardStateStoresFast) ? min(log.frontier, log.lastIndex) : log.committed
     return HardState(term: term, vote: vote, commit: commit, incarnation: proposer.incarnation)
   }
@@ -277,8 +277,8 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Whether messages of this kind carry `acceptsVotesByID`. These are the messages that can trigger a fast vote or a rejection, so their
-  /// recipient needs to know whether its response may omit payloads (rule E2).
+  /// Whether messages of this kind carry `acceptsVotesByID`. Such a message can trigger a fast vote or a rejection, so the recipient needs
+  /// to know whether that response may omit payloads (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.

@@ -5,7 +5,8 @@ package enum RoleState: Hashable, Sendable {
   case candidate(Candidacy)
   /// The leader's state is boxed, because it is moved out of this enum and back for every message.
   case leader(Boxed<Leadership>)
-  /// A placeholder for `leader` while its state is moved out to be mutated in place. This case never occurs between calls into the node.
+  /// A temporary replacement for the `leader` case while the leader state is moved out to be mutated in place. It is never visible outside
+  /// a call into the node.
   case leading
 
   @inline(__always)
@@ -47,7 +48,8 @@ extension Replica {
     if case .leader(let leadership) = state { leadership.wrappedValue.transferee } else { noNode }
   }
 
-  /// The index of the snapshot for which the leader awaits a replacement, or 0 if there is none or the node is not the leader.
+  /// The index of the outdated snapshot that the leader has asked the application to replace, or 0 if there is none or the node is not the
+  /// leader.
   package var snapshotOutgrown: LogIndex {
     if case .leader(let leadership) = state { leadership.wrappedValue.snapshotOutgrown } else { 0 }
   }

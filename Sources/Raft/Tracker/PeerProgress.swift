@@ -9,7 +9,7 @@ public struct PeerProgress: Hashable, Sendable {
   /// The highest commit index sent to the peer. It is lowered when appends are lost or rejected, because the peer cannot commit entries
   /// that it has not received.
   public private(set) var sentCommit: LogIndex = 0
-  /// The highest fast frontier sent to the peer (rule R15), maintained in the same way as ``sentCommit``.
+  /// The highest fast commit index sent to the peer (rule R15), maintained in the same way as ``sentCommit``.
   public private(set) var sentFastCommit: LogIndex = 0
   /// The replication state.
   public private(set) var state = ProgressState.probe
@@ -132,10 +132,11 @@ extension PeerProgress {
   /// Records the commit index that was sent.
   package mutating func sentCommit(_ index: LogIndex) { sentCommit = index }
 
-  /// Whether sending `index` as the fast frontier could advance the peer's frontier. Peers clamp it like the commit index (rule R15).
+  /// Whether sending `index` as the fast commit index could advance the peer's fast commit index. Peers clamp it in the same way as the
+  /// classic commit index (rule R15).
   package func canBumpFast(_ index: LogIndex) -> Bool { index > sentFastCommit && sentFastCommit < next - 1 }
 
-  /// Records the fast frontier that was sent.
+  /// Records the fast commit index that was sent.
   package mutating func sentFast(_ index: LogIndex) { sentFastCommit = index }
 }
 

@@ -10,23 +10,24 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case classicQuorumCommitsFast
   /// Breaks R3: the leader opens the fast track before its no-op commits.
   case leaderGateAlwaysOpen
-  /// Breaks R2: a voter fills slots even though its last leader-approved entry is from an earlier term.
+  /// Breaks R2: a voter stores self-approved entries even though its last leader-approved entry is from an earlier term.
   case voterGateAlwaysOpen
-  /// Breaks R7: entries truncated by a conflict are dropped instead of moved into slots.
+  /// Breaks R7: entries truncated by a conflict are dropped instead of kept as self-approved entries.
   case cutEntriesDropped
-  /// Breaks R9: a voter reports only its slots, and omits the leader-approved entries that it holds above the candidate's log.
+  /// Breaks R9: a voter reports only its self-approved entries, and omits the leader-approved entries that it holds beyond the end of the
+  /// candidate's log.
   case staleEntriesUnreported
-  /// Breaks R8: self-approved slots count as log entries when a voter compares logs.
+  /// Breaks R8: self-approved entries count as log entries when a voter compares logs.
   case slotsCountAsLog
   /// Breaks R2: fast votes from earlier terms are counted.
   case votesOfOlderTermsCount
   /// Breaks R9: voters don't report their entries to the candidate.
   case nothingReported
-  /// Breaks R10: recovery always prefers the value in the candidate's own slot to the values that voters reported.
+  /// Breaks R10: recovery always prefers the candidate's own self-approved value to the values that voters reported.
   case ownSlotWins
-  /// Breaks R2: a newer proposal overwrites a slot.
+  /// Breaks R2: a newer proposal overwrites the self-approved entry at its index.
   case slotOverwritten
-  /// Breaks R11: a fast vote is sent before its slot is durable.
+  /// Breaks R11: a fast vote is sent before the self-approved entry that it votes for is durable.
   case voteBeforeDurable
   /// Breaks R5: an index is fast-committed before the indexes below it.
   case fastCommitOutOfOrder
@@ -36,37 +37,38 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case recoveryStopsWithoutMajority
   /// Breaks R10 (a harmless mutant): if no value at an index has a majority of the reports, recovery appends an empty entry and continues.
   case recoveryFillsWithoutMajority
-  /// Breaks R10: a value is recovered only if a majority of the whole cluster reports it instead of a majority of those that granted their
-  /// vote.
+  /// Breaks R10: a value is recovered only if a majority of the whole cluster reports it. A majority of the nodes that voted for the
+  /// candidate should be enough.
   case recoveryByMajorityOfAllVoters
   /// Breaks R4: the leader replaces a value that it has already decided.
   case decisionReplaced
   /// Breaks R12: the log is compacted beyond the classic commit index.
   case compactionBeyondCommit
-  /// Breaks R7: when a conflict truncates the log, the slots above the conflict are cleared too.
+  /// Breaks R7: when a conflict truncates the log, the self-approved entries after the conflict are removed too.
   case slotsAboveConflictDropped
   /// Breaks R14.3: the leader appends no barrier entry (a no-op) after a configuration change.
   case barrierMissing
   /// Breaks R14.5: a node can campaign before it has applied a committed membership change.
   case campaignWithUnappliedConfChange
-  /// Breaks R14.4: the commit index is persisted later than the entries it arrived with.
+  /// Breaks R14.4: an append's commit index is persisted later than that append's entries.
   case commitIndexStoredLate
-  /// Breaks R13: configuration changes are treated like other entries: they are moved into slots, reported to candidates and recovered.
+  /// Breaks R13: configuration changes are treated like other entries: they are kept as self-approved entries after a truncation, reported
+  /// to candidates and recovered.
   case confChangesInSlots
   /// Breaks R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
-  /// Breaks R15: a follower skips an append that starts below its fast frontier. It should skip only appends that start below its commit
-  /// index.
+  /// Breaks R15: a follower skips an append that starts below its fast commit index. It should skip only appends that start below its
+  /// classic commit index.
   case appendShortcutReadsFast
   /// Breaks R15: a follower uses the applied index instead of the commit index to detect obsolete snapshots.
   case snapshotShortcutReadsApplied
-  /// Breaks R15: the hard state stores the fast frontier as the commit index.
+  /// Breaks R15: the hard state stores the fast commit index instead of the classic commit index.
   case hardStateStoresFast
-  /// Breaks R15: the fast frontier is not clamped to the last index at which the follower's log matches the leader's.
+  /// Breaks R15: the fast commit index is not clamped to the last index at which the follower's log matches the leader's.
   case fastFrontierUnclamped
-  /// Breaks R15: restoring a snapshot clears the slots above it.
+  /// Breaks R15: restoring a snapshot removes the self-approved entries above the snapshot's index.
   case snapshotWipesSlots
-  /// Breaks R12: restoring a snapshot drops the log entries above it instead of moving them into slots.
+  /// Breaks R12: restoring a snapshot drops the log entries after it instead of keeping them as self-approved entries.
   case rebasingDropsEntries
   /// Breaks R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
   case readsBeforeNoop
@@ -145,7 +147,8 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case learnersAcknowledge
   /// Omits a check of etcd/raft: a heartbeat's commit index is not clamped to the follower's match index.
   case heartbeatCommitUnclamped
-  /// Breaks Raft thesis 3.5: a follower clamps an append's commit index to its last index instead of the last matching one.
+  /// Breaks Raft thesis 3.5: a follower clamps an append's commit index to its own last index instead of the last index that matches the
+  /// leader's log.
   case commitClampedByOwnLog
   /// Omits a check of etcd/raft: a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
@@ -210,30 +213,31 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case acknowledgementsCountAsVotes
   /// Breaks R5: an entry from an earlier term is fast-committed.
   case fastCommitOfOlderTerm
-  /// Breaks R2: a node votes for the proposed value even if its slot holds a different one.
+  /// Breaks R2: a node votes for the proposed value even if it holds a different self-approved entry at that index.
   case votesForWhatIsProposed
-  /// Breaks R2: a slot is filled although a leader-approved entry covers its index.
+  /// Breaks R2: a node stores a self-approved entry although it has a leader-approved entry at that index.
   case coveredSlotFilled
   /// Breaks R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// Breaks R11: entries moved from the log into slots are persisted later than the log entries that replaced them.
+  /// Breaks R11: truncated entries that become self-approved are persisted later than the log entries that replaced them.
   case slotsWrittenAfterEntries
-  /// Breaks R7: when an entry is truncated from the log, its slot gets back the value that the slot held earlier instead of the truncated
-  /// entry.
+  /// Breaks R7: when an entry is truncated from the log, the node restores its earlier self-approved entry at that index instead of keeping
+  /// the truncated entry.
   case formerSlotContentWins
-  /// Breaks R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
+  /// Breaks R15: a follower clamps an append's fast commit index to its own last index instead of the last index that matches the leader's
+  /// log.
   case fastFrontierClampedByOwnLog
-  /// Breaks R15: a heartbeat's fast frontier is not clamped to the follower's match index.
+  /// Breaks R15: a heartbeat's fast commit index is not clamped to the follower's match index.
   case heartbeatFastUnclamped
   /// Breaks R15: a late message lowers the fast commit index.
   case fastFrontierFalls
   /// Breaks L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
   case refusalMovesProposal
-  /// Breaks L5: slots are filled even beyond the fast window.
+  /// Breaks L5: self-approved entries are stored even beyond the fast window.
   case windowUnbounded
   /// Breaks L4: vote messages don't repeat earlier fast votes, which may have been lost.
   case votesNotRepeated
-  /// Breaks L4: a node never votes for slots that it filled before it knew the leader.
+  /// Breaks L4: a node never votes for the self-approved entries that it stored before it knew the leader.
   case heldSlotsNotVotedFor
   /// Breaks L3: the leader's decision timeout never fires.
   case undecidedForEver
@@ -260,7 +264,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case repeatedGrantWithoutHints
   /// Breaks R9: a candidate keeps the voters' reports from its previous campaign.
   case olderReportsKept
-  /// Breaks R10: a candidate ignores its own slots during recovery.
+  /// Breaks R10: a candidate ignores its own self-approved entries during recovery.
   case ownSlotsNotRecovered
   /// Breaks R10, content IDs: recovered entries get new content IDs.
   case recoveredRenamed
@@ -276,7 +280,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case loneVoterReadsAtOnce
   /// Breaks Raft thesis 6.4: a read is served before an entry of the term has committed.
   case readsBeforeFirstCommit
-  /// Breaks R16: a read uses the classic commit index instead of the fast frontier.
+  /// Breaks R16: a read uses the classic commit index instead of the fast commit index.
   case readsAtClassicCommit
   /// Breaks Raft thesis 6.4: a single heartbeat response confirms a read.
   case oneAnswerConfirmsReads
@@ -296,7 +300,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case eagerLeaderCountsAnyVote
   /// Breaks E3: a rejection reports the sender's whole log as committed.
   case rejectionOverstatesCommit
-  /// Breaks E3: a proposal moves to another index when a rejection shows that its index was compacted.
+  /// Breaks E3: a proposer retries at another index when a rejection shows that the proposal's index was compacted.
   case compactedRejectionMovesProposal
   /// Breaks E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
   case decidesWithoutPayload

@@ -1,7 +1,7 @@
 /// Describes how the disabled rules change which messages a node accepts and sends. State-space searches consult the same properties as the
 /// node, so they never prune a message that a node would act on.
 extension BrokenRules {
-  /// Whether a proposal overwrites an occupied slot.
+  /// Whether a proposal overwrites the self-approved entry at its index.
   @inline(__always)
   package var overwritesSlots: Bool { contains(.slotOverwritten) }
 

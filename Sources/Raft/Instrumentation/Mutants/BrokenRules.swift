@@ -89,7 +89,7 @@ extension BrokenRules {
   /// Makes the highest content ID win ties at every index, instead of the lowest.
   package static let tiesToHighest = (1...tiedIndexMax).reduce(into: BrokenRules()) { $0.formUnion(tiesToHighest(at: $1)) }
 
-  /// Makes the highest content ID win ties at one index. Indexes from 23 onward share one setting.
+  /// Makes the highest content ID win ties at one index. All indexes from `tiedIndexMax` (23) onward share one setting.
   package static func tiesToHighest(at index: LogIndex) -> BrokenRules {
     var rules = BrokenRules()
     rules.ties = 1 << min(index, tiedIndexMax)

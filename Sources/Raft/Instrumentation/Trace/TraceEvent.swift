@@ -16,7 +16,7 @@ public struct TraceEvent: Hashable, Sendable {
   public var message: Message?
   /// Additional data specific to the event.
   public var detail: TraceEventDetail
-  /// A summary of the node's log and slots. Set only in ``TraceForm/full``.
+  /// A summary of the node's log and self-approved entries. Set only in ``TraceForm/full``.
   public var holdings: TraceHoldings?
 
   /// Creates an event from the node's state at the time it is emitted.

@@ -15,7 +15,8 @@ public enum TraceEventDetail: Hashable, Sendable {
   case index(LogIndex)
   /// The voters that elected the leader.
   case grants([NodeID])
-  /// The committed entries in a ``Ready``. `isWritten` is true if the application must call ``RawNode/traceWrite()`` for that `Ready`.
+  /// The committed entries in a ``Ready``. `isWritten` is true if the `Ready` involves a storage write, so that the application must call
+  /// ``RawNode/traceWrite()`` for that `Ready`.
   case work(committed: [Entry], isWritten: Bool)
   /// The contents of storage after a write.
   case disk(HardState, TraceHoldings)

@@ -55,7 +55,7 @@ public enum TraceEventName: String, Hashable, Sendable, CaseIterable {
   case fastPropose = "FastPropose"
   /// A fast proposal was received and is about to be handled.
   case receiveFastProposal = "ReceiveFastProposal"
-  /// A proposed entry was stored in a slot (rule R2).
+  /// A proposed entry was stored as a self-approved entry (rule R2).
   case insert = "Insert"
   /// A fast vote is being sent to the leader, or a rejection to a proposer whose index is occupied.
   case sendFastVote = "SendFastVote"
@@ -67,7 +67,7 @@ public enum TraceEventName: String, Hashable, Sendable, CaseIterable {
   case fastCommit = "FastCommit"
   /// A new leader appended an entry that its voters reported (rule R10).
   case recover = "Recover"
-  /// Entries truncated from the log were moved into slots (rule R7).
+  /// Entries truncated from the log were kept as self-approved entries (rule R7).
   case demote = "Demote"
 }
 

@@ -1,4 +1,4 @@
-/// A summary of a node's log and slots, either in memory or on disk.
+/// A summary of a node's log and self-approved entries, either in memory or on disk.
 public struct TraceHoldings: Hashable, Sendable {
   /// The position of the last leader-approved entry.
   public var last: EntryPosition

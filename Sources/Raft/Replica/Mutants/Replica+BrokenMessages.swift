@@ -6,7 +6,7 @@ extension Replica {
     log.unstable.stable(to: EntryPosition(term: term, index: index))
   }
 
-  /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of what the slots hold.
+  /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of which self-approved entries the node holds.
   mutating func voteForProposed(_ entries: [Entry]) {
     guard leader != noNode, let last = entries.last else { return }
     send(Message(kind: .fastVote, to: leader, index: last.index, entries: entries))
@@ -17,8 +17,8 @@ extension Message {
   /// The number of indexes by which a vote request overstates the length of the sender's log. Correct nodes leave this at 0 and never read
   /// it.
   ///
-  /// The `slotsCountAsLog` mutant (rule R8) stores it in `rejectHint`, which vote requests don't use. Voters subtract it, so that they
-  /// still report every entry that rule R9 requires.
+  /// The `slotsCountAsLog` mutant (rule R8) stores this number in `rejectHint`, which vote requests don't use. Voters subtract the number
+  /// from the request's last index, so that they still report every entry that rule R9 requires.
   var overclaim: LogIndex {
     get { min(rejectHint, index) }
     set { rejectHint = newValue }

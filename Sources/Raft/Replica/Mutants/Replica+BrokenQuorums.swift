@@ -20,7 +20,7 @@ extension Replica {
     return min(indexMatched(in: voters.incoming), indexMatched(in: voters.outgoing))
   }
 
-  /// The `acknowledgementsCountAsVotes` mutant: counts the voters that either voted for the value or acknowledged its index.
+  /// The `acknowledgementsCountAsVotes` mutant: counts the voters that either voted for the value or acknowledged an append up to `index`.
   func holdersOrAcknowledgers(
     of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ possibleEntries: PossibleEntries
   ) -> Int {
