@@ -85,7 +85,7 @@ public struct Application: Hashable, Sendable {
 extension Application: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(appliedIndex)
-    // The pairs and sessions are determined by the applied entries, so the checksum covers them.
+    // The applied entries determine the key-value pairs and client sessions, so encoding their checksum (`history`) is enough.
     encoder.encode(history)
   }
 }

@@ -6,7 +6,7 @@ struct ClientSession: Hashable, Sendable {
   let client: NodeID
   /// All requests up to and including this number have been applied.
   private(set) var through: UInt64
-  /// The applied requests above `through`, sorted.
+  /// The numbers of the applied requests that are greater than `through`, sorted.
   private(set) var ahead: [UInt64]
 
   init(client: NodeID, through: UInt64 = 0, ahead: [UInt64] = []) {

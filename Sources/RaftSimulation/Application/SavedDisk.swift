@@ -6,8 +6,8 @@ struct SavedDisk: Hashable, Sendable {
   let application: Application
   let confState: ConfState
 
-  /// Returns whether this copy has the same term, vote, log and slots as `other`. The commit index and compaction are ignored because other
-  /// nodes do not rely on them.
+  /// Returns whether this copy has the same term, vote, log and self-approved entries as `other`. The commit index and compaction are
+  /// ignored because other nodes do not rely on them.
   func keepsPromises(of other: SavedDisk) -> Bool {
     let last = other.storage.lastIndex()
     func state(_ disk: SavedDisk) -> HardState {

@@ -2,7 +2,7 @@ import Raft
 
 /// Checks that everything a message promises is on the sender's disk before it is sent (`MessageKind.promise`, rules R11 and R18):
 ///
-/// - Vote requests: the candidate's own vote, log and slots.
+/// - Vote requests: the candidate's own vote, log and self-approved entries.
 /// - Vote grants: the vote and the reported entries.
 /// - Fast votes: the entries voted for.
 /// - Fast proposals: the incarnation in their content IDs.
@@ -11,8 +11,8 @@ import Raft
 ///   fast-committed entry may still differ from the leader's (rule R15).
 ///
 /// A real node steps several messages before it writes, so one write may contain both a promise and something that legitimately supersedes
-/// it, such as a leader's entry that covers a slot, or a later term. That is allowed: it is equivalent to a message that was sent earlier
-/// and delayed.
+/// it, such as a leader's entry that replaces a self-approved entry, or a later term. That is allowed: it is equivalent to a message that
+/// was sent earlier and delayed.
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"
@@ -91,8 +91,8 @@ extension DurablePromises {
       return "asks for votes in term \(message.term) before its own vote for that term is on disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // Accept a last log index that refers to a slot on disk. Such a request breaks rule R8 (the `slotsCountAsLog` mutant), but it is not a
-    // durability violation.
+    // Accept a last log index that refers to a self-approved entry on disk. Such a request breaks rule R8 (the `slotsCountAsLog` mutant),
+    // but it is not a durability violation.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log that ends at index \(message.index) (term \(message.logTerm)), but that entry is not on its disk"
     }
@@ -114,7 +114,7 @@ extension DurablePromises {
     return "reports \(EntryValue(entry).quoted) at index \(entry.index), but that entry is not on its disk"
   }
 
-  /// Checks that a leader's vote for itself is on disk, which prevents it from winning the same term again after a restart.
+  /// Checks that a leader's vote for itself is on disk. Otherwise the node could win the same term again after a restart.
   private func violation(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term || (state.term == message.term && state.vote == message.from) { return nil }

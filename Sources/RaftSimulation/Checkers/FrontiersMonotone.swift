@@ -1,6 +1,6 @@
 import Raft
 
-/// Checks that a running node's commit index, fast frontier (rule R15) and applied index never decrease.
+/// Checks that a running node's classic commit index, fast commit index (rule R15) and applied index never decrease.
 struct FrontiersMonotone: Checker {
   static let name = "frontiers"
   static let rule = "R15"

@@ -62,8 +62,8 @@ public struct Invariants: Sendable {
 public struct InvariantDescription: Hashable, Sendable {
   /// The property's name, as written in the scenario command `expect violation NAME`.
   public var name: String
-  /// The protocol rules that the property depends on.
+  /// The protocol rules that the safety property depends on.
   public var rule: String
-  /// A one-sentence statement of the property.
+  /// A one-sentence statement of the safety property.
   public var claim: String
 }

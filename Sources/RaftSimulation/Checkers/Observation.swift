@@ -13,16 +13,16 @@ public enum Observation: Sendable {
   case appended(NodeID, previousTerm: Term, [Entry])
   /// A node persisted a self-approved entry.
   case slotFilled(NodeID, Entry)
-  /// A node started a campaign with these self-approved entries in its slots.
+  /// A node started a campaign while holding these self-approved entries.
   case campaigned(NodeID, term: Term, slots: [Entry])
   /// A node is about to send a message that relies on durable state. `disk` is the node's storage at that time.
   case promised(Message, disk: MemoryStorage)
-  /// A node's commit index or fast frontier changed.
+  /// A node's classic commit index or fast commit index changed.
   case frontiers(NodeID, commit: LogIndex, fast: LogIndex)
   /// A node learned that the entry is committed. `term` is the node's current term.
   case committed(NodeID, Entry, term: Term)
-  /// A node applied an entry. `frontier` is the highest index that it knew was committed, and `history` is the checksum of everything it
-  /// has applied.
+  /// A node applied an entry. `frontier` is the highest index that the node knew was committed, and `history` is the checksum of everything
+  /// the node has applied.
   case applied(NodeID, Entry, history: UInt64, frontier: LogIndex)
   /// A node's application was restored from a snapshot.
   case restored(NodeID, application: Application, index: LogIndex)

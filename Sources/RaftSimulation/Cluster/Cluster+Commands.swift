@@ -48,7 +48,7 @@ extension Cluster {
     settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
   }
 
-  /// If a new transfer request aborted the leadership transfer to `former`, records that in the current event. A request that names the
+  /// Adds a fact to the current event if a new transfer request aborted the leadership transfer to `former`. A request that names the
   /// leader itself as the transferee also aborts the transfer.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }

@@ -49,7 +49,7 @@ extension Cluster {
   }
 
   /// Saves the current event number the first time that a node's disk acknowledges a write without persisting it. A write only counts if it
-  /// changes state that other nodes rely on: the term, vote, log or slots.
+  /// changes state that other nodes rely on: the term, vote, log or self-approved entries.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].savedDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)

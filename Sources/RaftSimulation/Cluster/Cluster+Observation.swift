@@ -86,7 +86,7 @@ extension Cluster {
     check(.promised(message, disk: disk(at: position)))
   }
 
-  /// Reports changes to the node's commit index and fast frontier, along with the newly committed entries.
+  /// Reports changes to the node's classic and fast commit indexes to the safety checkers, along with the newly committed entries.
   mutating func noteFrontiers(at position: Int) {
     guard let (commit, fast) = inspect(position, { ($0.replica.log.committed, $0.replica.log.fast) }) else { return }
     let before = nodes[position].observed
@@ -141,8 +141,7 @@ extension Cluster {
 }
 
 extension MessageKind {
-  /// Whether a message of this kind relies on state that the sender must have persisted, so that it can be checked against the sender's
-  /// disk.
+  /// Whether the sender must persist some state before sending a message of this kind. Such messages are checked against the sender's disk.
   fileprivate var isCheckedAgainstDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true

@@ -39,16 +39,17 @@ extension Cluster {
   /// Whether some node could become or remain leader. If not, further ticks cannot make progress.
   package var isQuorumAlive: Bool { nodes.contains(where: reachesQuorum) }
 
-  /// Whether the cluster is quiescent: there is a leader, and every member it can reach has replicated, committed and applied its whole log
-  /// and has no pending votes, proposals or reads.
+  /// Whether the cluster is quiescent: there is a leader, and every member the leader can reach has replicated, committed and applied the
+  /// leader's whole log and has no pending votes, proposals or reads.
   public var isSettled: Bool {
     if nodes.contains(where: \.isWriting) { return false }
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
-    // Check only the leader's slots and vote tallies. A follower can hold a slot that the leader does not know about, if the proposer
-    // crashed and the follower's vote was lost or the follower is a learner. That slot may stay filled until the log grows past it. If a
-    // proposer is still waiting for such a slot, the check below reports that the cluster is not settled.
+    // Check only the leader's self-approved entries and vote tallies. A follower can hold a self-approved entry that the leader does not
+    // know about, if the proposer crashed and the follower's vote was lost or the follower is a learner. That entry may remain until the
+    // log grows past its index. If a proposer is still waiting for such an entry to commit, the check below reports that the cluster is not
+    // settled.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in

@@ -23,7 +23,7 @@ extension Cluster {
         return noteImpossible("\(nodeName(step.node)) has no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
-      // Show the ticks at the start of the step in the event log only if they triggered work or the step contains no other input.
+      // A step may begin with ticks. Show them in the event log only if they triggered work or the step contains no other input.
       if tickCount > 0 && (tickCount == inputs.count || inputs[tickCount].isFollowUp(at: step.node)) {
         draft.add(tickCount > 1 ? .recorded(step.node, .ticked(tickCount)) : .ticked(step.node))
       }
@@ -68,8 +68,8 @@ extension Cluster {
     check(.started(id, applied: applied))
   }
 
-  /// Applies a link fault command from a recording. Another client may already have made the same change, so it is not an error if nothing
-  /// changes.
+  /// Applies a recorded command that injects or removes a link fault. Another client of the real cluster may already have made the same
+  /// change, so it is not an error if nothing changes.
   private mutating func applyRecordedLinkChange(_ input: Input) {
     let before = draft
     execute(input)
@@ -119,7 +119,7 @@ extension Cluster {
   private mutating func arrive(_ message: Message, at id: NodeID) {
     let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
-      // In the recordings, a response can reach its receiver before the sender records the end of the write that the response depends on.
+      // The receiver's recording can show a response arriving before the sender's recording shows that the required disk write finished.
       // Complete that write now, so that the response is sent.
       finishWrites(answeredBy: message, at: sender)
     }
@@ -129,8 +129,8 @@ extension Cluster {
     cause = Cause(request: item.request, delay: item.delay)
   }
 
-  /// Drops messages that have been in flight for so long that they must have been lost: otherwise a receiver that is being recorded would
-  /// have recorded their arrival by now.
+  /// Drops messages that have been in flight for longer than `messageLossTimeout`. They must have been lost, or the receiver's recording
+  /// would show their arrival by now.
   private mutating func dropExpiredMessages() {
     let late = network.messages.filter { $0.sentAt + Self.messageLossTimeout < time }
     if late.isEmpty { return }
@@ -194,8 +194,8 @@ extension Cluster {
     finishUnansweredWrites(at: position)
   }
 
-  /// Completes the writes at the front of the queue that produce no response to the node itself. The recording has no input that shows when
-  /// such a write finished.
+  /// Completes queued writes, oldest first, until it reaches one that has a response addressed to the node itself. A write without such a
+  /// response leaves no trace in the recording when it finishes.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }

@@ -10,7 +10,7 @@ extension Cluster {
     for message in ready.messages where message.kind == .storageAppend {
       nodes[position].waitingWrites.append(message)
       if settings.recordsDecisions {
-        // Explanations need an entry's value even before it is written.
+        // Register the entries' values now, because event explanations need them before the write completes.
         for entry in message.entries { values.learn(entry) }
         let count = nodes[position].waitingWrites.count
         draft.add(.writeWaits(nodes[position].id, nodes[position].news(inWrite: count - 1), waiting: count))
@@ -60,7 +60,7 @@ extension Cluster {
   mutating func applyWaiting(at position: Int) {
     while !nodes[position].waitingApplies.isEmpty {
       let message = nodes[position].waitingApplies.removeFirst()
-      // A snapshot may have covered some of the entries while they were queued.
+      // Skip entries that the application already has because it restored a snapshot while they were queued.
       let applied = nodes[position].application.appliedIndex
       applyEntries(message.entries.filter { $0.index > applied }, at: position)
       answer(message.responses, at: position)
@@ -81,7 +81,7 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Returns the queued write at `position`, omitting the hard state fields that it leaves unchanged.
+  /// Returns the queued write at `position`, without any hard state fields that the write does not change.
   package func news(inWrite position: Int) -> StorageWrite {
     var write = waitingWrites[position].storageWrite
     let before = waitingWrites[..<position].last { $0.storageWrite.hardState != nil }?.storageWrite.hardState ?? disk.hardState

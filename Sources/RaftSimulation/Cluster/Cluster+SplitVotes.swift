@@ -28,7 +28,7 @@ extension Cluster {
 
   /// Records a split vote if the votes cast in this event made the term unwinnable.
   mutating func noteSplitVote() {
-    // With a protocol rule disabled, the usual vote count does not predict who can win, so skip the check.
+    // Skip split vote detection if a protocol rule is disabled, because the usual vote count then does not predict who can win.
     guard settings.recordsDecisions, settings.mutants.isEmpty else { return }
     var term: Term = 0
     var fresh: [NodeID] = []

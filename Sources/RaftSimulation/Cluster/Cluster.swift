@@ -16,7 +16,7 @@ public struct Cluster: Sendable {
   /// Whether nodes make new fast proposals.
   public internal(set) var fastProposalsOn = true
   public internal(set) var commits = CommitHistory()
-  /// Maps content IDs to entry values, so that explanations can show the values that decisions refer to.
+  /// Maps content IDs to entry values, so that event explanations can show a value when the Raft core reports only its content ID.
   @Boxed package internal(set) var values = ValueRegistry()
   /// The clients' proposals, in order.
   package internal(set) var requests = PagedArray<Request>()

@@ -3,7 +3,7 @@ import Raft
 /// A simulated node: its disk, its application and, while it is running, its in-memory Raft state.
 public struct SimulatedNode: Sendable {
   public let id: NodeID
-  /// The in-memory Raft state, or nil while the node is down. While the node runs, this also holds its disk.
+  /// The in-memory Raft state, or nil while the node is down. While the node is running, its disk is stored in this value too.
   package internal(set) var raft: RunningNode?
   @Boxed package internal(set) var application = Application()
   /// The cluster membership as of the last entry that the application has applied.
@@ -35,7 +35,7 @@ public struct SimulatedNode: Sendable {
   @Boxed var savedDisk: SavedDisk?
   /// The event in which `savedDisk` was saved.
   var keptDiskEvent: Int?
-  /// A snapshot waiting for the classic commit index to reach it (rule R15).
+  /// A snapshot that is held in memory until the classic commit index reaches the snapshot's index (rule R15).
   @Boxed package internal(set) var unpublishedSnapshot: UnpublishedSnapshot?
   /// The replay state, if the cluster comes from recordings.
   @Boxed package internal(set) var recorded: RecordedState?
@@ -169,7 +169,8 @@ extension SimulatedNode {
   }
 }
 
-/// A snapshot of the application's state that is held in memory until the classic commit index reaches it and it can be written to storage.
+/// A snapshot of the application's state. It is held in memory, and written to storage once the classic commit index reaches the snapshot's
+/// index.
 package struct UnpublishedSnapshot: Hashable, Sendable {
   package let index: LogIndex
   let data: [UInt8]

@@ -4,7 +4,7 @@ import Raft
 public struct Backlog: Hashable, Sendable {
   /// The last applied index.
   public var applied: LogIndex
-  /// The last index written to disk.
+  /// The index of the last log entry on the node's disk.
   public var written: LogIndex
   /// Whether the application is paused.
   public var isHeld: Bool

@@ -20,7 +20,7 @@ public struct DiskFault: Hashable, Sendable {
   /// The event in which the fault occurred. If the disk acknowledged writes without persisting them, this is the event of the first such
   /// write.
   public var event: Int
-  /// The lost fast votes: entries that were in slots and are now in neither a slot nor the log.
+  /// The fast votes that the fault erased: self-approved entries that the node no longer holds, either as self-approved or in its log.
   public var lostSlots: [Entry]
   /// The node's hard state before the fault, or nil if the fault did not erase a vote.
   public var lostVote: HardState?
@@ -45,7 +45,7 @@ public struct DiskFault: Hashable, Sendable {
   /// Returns the terms in which a node may have forgotten a vote after its hard state was rolled back from `former` to `now`.
   private static func doubtfulTerms(from now: HardState, to former: HardState) -> ClosedRange<Term>? {
     guard now.term < former.term || now.term == former.term && now.vote != former.vote else { return nil }
-    // If the restored state has a vote, the node cannot have voted differently in that term.
+    // If the rolled-back hard state still has a vote, the node has not forgotten its vote for that term, so start at the next term.
     let first = now.vote == nil ? now.term : now.term + 1
     return first <= former.term ? first...former.term : nil
   }

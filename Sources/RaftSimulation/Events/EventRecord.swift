@@ -9,7 +9,7 @@ public struct EventRecord: Hashable, Sendable {
   public var time: UInt64
   /// What happened, in order. The first fact describes the input itself.
   public var facts: [Fact] = []
-  /// The log entries and slots that any node wrote during the event.
+  /// The leader-approved and self-approved entries that any node wrote during the event.
   public var touched: [TouchedEntry] = []
   /// The timeline markers for the event, without duplicates.
   public var milestones: [MilestoneKind] = []

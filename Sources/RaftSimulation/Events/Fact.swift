@@ -36,7 +36,8 @@ public enum Fact: Hashable, Sendable {
   case allKindsUnblocked
   /// A node's slow disk stalled (true) or resumed (false).
   case diskStalled(NodeID, Bool)
-  /// A copy of a node's disk was saved. If `isLying`, later writes are acknowledged but not persisted, so the next crash restores the copy.
+  /// A copy of a node's disk was saved. If `isLying`, the disk acknowledges later writes without persisting them, so the next crash reverts
+  /// the disk to this copy.
   case diskCopySaved(NodeID, isLying: Bool)
   /// The loss rate of these links changed.
   case lossSet([Link], percent: Int)
@@ -85,14 +86,13 @@ public enum Fact: Hashable, Sendable {
   case compacted(NodeID, LogIndex)
   /// The outcome of a snapshot transfer was reported to its sender.
   case snapshotReported(NodeID, to: NodeID, succeeded: Bool)
-  /// A node's state just before it made a decision. The decision itself is the next fact in the event.
+  /// A node's state just before its Raft core recorded a `Decision`. That decision is the next fact in the event.
   case was(NodeID, NodeStateSummary)
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
-  /// A leader's last log index. This fact comes just before a decision in which a follower truncates its log to accept that leader's
-  /// entries.
+  /// A leader's last log index, used to explain the next fact in the event: a follower truncating its log to accept that leader's entries.
   case leaderLastIndex(NodeID, LogIndex)
-  /// A node's Raft core recorded a decision.
+  /// A node's Raft core reported a protocol step that it took, such as granting a vote or committing an entry.
   case decision(NodeID, Decision)
   /// A node committed a different value at an index that was already committed, which is a safety violation.
   case committedConflictingValue(NodeID, LogIndex, EntryValue)

@@ -17,8 +17,8 @@ public struct LeaseOverrun: Hashable, Sendable {
     case restarts([NodeID])
     /// The old leader transferred leadership, which bypasses the lease.
     case transfer
-    /// The voters no longer honored the lease, either because of clock skew or because too much time had passed since they last heard from
-    /// the leader.
+    /// The nodes that elected the new leader considered the lease expired, either because of clock skew or because too much time had passed
+    /// since they last heard from the old leader.
     case time
   }
 

@@ -4,7 +4,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   case election
   /// A leader chose the value for an index from the fast votes.
   case decision
-  /// A new leader recovered a value reported by its voters.
+  /// A new leader recovered a value from the self-approved entries reported in its vote responses.
   case recovery
   /// An index was first committed on the fast track.
   case commitFast

@@ -1,6 +1,7 @@
 import Raft
 
-/// A node's state just before a decision. A decision records only the outcome, and explaining it often requires the previous state.
+/// A node's state just before the Raft core records a `Decision`. The decision holds only the outcome, and explaining it to the user often
+/// requires the previous state.
 public struct NodeStateSummary: Hashable, Sendable {
   public var role: Role
   public var term: Term

@@ -50,7 +50,8 @@ package final class RecordedNode: Hashable, Sendable {
 }
 
 extension NodeInput {
-  /// Returns whether this input only completes earlier work. That is true of inputs from the node's own Ready loop, disk and application.
+  /// Returns whether this input only completes work that an earlier input started. That is true of inputs from the node's own Ready loop,
+  /// disk and application.
   package func isFollowUp(at id: NodeID) -> Bool {
     switch self {
     case .ready, .advance, .applyConfChange, .compacted, .snapshotRead: true

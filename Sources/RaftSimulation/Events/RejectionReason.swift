@@ -17,7 +17,7 @@ public enum RejectionReason: Hashable, Sendable {
   case learner(NodeID)
   /// The node is not in the configuration.
   case stranger(NodeID)
-  /// The leader counts the node as a voter, but the node has not yet applied that change.
+  /// The leader has applied a membership change that makes the node a voter, but the node itself has not.
   case promotionUnapplied(leader: NodeID)
   /// The transferee is not in the configuration.
   case successorUnknown(NodeID)
@@ -33,7 +33,7 @@ public enum RejectionReason: Hashable, Sendable {
   case cannotForgetSelf(term: Term)
   /// The node has no known leader to forget.
   case noLeaderToForget
-  /// The node may not forget its leader, because lease-based reads rely on followers remembering it.
+  /// The node may not forget its leader, because lease-based reads are safe only if followers remember the leader.
   case leaseHolds
   /// No new snapshot is needed, because nothing has been applied since the node's latest snapshot.
   case snapshotCurrent(LogIndex)

@@ -31,9 +31,9 @@ public struct Election: Hashable, Sendable {
     public var message: MessageNumber?
     /// The number of the event in which the response arrived.
     public var event: Int
-    /// Whether the response is a grant, or one part of a grant split across messages.
+    /// Whether the response grants the vote. A grant can be split across several messages, and this is true for each of them.
     public var isGrant: Bool
-    /// The entries that the voter reported with its vote, from which the winner recovers fast commits (rule R9).
+    /// The self-approved entries that the voter reported with its vote. The winner uses them to recover fast-committed values (rule R9).
     public var entries: [Entry]
     /// Whether the response arrived after the election was decided and was therefore ignored (rule R10).
     public var isLate: Bool
@@ -42,13 +42,14 @@ public struct Election: Hashable, Sendable {
     public var indexes: [LogIndex] { entries.map(\.index) }
   }
 
-  /// A value that the new leader recovered from its voters' reports, because it may have been committed on the fast track.
+  /// A value that the new leader recovered from the entries in its vote responses, because the value may have been committed on the fast
+  /// track.
   public struct Recovery: Hashable, Sendable {
     public var index: LogIndex
     public var content: ContentID
-    /// What each counted voter reported for this index.
+    /// What each node that voted for the new leader reported for this index, excluding late responses.
     public var reports: [HintReport]
-    /// Whether a strict majority of the counted voters reported the value.
+    /// Whether the value was reported by a strict majority of the nodes whose votes elected the leader.
     public var isByMajority: Bool
 
     package init(index: LogIndex, content: ContentID, reports: [HintReport], isByMajority: Bool) {
@@ -69,11 +70,11 @@ public struct Election: Hashable, Sendable {
   public var term: Term
   /// The number of the event in which the campaign began.
   public var event: Int
-  /// The end of the candidate's leader-approved log.
+  /// The index and term of the candidate's last leader-approved entry.
   public var logEnd: EntryPosition
   /// The responses, in order of arrival.
   public var answers: [Answer] = []
-  /// The voters whose votes the candidate counted, in the order it counted them.
+  /// The nodes that voted for the candidate, in the order in which their votes were counted.
   public var grants: [NodeID] = []
   /// The voters whose rejections were counted.
   public var refusals: [NodeID] = []
@@ -81,17 +82,17 @@ public struct Election: Hashable, Sendable {
   public var refusalReasons: [RefusalReason] = []
   /// The candidate's tally after the last counted response. Each half of a joint configuration is counted separately.
   public var count: QuorumCount?
-  /// The number of grants needed to win, as computed by the Raft core.
+  /// The number of votes needed to win, as computed by the Raft core.
   public var quorum = 0
   /// The values recovered by the winner, sorted by index.
   public var recoveries: [Recovery] = []
-  /// The first index for which no voter reported an entry, once known. The winner's no-op goes there.
+  /// The first index for which no vote response reported an entry. The winner appends its no-op at this index. Nil until known.
   public var endIndex: LogIndex?
   public var outcome = Outcome.running
   /// Whether the election was started by a leadership transfer. Voters answer such a campaign even during the current leader's lease.
   public var isTransfer = false
   /// The nodes that voted for the candidate after restarting and before hearing from a leader. The restart made them forget the previous
-  /// leader, so its lease did not stop them from voting.
+  /// leader, so that leader's lease did not stop them from voting.
   public var forgetfulVoters: [NodeID] = []
 
   public var isRunning: Bool { outcome == .running }

@@ -24,7 +24,7 @@ public struct Mutant: Hashable, Sendable {
   public let rule: String
   /// A description of the mutated behavior.
   public let title: String
-  /// A description of what goes wrong as a result.
+  /// A description of what goes wrong when the mutant's rule is disabled.
   public let consequence: String
   public let verdict: Verdict
   /// The smallest cluster size at which the mutant fails. If it never fails, this is the cluster size that was searched.

@@ -1,5 +1,5 @@
-/// A resumable checksum that is stable across processes. The algorithm must never change, because share tokens and snapshots store its
-/// results.
+/// A checksum that can be computed incrementally and is the same in every process. The algorithm must never change, because snapshots and
+/// the tokens used to share a run contain these checksums.
 package struct RunningChecksum {
   /// The checksum of everything combined so far.
   package private(set) var value: UInt64

@@ -15,7 +15,7 @@ public struct Coverage: Hashable, Sendable {
 
   public init() {}
 
-  /// The number of times the situation occurred.
+  /// The number of times that the schedules reached this situation.
   public subscript(property: Sometimes) -> Int {
     get { counts[property.rawValue] }
     set { counts[property.rawValue] = newValue }

@@ -65,7 +65,7 @@ enum EventDraw: UInt64 {
   case successor = 46
   case isolatedProposalCount = 47
 
-  // Choices for testing quorum intersection: a minimal quorum commits a value, then another minimal quorum elects a rival.
+  // Choices for testing quorum intersection: a minimal quorum commits a value, then another minimal quorum elects a new leader.
   case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61

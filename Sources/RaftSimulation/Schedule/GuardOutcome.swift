@@ -12,7 +12,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case voteLeaderKnown
   /// A vote was rejected because the candidate's log is not up to date (rule R8).
   case voteLogOlder
-  /// A vote was rejected because the candidate's log ends before the voter's compaction point (rule R12).
+  /// A vote was rejected because the candidate's log ends before the voter's last compacted index (rule R12).
   case voteBelowCompacted
   /// A vote was rejected because the leader's lease has not expired.
   case voteDuringLease
@@ -21,9 +21,9 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A leader stepped down because it had not heard from a quorum.
   case quorumLost
   // Recovery.
-  /// A new leader recovered a value that a majority of its voters had reported (rule R10).
+  /// A new leader recovered a value that was reported by a majority of the nodes that voted for it (rule R10).
   case recoveredByMajority
-  /// A new leader recovered a value that no strict majority of its voters had reported (rule R10).
+  /// A new leader recovered a value that was reported by no more than half of the nodes that voted for it (rule R10).
   case recoveredWithoutMajority
   // Replication.
   /// An append was accepted.
@@ -32,7 +32,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case appendRefused
   /// Conflicting entries were truncated.
   case entriesCut
-  /// An entry that was truncated from the log was kept in a slot as self-approved (rule R7).
+  /// An entry that was truncated from the log was kept as a self-approved entry (rule R7).
   case entryDemoted
   /// A quorum of acknowledgements committed an entry (rule R6).
   case committedClassic
@@ -43,13 +43,13 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   /// A node accepted a snapshot that did not match its log (rule R15).
   case snapshotRebased
   // The fast track.
-  /// A fast proposal filled an empty slot (rule R2).
+  /// A node stored a fast proposal as a self-approved entry (rule R2).
   case slotFilled
-  /// A fast proposal found its slot already holding another value (rule R2).
+  /// A node received a fast proposal for an index at which it already held a self-approved entry (rule R2).
   case slotTaken
   /// A fast proposal was rejected because the receiver's log already has an entry at its index.
   case slotCovered
-  /// A proposal was rejected because the receiver's log is not known to match the leader's (rule R2).
+  /// A fast proposal was rejected because the receiver's log is not known to match the leader's (rule R2).
   case slotGateClosed
   /// A fast proposal was rejected because its index was too far beyond the end of the log (rule L5).
   case slotBeyondWindow
@@ -63,7 +63,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case fastVoteFromNonVoter
   /// A leader ignored a duplicate fast vote.
   case fastVoteRepeated
-  /// A leader ignored a fast vote because its index is already settled or is too far beyond the end of the log.
+  /// A leader ignored a fast vote because its index is already committed or is too far beyond the end of the log.
   case fastVoteOutOfRange
   /// A leader chose the value for an index after a quorum had voted (rule R4).
   case decidedByQuorum
@@ -174,8 +174,8 @@ extension GuardOutcome {
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened
-    // Count only closures caused by a membership change. The other reasons mean that a new leader's fast track has not opened yet, or that
-    // the leader stepped down.
+    // Count only the case in which a membership change closes the fast track. The other reasons mean that a new leader's fast track has not
+    // opened yet, or that the leader stepped down.
     case .fastTrackClosed(.confChangePending): self = .trackClosed
     default: return nil
     }

@@ -45,8 +45,8 @@ package struct Operator: Sendable {
 }
 
 extension Operator {
-  /// Returns the input that finishes a membership change, if one is needed. It leaves a joint configuration that will not end
-  /// automatically. It also transfers leadership away from a leader that is no longer a voter, which would otherwise keep leading as in
+  /// Returns the input that finishes a membership change, if one is needed. The input either leaves a joint configuration that will not end
+  /// automatically, or transfers leadership away from a leader that is no longer a voter. Such a leader would otherwise keep leading, as in
   /// etcd/raft.
   private func membershipIntervention(_ cluster: Cluster) -> Input? {
     guard let leader = cluster.leader.flatMap(cluster.node), let replica = leader.raft?.replica else { return nil }

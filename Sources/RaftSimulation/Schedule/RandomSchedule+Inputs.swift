@@ -40,7 +40,7 @@ extension RandomSchedule {
 
   private mutating func rareInput(_ draw: inout WeightedChoice) -> Input? {
     if draw.selects(swarm.skew), let node = anyLive() {
-      // Half the time, tick the node that this seed gives a fast clock. It is the same node for the whole run.
+      // The seed selects one node to have a fast clock for the whole run. Tick that node half the time.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
       return .tick(fastest.isAlive && happens(.isClockFastest, 500) ? fastest.id : node)
     }
@@ -140,7 +140,7 @@ extension RandomSchedule {
     return failure == nil ? .campaign(candidate) : nil
   }
 
-  /// Sometimes returns a read request to follow an election. The read usually goes to the new leader.
+  /// Randomly returns either nil or a read to perform right after an election. The read usually goes to the new leader.
   private func readAfterElection() -> Input? {
     guard happens(.isReadAfterElection, swarm.readAfterElection), let leader = cluster.leader else {
       return nil
@@ -221,7 +221,7 @@ extension RandomSchedule {
     return links.isEmpty ? nil : .cut(links.sorted())
   }
 
-  /// Once this many messages are in flight, the schedule stops delaying any kind of message, so that they cannot pile up without bound.
+  /// Once this many messages are in flight, the schedule stops delaying messages, so that the number in flight stays bounded.
   private static let stalledMessagesMax = 100
 
   /// Returns an input that delivers the next message or a random one, usually skipping the kinds that this phase delays. If no message is

@@ -28,7 +28,7 @@ extension RandomSchedule {
 
   /// Exercises rules R7, L1 and L5 with an isolated leader. A follower makes a proposal that reaches no other node, and is then elected. It
   /// accepts more proposals while isolated, until another leader is elected. As a result, another value takes the first proposal's index,
-  /// and a long suffix of the old leader's log is truncated and moved to slots.
+  /// and a long suffix of the old leader's log is truncated and kept as self-approved entries.
   mutating func isolatedLeader() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }

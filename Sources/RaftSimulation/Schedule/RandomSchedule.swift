@@ -99,8 +99,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Allow several operator interventions in a row, but at most one for each node in the cluster. If more were needed, the interventions
-      // would be having no effect.
+      // Allow several operator interventions in a row, but at most one per node. Needing more would mean that they are having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

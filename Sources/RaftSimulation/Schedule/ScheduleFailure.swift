@@ -9,7 +9,7 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   /// A value proposed after all faults were removed was not committed everywhere.
   case unresolved(value: String)
 
-  /// A leader held a slot or a fast vote for an index for `ticks` ticks without choosing its value (rule L3).
+  /// A leader held a self-approved entry or a fast vote at `index` for `ticks` ticks without choosing that index's value (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
   /// A proposer reported an outcome for its proposal at this index that contradicts the commit history (rules L1, E3).
   case wrongOutcome(node: NodeID, index: LogIndex)

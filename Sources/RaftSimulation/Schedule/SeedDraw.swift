@@ -15,19 +15,19 @@ enum SeedDraw: UInt64 {
   case slowestDisk = 5
   /// The values of the nodes' size limits and timeouts.
   case limits = 6
-  /// Whether a message kind is delayed during a given phase of the schedule. Each kind gets a separate random number by adding its own raw
-  /// value to this one.
+  /// Whether a message kind is delayed during a given phase of the schedule. The message kind's raw value is added to this case's raw
+  /// value, so that each kind gets a separate random number.
   case stalledKind = 1000
 }
 
 extension Randomness {
-  /// Returns a random number in `0..<bound` for a choice that is made once per seed or once per phase. `ordinal` identifies the phase or
-  /// the setting.
+  /// Returns a random number in `0..<bound` for a choice that is made once per seed or once per phase of the schedule. `ordinal` is the
+  /// number of the phase or of the cluster setting being chosen.
   func draw(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// Returns true with a probability of `permille` / 1000. `ordinal` is the number of the phase or of the setting being chosen.
+  /// Returns true with a probability of `permille` / 1000. `ordinal` is the number of the schedule phase or cluster setting being chosen.
   func happens(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
     self.draw(draw, of: element, ordinal: ordinal, below: 1000) < permille
   }

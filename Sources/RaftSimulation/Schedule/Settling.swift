@@ -1,7 +1,7 @@
 /// Drives a cluster until it is quiescent, delivering messages while any are deliverable and ticking the clocks otherwise.
 package struct Settling: Sendable {
   package enum End: Hashable, Sendable {
-    /// Every member that can reach the leader has replicated, committed and applied its whole log.
+    /// Every member that can reach the leader has replicated, committed and applied the leader's whole log.
     case settled
     /// No message is deliverable, and no quorum is up and connected.
     case withoutQuorum
@@ -25,9 +25,9 @@ package struct Settling: Sendable {
 
   /// The number of deliveries between progress checks.
   private static let deliveriesBetweenChecks = 512
-  /// The most deliveries allowed between two ticks without progress. Beyond this limit, the nodes are assumed to be exchanging messages
-  /// forever. The limit grows by four for each in-flight message, because retransmitting proposals on every tick can leave about 20,000
-  /// messages in flight when fault injection ends.
+  /// The maximum number of messages that may be delivered without a tick or any progress. Beyond this limit, the nodes are assumed to be
+  /// exchanging messages forever. The limit grows by four for each in-flight message, because retransmitting proposals on every tick can
+  /// leave about 20,000 messages in flight when fault injection ends.
   private static let idleDeliveriesMax = 2048
 
   /// The total number of election timeouts allowed, even with progress. This catches a cluster whose leaders keep replacing each other: it

@@ -3,7 +3,7 @@ import Raft
 /// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check would
 /// miss this, because a cluster that decides late still makes progress.
 package struct SlotDeadlineChecker: Sendable {
-  /// Tracks how many ticks a leader has held a slot or a fast vote for each undecided index.
+  /// Tracks, for each undecided index, how many ticks a leader has held a self-approved entry or a fast vote at that index.
   private struct Watch: Sendable {
     var term: Term
     var ticks: [LogIndex: Int] = [:]
@@ -28,7 +28,7 @@ package struct SlotDeadlineChecker: Sendable {
     for position in cluster.nodes.indices {
       let id = cluster.nodes[position].id
       guard ticked == nil || id == ticked, let late = observe(id, cluster.nodes[position].raft) else { continue }
-      // Allow one extra tick, because a slot filled during a tick starts aging only at the next one.
+      // Allow one extra tick, because the checker starts counting an index's age only at the tick after its proposal arrived.
       if late.ticks > ticksMax + 1 { return .overdue(node: id, index: late.index, ticks: late.ticks) }
     }
     return nil

@@ -10,9 +10,9 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case fallback
   /// The leader chose an index's value without a quorum of votes, after a timeout (rule L3).
   case overdueDecision
-  /// A node stored a fast proposal in a slot while the slot for the previous index was empty.
+  /// A node stored a fast proposal as a self-approved entry while it had no entry at the previous index.
   case gap
-  /// A proposal's slot was already taken by another proposal (rule R2).
+  /// A node received a fast proposal for an index at which it already held a self-approved entry (rule R2).
   case contention
   /// A proposal was retried at a new index because another value took its original index (rule L1).
   case reproposal
@@ -35,13 +35,13 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case outdatedCandidate
   /// A node rejected a candidate because it had recently heard from a leader.
   case leaseRefusal
-  /// A new leader recovered a value from its voters' reports (rule R10).
+  /// A new leader recovered a value from the self-approved entries reported in its vote responses (rule R10).
   case recovery
   /// A new leader recovered a value that was first committed on the fast track.
   case recoveryOfFastCommit
-  /// A new leader recovered a value that no strict majority of its voters had reported.
+  /// A new leader recovered a value that was reported by no more than half of the nodes that voted for it.
   case recoveryByPlurality
-  /// A conflict truncated a leader-approved entry, and the node kept that entry in a slot as self-approved (rule R7).
+  /// A node truncated a conflicting leader-approved entry from its log, and kept it as a self-approved entry (rule R7).
   case demotion
   /// A minimal quorum committed a value, and right afterwards another minimal quorum elected a different leader.
   case duel
@@ -86,7 +86,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   // Membership.
   /// A membership change was applied.
   case confChange
-  /// A membership change was applied while some node held self-approved entries in its slots.
+  /// A membership change was applied while some node held self-approved entries.
   case confChangeBesideFastTrack
   /// A joint configuration was entered (Raft thesis, section 4.3).
   case jointConfiguration

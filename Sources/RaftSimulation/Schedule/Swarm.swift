@@ -48,8 +48,8 @@ public struct Swarm: Hashable, Sendable {
   /// nodes learn of the commit.
   public var electionAfterFastCommit: UInt64
 
-  /// The rate of reads right after an election. These reads test whether the new leader already knows what its predecessor committed, which
-  /// no other operation reveals.
+  /// The rate of reads right after an election. Only a read reveals whether the new leader already knows what the previous leader
+  /// committed.
   public var readAfterElection: UInt64
 
   /// The rate at which writes to slow disks complete.

@@ -54,12 +54,12 @@ public struct ClusterSettings: Hashable, Sendable {
   /// default, but the simulation does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
   /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
-  /// proposal. The side-by-side comparison of the two tracks sets this to avoid making warm-up proposals. Scenario files do not store this
-  /// setting.
+  /// proposal. The side-by-side comparison of classic Raft and Fast Raft sets this to avoid making warm-up proposals. Scenario files do not
+  /// store this setting.
   package var startsUncontended: Bool = false
   /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
   public var appendsEagerly = false
-  /// Whether nodes work around faults that stall fast proposals (`Config.avoidsStalls`, rule E3).
+  /// Whether nodes work around faults that would delay a fast proposal but not a classic one (`Config.avoidsStalls`, rule E3).
   public var avoidsStalls = false
   /// Whether fast votes omit payloads (`Config.votesByContentID`, rule E2).
   public var votesByContentID: Bool = false
@@ -69,7 +69,7 @@ public struct ClusterSettings: Hashable, Sendable {
   public var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
   package var recordedIDs: [NodeID] = []
-  /// Whether nodes record their decisions, from which explanations are generated. Soak tests turn this off.
+  /// Whether nodes record each protocol step as a `Decision`, from which event explanations are generated. Soak tests turn this off.
   public var recordsDecisions = true
 
   /// Creates settings with the given size, seed and protocol variant. All other settings get their defaults.

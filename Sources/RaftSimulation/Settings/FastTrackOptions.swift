@@ -8,7 +8,7 @@ public struct FastTrackOptions: Hashable, Sendable {
 
   /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`).
   public var appendsEagerly: Bool
-  /// Whether nodes work around faults that stall fast proposals (`Config.avoidsStalls`).
+  /// Whether nodes work around faults that would delay a fast proposal but not a classic one (`Config.avoidsStalls`).
   public var avoidsStalls: Bool
   /// Whether fast votes carry a content ID instead of the payload (`Config.votesByContentID`).
   public var votesByContentID: Bool
@@ -22,8 +22,8 @@ public struct FastTrackOptions: Hashable, Sendable {
     self.mergesMessages = mergesMessages
   }
 
-  /// Returns a copy of these options that also enables the extension that each rule in `broken` belongs to. Disabling an extension's rule
-  /// has no effect unless the extension is enabled.
+  /// Returns a copy of these options that also enables every extension that has a rule in `broken`. Disabling an extension's rule has no
+  /// effect unless the extension is enabled.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),

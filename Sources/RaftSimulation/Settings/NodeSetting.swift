@@ -28,7 +28,7 @@ extension NodeSetting {
   /// The setting's keyword in the command language, such as `prevote`.
   package var word: String { Self.words[Int(name.rawValue)] }
 
-  /// The command language keywords, in the order of the `Name` cases.
+  /// The keyword for each setting in the command language, in the order of the `Name` cases.
   package static let words = ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted"]
 
   /// The setting as written in a command, such as `prevote=on` or `inflight=2`.
