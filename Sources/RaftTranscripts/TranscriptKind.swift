@@ -4,7 +4,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
   case quorum
   /// Configuration changes in isolation.
   case confChange
-  /// Interactions in a small cluster.
+  /// Tests of how the nodes of a small cluster interact.
   case interaction
 
   /// The commands that this kind supports.

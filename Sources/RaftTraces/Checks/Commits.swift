@@ -10,7 +10,7 @@ struct Commits: Sendable {
 
   private(set) var byIndex: [Int: Commit] = [:]
   /// The trace positions at which a leader raised its commit index above that of every other node. A follower never learns of a commit
-  /// first, so the node must have decided these commits itself.
+  /// first, so the leader must have committed these entries itself.
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
@@ -36,8 +36,8 @@ struct Commits: Sendable {
     }
   }
 
-  /// Records the entries that a trace line commits, and returns the highest recorded index. Records nothing and returns nil if the node
-  /// might still replace those entries before it finishes handling its current input.
+  /// Records the entries that a trace line shows to be committed, and returns the highest recorded index. Records nothing and returns nil
+  /// if the node might still replace those entries before it finishes handling its current input.
   private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
     -> Int?
   {

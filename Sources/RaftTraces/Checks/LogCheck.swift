@@ -81,8 +81,8 @@ struct LogCheck {
     }.map(logs.index)
     let index: Int = replaced ?? newLast + 1
     guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
-    // If the trace does not report restarts, the log may have shrunk in a restart. That is legal if no message depended on the lost
-    // entries.
+    // If the trace does not report restarts, an unreported restart may explain why the log shrank. That is legal if no message depended on
+    // the lost entries.
     if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
@@ -106,7 +106,8 @@ struct LogCheck {
     let hasReceives: Bool = history.reported.contains(.receive)
     var hasReplied: Bool = false
     for other in line...window.lines.upperBound {
-      // A receive that follows a reply always starts a new step, even if the program prints the events of a step out of order.
+      // A message received after the node has sent a reply always starts a new step, even if the program prints a step's events out of
+      // order.
       if history.lines[other].kind == .receive && hasReplied && hasReceives { break }
       hasReplied = hasReplied || history.lines[other].isReply
       let log: NodeLog = history[other].log

@@ -47,8 +47,8 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // The entry must be missing at every line of the step. If it is present at first, it survived the restart and may have been
-        // truncated because of a conflict.
+        // The entry must be missing at every trace line of the node's step. If it is present at the first line, it survived the restart and
+        // may then have been truncated because of a conflict.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

@@ -45,7 +45,7 @@ struct VoteCheck {
       for line in history.lines.indices.dropFirst() {
         guard let term = history[line].term, term != history[line - 1].term else { continue }
         for other in [line, replay.window(of: node, from: line).lines.upperBound] {
-          // Ignore a log that ends in the election's own term, because those entries were appended after the node campaigned.
+          // Ignore the log if its last entry has the election's term, because that entry was appended after the node campaigned.
           if let end = end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
         }
       }
@@ -117,7 +117,7 @@ struct VoteCheck {
     else { return }
     let candidate: Node = message.kind == .vote ? node : message.to
     let isConfirmed: Bool = state.term == term && state.vote == .node(candidate)
-    // Granting a pre-vote does not raise the voter's term, so a real vote requires the voter to have reached the term.
+    // A node can grant a pre-vote without raising its term, so count the response as a real vote only if the voter has reached that term.
     let isInTerm: Bool =
       state.term ?? term >= term || replay[node][replay.window(of: node, from: line).lines.upperBound].term ?? term >= term
     let isGrant: Bool = message.kind == .voteResponse && message.details.granted == true && !hasHiddenPreVotes && isInTerm

@@ -30,7 +30,8 @@ struct ClientCalls: Sendable {
     } else if !isOneFile && moments.contains(where: { $0.time == nil }) {
       skipReason = "needs the calls and returns of all clients in one file, or a timestamp on each of them"
     } else {
-      // With several files, a failure is only a warning, because the clocks of different processes may disagree.
+      // If the calls come from several files, report a non-linearizable history only as a warning, because the processes' clocks may
+      // disagree.
       check(replay, certainty: isOneFile ? .violation : .warning, &findings)
     }
     if let skipReason, culprits.isEmpty { verdict = "Linearizability is not fully checked: \(skipReason)." }
@@ -86,7 +87,7 @@ struct ClientCalls: Sendable {
     var earliest: [KeyOperation] = []
     for key in histories.keys.sorted() where !unknown.contains(key) {
       var history: [KeyOperation] = histories[key] ?? []
-      // Only the earliest violation is reported, so once one is found, the remaining keys only need to be checked up to that time.
+      // Only the earliest violation is reported. Once one is found, check the remaining keys only up to the time of that violation.
       if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
       let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
       switch verdict {

@@ -72,7 +72,7 @@ struct KeySearch {
         moments += [(operation.start, position, false), (end, position, true)]
         continue
       }
-      // An unanswered write that no get observed can be ignored.
+      // A write that never returned can be ignored if no get observed it.
       budget -= operation.kind == .put ? 1 : longest.reduce(0) { $0 + 1 + $1.value.count / 256 }
       if budget < 0 { return (.undecided, nil) }
       let isSeen: Bool =
@@ -121,7 +121,7 @@ struct KeySearch {
       }
       for write in pending where operations[write].kind != .get && !state.done.contains(write) {
         let next: State = State(value: applying(operations[write], to: state.value), done: (state.done + [write]).sorted())
-        // Linearize an unanswered write only if some get can observe it.
+        // Linearize a write that never returned only if some get can observe it.
         if operations[write].end == nil && next.value.results.isEmpty { continue }
         if seen.insert(next).inserted { stack.append(next) }
       }

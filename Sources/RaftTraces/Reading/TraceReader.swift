@@ -191,7 +191,7 @@ public struct TraceReader: Sendable {
     var loss: TraceEvent.Loss? = .anything
     if let name = EventDecoder.name(in: fields) { loss = name.loss }
     if isCutOff {
-      // A truncated last line cannot affect later events. It only means that its node's last step may be incomplete.
+      // A truncated last line cannot affect later events. It only means that the last step of the node that printed it may be incomplete.
       node = node ?? source.events.last?.node
       loss = loss == .anything ? .nodeState : loss
     }

@@ -94,7 +94,7 @@ struct NodeHistory: Sendable {
   /// sends, the step may end at any line before the first sign of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
-    // Tracks the sequence of a log change, a commit and another log change. A single step cannot contain all three, so the second log
+    // Tracks progress through the sequence: log change, commit, second log change. One step cannot contain all three, so the second log
     // change starts a new step.
     var phase: Int = 0
     for line in first + 1..<lines.count {

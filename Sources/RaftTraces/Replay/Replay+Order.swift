@@ -39,7 +39,7 @@ extension Replay {
     return false
   }
 
-  /// Whether a message carries a term, vote, entry or commit index that its sender reports only after the send.
+  /// Whether a message carries a term, vote, entry or commit index that the sender's trace shows only after the send.
   private func isAhead(_ message: TraceMessage, of line: Int, _ node: NodeHistory) -> Bool {
     guard message.kind != .preVote && message.kind != .preVoteResponse else { return false }
     let (state, details): (NodeState, SendReport.Details) = (node[line], message.details)

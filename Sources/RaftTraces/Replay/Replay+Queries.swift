@@ -31,7 +31,8 @@ extension Replay {
 
   func message(_ node: Node, at line: Int) -> TraceMessage? { messages.message(at: nodes[Int(node)].lines[line].position) }
 
-  /// A node's membership, and whether it was reported or assumed. Nil if the trace reports memberships but this node's is unknown.
+  /// Returns a node's cluster configuration, and whether it comes from the trace or is assumed. Returns nil if the trace reports
+  /// configurations but this node's is unknown.
   func membership(of state: NodeState) -> (value: Membership<Node>, isReported: Bool)? {
     if let number = state.membership { return (memberships[Int(number)], true) }
     return reported.contains(.config) ? nil : (Membership(voters: allNodes.filter { !self[$0].reported.contains(.learner) }), false)

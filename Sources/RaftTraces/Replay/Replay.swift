@@ -18,7 +18,7 @@ struct Replay: Sendable {
   /// One lifetime of a node, from start to crash. It is tracked so that events printed late by a crashed node's threads can be ignored.
   private struct Incarnation {
     var number: Int?
-    /// Whether the incarnation began without a `restart` event, which may still follow.
+    /// Whether the node is known to have restarted although the trace has no `restart` event for it yet. That event may still follow.
     var isUnannounced: Bool = false
     var awaitsRestart: Bool = false
   }
@@ -109,7 +109,7 @@ struct Replay: Sendable {
     case .send: (line.kind, line.isReply) = (.send, messages.message(at: line.position)?.kind?.isResponse == true)
     case .receive:
       line.kind = .receive
-      // If the node receives a snapshot but never reports installing any, its log becomes unknown.
+      // If the node receives a snapshot but its trace never reports installing one, treat its log as unknown from here on.
       if !nodes[node].reported.contains(.snapshot) && messages.message(at: line.position)?.kind == .snapshot { line.state.log = NodeLog() }
     case .config(let membership):
       let voters: [Node] = Set(membership.voters.compactMap { numbers[$0] }).sorted()

@@ -148,8 +148,8 @@ extension TraceRun {
     return bytes.isEmpty ? "\"\"" : TraceReport.oneLine(String(decoding: bytes.prefix(1024), as: UTF8.self))
   }
 
-  /// Returns two tallies for display, based on what the nodes report: the replicas of the leader's first uncommitted entry, and the votes
-  /// in the highest term.
+  /// Returns two tallies for display, based on what the nodes report: which nodes store the leader's first uncommitted entry, and the
+  /// election votes in the highest term.
   private func tallies(_ states: [NodeState], at step: Int, _ view: ClusterView) -> [VoteTally] {
     func marks(_ owner: Node, _ isCounted: (NodeState) -> Bool) -> [NodeID: VoteTally.Mark] {
       let voters: [Node] = replay.membership(of: states[Int(owner)]).map { $0.value.voters + $0.value.outgoing } ?? Array(replay.allNodes)

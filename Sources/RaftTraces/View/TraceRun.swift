@@ -72,7 +72,7 @@ public struct TraceRun: Sendable {
 extension TraceReader {
   /// Checks the runs that have been read so far.
   ///
-  /// - Parameter isComplete: False while more lines may arrive, so that the last run may end in the middle of a step.
+  /// - Parameter isComplete: False if more lines may arrive, in which case the last run may end in the middle of a step.
   /// - Throws: If a run has too many nodes.
   public func runs(isComplete: Bool = true) throws(TraceError) -> [TraceRun] {
     let all: [RunEvents] = RunEvents.runs(in: source)

@@ -38,7 +38,8 @@ public struct TranscriptFile: Hashable, Sendable {
       result += lines[next..<directive.block.lowerBound]
       result += block(of: output)
       next = directive.block.upperBound
-      // Plain output must end with a blank line, which may be missing if the old output was enclosed in separators.
+      // Expected output must be followed by a blank line unless `----` separators enclose it. If the old output was enclosed, that blank
+      // line may be missing.
       if next < lines.count && !lines[next].trimmed.isEmpty { result.append("") }
     }
     result += lines[next...]

@@ -1,8 +1,8 @@
 import Raft
 
 extension Config {
-  /// Returns the configuration with the fast track on or off. With it off, the node matches etcd/raft exactly, even where this library is
-  /// stricter by default.
+  /// Returns the configuration with the fast track on or off. With it off, the node behaves exactly like etcd/raft, even where this library
+  /// is stricter by default.
   func transcribed(fast: Bool) -> Config {
     var config = self
     config.enableFastPath = fast

@@ -12,7 +12,7 @@ extension InteractionEnvironment {
     return id - 1
   }
 
-  /// Returns the position of the node named by the first argument. Any `=value` suffix is ignored.
+  /// Returns the position in `nodes` of the node named by the first argument. Any `=value` suffix is ignored.
   func firstPosition(_ directive: Directive, mayBeDown: Bool = false) throws(DirectiveFailure) -> Int {
     guard let argument = directive.arguments.first else {
       throw .malformed(directive.error("expected a node as the first argument"))
@@ -20,7 +20,7 @@ extension InteractionEnvironment {
     return try position(of: argument.key, directive, mayBeDown: mayBeDown)
   }
 
-  /// Returns the positions of all nodes named in the arguments, in order.
+  /// Returns the positions in `nodes` of all nodes named in the arguments, in order.
   func positions(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
     var positions: [Int] = []
     for argument in directive.arguments where argument.values == nil { positions.append(try position(of: argument.key, directive)) }

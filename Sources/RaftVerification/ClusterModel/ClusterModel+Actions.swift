@@ -41,8 +41,8 @@ extension ClusterModel {
   /// Returns how many of the competing values to propose at `index`: those already proposed there, plus one new value. One is enough,
   /// because values that have not been proposed yet are interchangeable.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
-    // The core breaks a tie by comparing content IDs. If the search uses only that tie-break, the values are not interchangeable, so each
-    // one must be tried.
+    // The Raft core breaks a tie by comparing content IDs. If the search uses only that tie-break, the values are not interchangeable, so
+    // each one must be tried.
     if !triesBothTies { return bounds.valuesPerIndex }
     return min(bounds.valuesPerIndex, state.introducedCount(at: index) + 1)
   }
@@ -55,6 +55,6 @@ extension ClusterModel {
 }
 
 extension [ScheduleStep] {
-  /// Appends a step that uses the core's default tie-breaking.
+  /// Appends a step that uses the Raft core's default tie-breaking.
   mutating func add(_ step: MacroStep) { append(ScheduleStep(step)) }
 }

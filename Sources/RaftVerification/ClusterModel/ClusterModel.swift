@@ -10,7 +10,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   var table: NodeTable
   /// The violation caused by the last step, if any.
   private(set) var violation: ExplorationViolation?
-  /// Whether to explore every way of breaking a tie between competing values, rather than only the way that the core implements.
+  /// Whether to explore every way of breaking a tie between competing values, rather than only the way that the Raft core implements.
   let triesBothTies: Bool
   /// The steps to run before the search starts.
   private(set) var prefix: [ScheduleStep]
@@ -96,8 +96,8 @@ extension ClusterModel {
     if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { makeDisksFast(&state) }
   }
 
-  /// Makes every disk fast, which is sound once no more crashes are allowed (see ``SystemState/starts(_:)``). Pending writes are persisted
-  /// one at a time, so that each response is checked against what is on disk when it is sent.
+  /// Switches every disk to synchronous writes, which loses no states once no more crashes are allowed (see ``SystemState/starts(_:)``).
+  /// Pending writes are persisted one at a time, so that each response is checked against what is on disk when it is sent.
   private mutating func makeDisksFast(_ state: inout SystemState) {
     for column in 0..<bounds.nodeCount where summary(state, column).isDiskSlow {
       while summary(state, column).isWriting { apply(.persist, to: NodeID(column + 1), &state) }
@@ -146,8 +146,8 @@ extension ClusterModel: SearchModel {
     return next
   }
 
-  /// Returns `action` with a tie-break that has not been tried yet. Rules R4 and R10 allow any tied value to win, so all are explored. This
-  /// is also what makes values and nodes interchangeable.
+  /// Returns `action` with a tie-break that has not been tried yet. Rules R4 and R10 allow any tied value to win, so all are explored.
+  /// Symmetry reduction over values and nodes also depends on exploring them all.
   mutating func nextVariant(of action: ScheduleStep) -> ScheduleStep? {
     if !triesBothTies || openTies.isEmpty { return nil }
     // `openTies` can grow between calls, because the winner of one tie can cause another tie.

@@ -17,7 +17,7 @@ package struct SystemState: Sendable {
   var logs = SIMD8<UInt32>()
   /// The latest commit index of each term's leader.
   var commits = SIMD8<UInt8>()
-  /// For each term, the leader's latest fast-track commit index.
+  /// For each term, the leader's latest fast commit index.
   var fasts = SIMD8<UInt8>()
   /// For each term, the node that campaigned in it, stored as the node ID minus 1.
   var owners = SIMD8<UInt8>()
@@ -69,7 +69,7 @@ extension SystemState {
   /// Returns the number of distinct values proposed for `index` so far.
   func introducedCount(at index: Int) -> Int { Int(introduced >> (UInt32(index) * 3) & 7) }
 
-  /// Records that `value` has been proposed at `index`. Values are interchangeable, so they are first proposed in ascending order.
+  /// Records that `value` has been proposed at `index`. Values are interchangeable, so the search introduces them in the order x, y, z.
   mutating func introduce(_ value: Int, at index: Int) {
     guard value >= introducedCount(at: index) else { return }
     let shift = UInt32(index) * 3

@@ -5,8 +5,7 @@ extension ClusterModel where Steps == MacroSteps {
   /// the crash and compaction counts, which ``SystemState/budgetUsed`` tracks.
   ///
   /// Nodes are identified only by their role in a term, and their fingerprints are summed so that their order does not matter. The result
-  /// is the lowest fingerprint over all value swaps (``ValueSwap``). An index with only one value needs no search: that value is always
-  /// renamed to x.
+  /// is the lowest fingerprint over all value swaps (``ValueSwap``). If an index has only one value, that value is always renamed to x.
   func symmetricFingerprint(of state: SystemState) -> Fingerprint {
     if table.swapCount == 1 { return fingerprint(of: state, exchange: 0) }
     let (forced, open) = values(of: state).exchanges(count: table.swapCount)

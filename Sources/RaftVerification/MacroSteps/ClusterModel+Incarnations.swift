@@ -1,7 +1,7 @@
 import Raft
 
 /// Election steps for searches with slow disks. A candidate can crash, forget its term and campaign in it again, so one term can have
-/// several vote requests and several grants per voter.
+/// several vote requests and several granted votes per voter.
 extension ClusterModel where Steps == MacroSteps {
   func addIncarnations(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
@@ -27,9 +27,9 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds a `win` step for every minimal quorum of voters. If a voter has granted its vote several times, adds one step for each of its
-  /// responses. On the fast track, a candidate cannot win until its own vote is durable (rule R10) and keeps collecting votes while it
-  /// waits, so larger sets of voters are added for such a candidate too.
+  /// Adds a `win` step for every minimal set of nodes whose votes elect the candidate. If a voter has granted its vote several times, adds
+  /// one step for each of its responses. On the fast track, a candidate cannot win until its own vote is durable (rule R10) and keeps
+  /// collecting votes while it waits, so larger sets are added for such a candidate too.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {

@@ -31,7 +31,7 @@ extension ClusterModel where Steps == MacroSteps {
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  /// Returns every minimal set of voters whose votes elect the candidate. Larger sets are omitted, because the candidate would have won
+  /// Returns every minimal set of nodes whose votes elect the candidate. Larger sets are omitted, because the candidate would have won
   /// before receiving all of their votes.
   ///
   /// - Parameter collectsBeyondQuorum: Whether the candidate keeps collecting votes after it has a quorum.
@@ -81,14 +81,15 @@ extension ClusterModel where Steps == MacroSteps {
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
       // Start with an empty append, which tells the follower who the leader is and how far their logs match. Add this step even if the
-      // follower already knows the leader. For a node that may not cast fast votes, the fingerprint omits the known leader, so this state
-      // also represents one in which the follower does not know it.
+      // follower already knows the leader. If a node is not allowed to cast fast votes, its fingerprint omits the known leader, so this
+      // state also represents one in which the follower does not know the leader.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))
         through += 1
       }
-      // A new leader first probes at the last index it had when it campaigned, which may be below the follower's commit index.
+      // A new leader first probes a follower at the last log index that the leader had when it campaigned. That index may be below the
+      // follower's commit index.
       let origin = Int(state.origins[term])
       guard origin < behind, origin >= log.first - 1 else { continue }
       for through in (broken.isEmpty ? log.last : origin + 1)...log.last {

@@ -84,8 +84,8 @@ extension MutantSearch {
     [2, 3, 4].map { ScheduleStep(.propose($0, index: index, value: $0 == 4 && index == 3 ? 1 : 0)) }
   }
 
-  /// Opening steps that extend `twoFastCommits`. S2 campaigns, and two voters report their entries at both indexes. The old leader, S1,
-  /// then compacts the entries that were committed on the fast track.
+  /// Opening steps that extend `twoFastCommits`. S2 campaigns, and S3 and S4 grant their votes, reporting their self-approved entries at
+  /// both indexes. The old leader, S1, then compacts the entries that were committed on the fast track.
   private static let compactedByOldLeader =
     twoFastCommits + [.campaign(2), .answer(4, candidate: 2), .answer(3, candidate: 2), .compact(1)].map { ScheduleStep($0) }
 

@@ -1,6 +1,6 @@
 import Raft
 
-/// A copy of a node's log entries, excluding the self-approved entries in its slots.
+/// A copy of a node's log entries, excluding its self-approved entries.
 struct LogView: Hashable, Sendable {
   /// The index and term of the entry that precedes the first one in `entries`.
   var previous: EntryPosition

@@ -25,8 +25,8 @@ final class NodeAliases: StateAliases {
 
   func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }
 
-  /// Returns the entry's content code, or 0 for the dummy entry at index 0. An entry without its payload (rule E2) sets an extra bit, so
-  /// that its fingerprint differs from that of the same entry with the payload.
+  /// Returns the integer that represents the entry's value in a fingerprint, or 0 for the dummy entry at index 0. An extra bit is set if
+  /// the entry has no payload (rule E2), to distinguish it from the same entry with its payload.
   func alias(ofValueIn entry: Entry) -> UInt64 {
     entry.index == 0 ? 0 : UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange)) | (entry.data.isEmpty ? 1 << 32 : 0)
   }

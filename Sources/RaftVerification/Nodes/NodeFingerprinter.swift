@@ -19,7 +19,7 @@ struct NodeFingerprinter {
     if granularity == .macroSteps { self.node.raft.eraseFlowControl() }
   }
 
-  /// Whether the term in which a slot was filled affects behavior. Only some mutants read it.
+  /// Whether a node's behavior depends on the term in which it stored a self-approved entry. Only some mutants read that term.
   static func slotTermsMatter(_ broken: BrokenRules) -> Bool { !broken.isDisjoint(with: [.slotsCountAsLog, .recoveredKeepOldTerm]) }
 
   /// A copy of this fingerprinter that also erases election state, for use once the election in the node's term can no longer be won.
@@ -36,7 +36,7 @@ struct NodeFingerprinter {
     return fingerprint
   }
 
-  /// The fingerprint without node IDs and without what the node knows about its peers.
+  /// Returns the node's fingerprint, excluding node IDs and what the node knows about its peers.
   func own(_ exchange: ValueSwap) -> Fingerprint {
     let id = node.raft.replica.id
     var fingerprint = node.fingerprint(omitting: omissions, aliases: aliases(peer: id, exchange))

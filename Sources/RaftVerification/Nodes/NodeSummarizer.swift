@@ -8,7 +8,7 @@ struct NodeSummarizer {
 
   private var replica: Replica { node.raft.replica }
 
-  /// The node's log, including entries that are not yet durable but excluding its slots.
+  /// The node's log, including entries that are not yet durable but excluding self-approved entries.
   var knownLog: LogView {
     let index = replica.log.firstIndex - 1
     let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)

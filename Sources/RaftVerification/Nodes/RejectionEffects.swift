@@ -10,7 +10,7 @@ struct RejectionEffects: Sendable {
   struct Effect: Sendable {
     let index: Int
     let value: Int
-    /// True if the proposer reports a commit at the index, and false if it gives up the index in order to retry at another one.
+    /// True if the proposer reports that its value was committed at `index`. False if it retries the value at another index.
     let isCommitted: Bool
   }
 

@@ -21,7 +21,7 @@ extension OnwardReport.Counterexample {
 
   /// Returns the steps as scenario commands.
   ///
-  /// - Parameter run: The run that the search started from, with its cursor unchanged.
+  /// - Parameter run: The run that the search started from. Its cursor must not have moved since.
   public func stepTexts(behind run: Run) -> [StepText] {
     var replay = run
     return steps.map { step in

@@ -14,7 +14,7 @@ struct SimulationState: Sendable {
   private var nodeFingerprints: [Fingerprint] = []
   /// Whether reads are possible, in which case the client history is part of the state.
   private let mayRead: Bool
-  /// The fields left out of node fingerprints. Clocks are included if the bounds allow ticks.
+  /// The fields left out of node fingerprints. Clocks are left out only if the bounds allow no ticks.
   private let nodeOmissions: StateOmissions
 
   init(_ cluster: Cluster, bounds: OnwardBounds) {

@@ -2,7 +2,8 @@ import RaftSimulation
 
 extension ClusterSettings {
   /// Creates the settings for replaying a schedule. Entries are sent one per message. Each competing value is proposed by its own learner,
-  /// which can hold it without affecting quorums. These learners are numbered after any that may become voters.
+  /// whose copy of the value does not count towards any quorum. These learners get higher node IDs than the learners that may become
+  /// voters.
   init(schedule: [ScheduleStep], bounds: ExplorationBounds, mutants: [Mutant]) {
     self.init(nodeCount: bounds.voterCount, seed: 1, fastPath: !bounds.isClassic)
     learnerCount = bounds.nodeCount - bounds.voterCount + (bounds.isClassic ? 0 : Self.valueCount(of: schedule))

@@ -36,8 +36,8 @@ struct ContentNames {
 
   static func isNoop(_ entry: Entry) -> Bool { entry.kind == .normal && entry.data.isEmpty }
 
-  /// Returns the position of the entry's value among the values that compete for its index, or nil if the value was first proposed at
-  /// another index.
+  /// Returns which of the values that compete for the entry's index it holds (0 for x, 1 for y, 2 for z). Returns nil if the value was
+  /// first proposed at another index.
   func value(of entry: Entry) -> Int? {
     guard indexes[entry.content] == Int(entry.index) else { return nil }
     return contents[Int(entry.index)].firstIndex(of: entry.content)

@@ -94,7 +94,7 @@ struct MessageScenarioWriter {
     }
   }
 
-  /// Ticks the leader until it chooses a value for an undecided index, but no more often than the search would.
+  /// Ticks the leader until it chooses a value for an undecided log index or its decision timeout has expired.
   private mutating func tick(_ id: NodeID) -> Bool {
     guard let leader = run.cluster.node(id)?.raft?.replica else { return false }
     let last = leader.log.lastIndex
@@ -107,8 +107,8 @@ extension ExplorationReport.Counterexample {
   /// Converts a counterexample from a single-message search to a minimized scenario that violates a safety property in the simulation.
   /// Returns nil if the simulation cannot reproduce the schedule.
   ///
-  /// If the schedule depends on tie-breaks that the core never makes, searches up to `statesMax` states for another counterexample and
-  /// converts that one.
+  /// If the schedule depends on breaking a tie differently from the Raft core, searches up to `statesMax` states for another counterexample
+  /// and converts that one.
   public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
     if schedule.allSatisfy(\.ties.isEmpty) { return written(bounds, mutants, title) }
     var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, granularity: .singleMessages)

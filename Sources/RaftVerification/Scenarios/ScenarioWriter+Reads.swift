@@ -7,7 +7,8 @@ extension ScenarioWriter {
   /// The key written at `index`. Each index has its own key, because concurrent writes to one key could be linearized in either order.
   static func key(_ index: Int) -> String { "k\(index)" }
 
-  /// Delivers all appends to the learners that act as clients, and then their responses. These learners have IDs above `last`.
+  /// Delivers all appends addressed to the learners that act as clients, then delivers those learners' responses. These learners have node
+  /// IDs greater than `last`.
   mutating func replicateToClients(above last: NodeID) {
     deliverAll { message, cluster in
       (message.kind == .append && message.to > last)

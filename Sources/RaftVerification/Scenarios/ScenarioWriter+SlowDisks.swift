@@ -9,7 +9,7 @@ extension ScenarioWriter {
     schedule[position...].contains { $0.step == .persist(id) || $0.step == .restart(id) }
   }
 
-  /// Completes the pending writes of every disk that does not need to stay slow.
+  /// Completes the pending writes of every node that has no `persist` or `restart` step left in the schedule.
   mutating func flushFastDisks() {
     guard run.settings.hasSlowDisks else { return }
     while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.apply(.persist(node.id)) }
@@ -60,7 +60,7 @@ extension ScenarioWriter {
           && other.entries.map(\.index) == message.entries.map(\.index)
       }
       guard let found else { return false }
-      // A grant may be delivered both before and after the candidate restarts.
+      // The same granted vote may be delivered both before and after the candidate restarts.
       if isNeededAgain(message, to: id) { apply(.duplicate(found.number)) }
       apply(.deliver(found.number))
     }

@@ -4,15 +4,15 @@ import RaftSimulation
 
 /// Replays a schedule of macro steps in the simulation so that it can be saved as a scenario.
 ///
-/// Learners propose the competing values, because they can hold them without affecting quorums. As in the search, all proposals are in
-/// flight from the start. Entries are sent one per message, so that a follower can receive any prefix of the log.
+/// Learners propose the competing values, because a learner's copy of a value does not count towards any quorum. As in the search, all
+/// proposals are in flight from the start. Entries are sent one per message, so that a follower can receive any prefix of the log.
 struct ScenarioWriter {
   /// The opening commands, which elect the first node.
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
 
   var run: Run
-  /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. One more append could advance
-  /// the follower's commit index beyond the one it had there.
+  /// Whether to stop delivering appends as soon as a follower reaches the state that it had in the search. One more append could make the
+  /// follower's commit index higher than it was in the search.
   var stopsAppendsEarly = false
   /// The number of events that the opening commands produce.
   private(set) var openingEventCount = 0
@@ -54,7 +54,8 @@ struct ScenarioWriter {
   }
 
   /// Whether the simulation has reproduced a violation. With slow disks, it must be a violation of the property that the search reported.
-  /// The simulation also flags any message sent before its write is durable, which would end the scenario before that message did harm.
+  /// The simulation also reports a violation when a message is sent before its write is durable, and stopping there would end the scenario
+  /// before that message did any harm.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty

@@ -5,8 +5,8 @@ import RaftSimulation
 /// Converts a scenario to a schedule of macro steps, so that a search can continue from where it ends.
 ///
 /// Each event with a corresponding macro step is converted to that step. Votes and acknowledgements are skipped, because a search delivers
-/// them implicitly. At the end, every node must have the same role, term, vote, log and slots in the simulation and in the model. If the
-/// scenario violates a safety property, conversion stops there.
+/// them implicitly. At the end, every node must have the same role, term, vote, log and self-approved entries in the simulation and in the
+/// model. If the scenario violates a safety property, conversion stops there.
 public struct ScheduleReader {
   let file: String
   let bounds: ExplorationBounds

@@ -5,7 +5,7 @@ import RaftSimulation
 struct ScheduleReplay {
   /// The details of one step that the schedule does not record and the replay reconstructed.
   struct Detail {
-    /// The vote request that a voter answers, or the grants that elect a candidate.
+    /// The vote request that a voter answers, or the granted votes that elect a candidate.
     var messages: [Message] = []
     /// The node's state after a `persist` step.
     var disk: NodeState?

@@ -4,7 +4,7 @@ struct BudgetUsed: Hashable, Sendable {
   var crashes: UInt8
   var compactions: UInt8
 
-  /// Whether `other` has used no more crashes and no more compactions than this.
+  /// Whether `other` has used at most as many crashes and at most as many compactions as `self`.
   @inline(__always)
   func isCovered(by other: BudgetUsed) -> Bool { other.crashes <= crashes && other.compactions <= compactions }
 }

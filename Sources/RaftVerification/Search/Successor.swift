@@ -11,7 +11,7 @@ struct Successor {
 extension SearchModel {
   /// Tries every variant of every action, stopping at the first violation. Both in-memory and sharded searches use this.
   ///
-  /// - Parameter found: Called for each successor within the boundary.
+  /// - Parameter found: Called for each successor within the search's bounds.
   /// - Returns: The number of transitions tried, and the one that set ``violation``, if any.
   @inline(__always)
   mutating func tryAll(

@@ -16,12 +16,12 @@ struct VisitedStates<Step: Sendable>: Sendable {
 
   var count: Int { fingerprints.count }
 
-  /// Whether this state has already been visited on a path that used no more crashes and compactions.
+  /// Whether this state has already been visited on a path that used at most as many crashes and compactions.
   func covers(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed) -> Bool { place(of: fingerprint, budgetUsed).isCovered }
 
   /// Inserts an initial state. All initial states must be inserted before any other.
   ///
-  /// - Returns: The state's number, or nil if it was already visited on a path that used no more crashes and compactions.
+  /// - Returns: The state's number, or nil if it was already visited on a path that used at most as many crashes and compactions.
   mutating func insertStart(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed) -> StateNumber? {
     guard let number = insert(fingerprint, budgetUsed) else { return nil }
     startCount += 1
@@ -30,7 +30,7 @@ struct VisitedStates<Step: Sendable>: Sendable {
 
   /// Inserts a state.
   ///
-  /// - Returns: The state's number, or nil if it was already visited on a path that used no more crashes and compactions.
+  /// - Returns: The state's number, or nil if it was already visited on a path that used at most as many crashes and compactions.
   mutating func insert(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed, parent: StateNumber, step: Step) -> StateNumber? {
     guard let number = insert(fingerprint, budgetUsed) else { return nil }
     parents.append(parent)
@@ -48,7 +48,8 @@ struct VisitedStates<Step: Sendable>: Sendable {
     return StateNumber(fingerprints.count - 1)
   }
 
-  /// Finds the hash table slot of an equal state that used no more crashes and compactions, or else the free slot in which to insert.
+  /// Returns the hash table slot of an equal state that was reached with at most as many crashes and compactions. If there is none, returns
+  /// the free slot in which to insert the state.
   @inline(__always)
   private func place(of fingerprint: Fingerprint, _ budgetUsed: BudgetUsed) -> (slot: Int, isCovered: Bool) {
     let mask = slots.count - 1

@@ -59,9 +59,9 @@ struct PathReplayer<Model: SearchModel>: Sendable {
     return next
   }
 
-  /// Tries every choice at the end of the current path, stopping at the first violation.
+  /// Tries every choice enabled in the last state of the current path, stopping at the first violation.
   ///
-  /// - Parameter found: Called for each choice that leads to a state within the boundary.
+  /// - Parameter found: Called for each choice that leads to a state within the search's bounds.
   /// - Returns: The number of choices tried, and the violating choice, if any.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
     func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.variantsMax + UInt32(next.ending) }

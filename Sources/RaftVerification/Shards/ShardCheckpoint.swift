@@ -6,7 +6,7 @@ struct ShardCheckpoint: Sendable {
     var stateCount = 0
     /// The number of files that the states are split into.
     var pieceCount = 0
-    /// The number of those files whose states have been expanded. `statesDone` and `transitions` count the states and transitions
+    /// The number of this depth's files whose states have been expanded. `statesDone` and `transitions` count the states and transitions
     /// processed.
     var piecesDone = 0
     var statesDone = 0

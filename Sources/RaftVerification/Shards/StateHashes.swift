@@ -10,7 +10,7 @@ struct StateHashes: Sendable {
     budgetUsed = Array(repeating: StateHash().budgetUsed, count: capacity)
   }
 
-  /// Whether this state has already been visited on a path that used no more crashes and compactions.
+  /// Whether this state has already been visited on a path that used at most as many crashes and compactions.
   func covers(_ hash: StateHash) -> Bool { freeBucket(for: hash) == nil }
 
   /// Inserts a state and returns whether it is new.

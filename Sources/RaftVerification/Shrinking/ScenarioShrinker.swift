@@ -50,8 +50,8 @@ public struct ScenarioShrinker: Sendable {
     return steps
   }
 
-  /// Runs `steps` until the checker reports its violation, and returns those that produced an event. Returns nil if the violation does not
-  /// occur.
+  /// Runs `steps` until the checker reports a violation, and returns the steps that produced an event. Returns nil if the checker reports
+  /// no violation.
   private func violatingSteps(of steps: [Scenario.Step]) -> [Scenario.Step]? {
     var settings = scenario.settings
     settings.recordsDecisions = false

@@ -6,8 +6,8 @@ extension SingleMessages {
     var termMin = UInt8.max
     for column in 0..<model.bounds.nodeCount { termMin = min(termMin, UInt8(model.table[nodes[column]].termAfterCrash)) }
     for term in 1...Int(state.termLast) where term < Int(termMin) { state.logs[term] = 0 }
-    // Reset the term in which an index was committed to 0 if it is below every node's term. It is only ever compared with the terms of
-    // future leaders, which are all higher.
+    // Reset `committedTerms[index]` to 0 if it is lower than every node's term. It is only ever compared with the terms of future leaders,
+    // which are all higher.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
       let message = model.table.envelope($0)
@@ -25,7 +25,7 @@ extension SingleMessages {
     switch message.kind {
     // A leader that has stepped down never leads the same term again.
     case .appendResponse, .heartbeatResponse, .fastVote: return receiver.role != .leader
-    // Only a candidate counts votes. Once it has won, later votes and their reports are ignored (rule R10).
+    // Only a candidate counts votes. After it wins, it ignores further votes and the self-approved entries that they report (rule R10).
     case .voteResponse: return receiver.role != .candidate
     default: return false
     }

@@ -74,7 +74,7 @@ public struct DifferentialTrial: Sendable {
 }
 
 extension DifferentialTrial {
-  /// Applies one random fault or workload. Most of them involve `client`, the node that proposes at the end.
+  /// Applies one random fault or workload. Most involve `client`, the node that later makes the proposals that the trial compares.
   private mutating func disturb(around client: NodeID) {
     let node: NodeID = draw(below: 3) == 0 ? follower() : client
     let leader: NodeID = classic.cluster.leader ?? 1
@@ -94,7 +94,7 @@ extension DifferentialTrial {
       propose(at: node)
       dropMessages(exceptTo: noNode)
     case 7:
-      // The proposer crashes, leaving its value in at most one other node's slot.
+      // The proposer crashes after its proposal has reached at most one other node.
       let doomed: NodeID = follower()
       propose(at: doomed)
       dropMessages(exceptTo: node)

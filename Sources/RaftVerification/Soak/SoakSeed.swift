@@ -14,7 +14,7 @@ public struct SoakSeed: Sendable {
 
   /// The schedule that was run.
   public let schedule: RandomSchedule
-  /// The comparison with classic Raft, which runs if eager append and stall avoidance are enabled and the schedule passed.
+  /// The comparison with classic Raft. It runs only if the schedule passed and the eager append and stall avoidance options are enabled.
   public let differential: DifferentialTrial?
   private let passedOver: [String]
 

@@ -121,7 +121,8 @@ private struct StateTraceReplay {
     return events
   }
 
-  /// Summarizes the parts of an event that bootstrapping must not change: the affected messages and each node's resulting soft state.
+  /// Summarizes the parts of an event that must be the same when the run is replayed on a bootstrapped cluster: the affected messages and
+  /// each node's resulting soft state.
   private func outline(_ record: EventRecord, _ cluster: Cluster) -> [String] {
     let moves = record.facts.compactMap { fact in
       switch fact {

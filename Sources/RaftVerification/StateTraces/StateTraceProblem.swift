@@ -8,7 +8,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   case slowDisks
   /// The run was loaded from recordings, which do not necessarily start at the cluster's initial state.
   case recorded
-  /// The run diverges at this event when the cluster is bootstrapped.
+  /// When the run is replayed on a cluster started with `bootstrap(peers:)`, it diverges from the original at this event.
   case diverged(event: Int, command: String)
 
   /// A one-line message saying what is wrong and what was expected.

@@ -45,7 +45,7 @@ public enum TraceValue: Hashable, Sendable {
 extension TraceValue: Decodable {
   /// The maximum nesting depth, well above what a valid trace needs.
   private static let depthMax = 12
-  /// The highest log index accepted. The model checker allocates a slot for every index.
+  /// The highest log index accepted. The model checker allocates space for every index.
   public static let indexMax: Int32 = 10_000
 
   /// Decodes a value. It will be embedded in TLA+ source, so anything that could inject code is rejected.

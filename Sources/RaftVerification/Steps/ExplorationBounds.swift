@@ -11,7 +11,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var nodeCount: Int
   /// The membership change that leaders may propose.
   public var change: PlannedChange?
-  /// The highest index at which clients propose. Index 1 holds the first leader's no-op.
+  /// The highest log index at which clients propose values. Index 1 holds the first leader's no-op.
   public var userIndexMax: Int
   /// The highest index that any log may reach.
   public var indexMax: Int
@@ -38,7 +38,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var hasReads = false
   /// Whether a vote request may be delivered again to a voter that has already granted it.
   public var repeatsRequests = false
-  /// Whether every disk is slow. A test uses this to confirm that slow disks add no states on nodes that do not crash.
+  /// Whether every node's disk is slow. A test uses this to confirm that giving a slow disk to a node that never crashes adds no states.
   package var delaysEveryWrite = false
   /// Whether partial-order reduction is disabled. A test uses this to confirm that the reduction loses no states.
   package var triesEveryOrder = false

@@ -37,7 +37,7 @@ public enum MacroStep: Hashable, Sendable {
   case compact(NodeID)
   /// A leader appends the search's membership change (``PlannedChange``), or the entry that leaves the joint configuration.
   case change(leader: NodeID)
-  /// A client reads from a leader, and every node that has not moved to a later term confirms its leadership.
+  /// A client reads from a leader. Every node that has not moved to a later term confirms that this node is still the leader.
   case read(NodeID)
   /// One message is delivered. Only used in a single-message search.
   case deliver(Delivery)

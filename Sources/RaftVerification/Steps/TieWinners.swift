@@ -3,10 +3,11 @@ import Raft
 /// The log indexes at which the highest or middle content ID, instead of the lowest, wins a tie between values that have equally many
 /// votes. Rules R4 and R10 allow any of them to win, so a search tries each, independently at each index.
 public struct TieWinners: OptionSet, Hashable, Sendable {
-  /// The low eight bits mark the indexes at which the highest ID wins. The bits above mark those at which the middle ID wins.
+  /// The low eight bits mark the log indexes at which the highest content ID wins a tie. The remaining bits mark the indexes at which the
+  /// middle ID wins.
   public let rawValue: UInt16
 
-  /// The highest ID wins at every index.
+  /// The value with the highest content ID wins a tie at every log index.
   public static let everywhere = TieWinners(rawValue: 0xFF)
   /// The log indexes at which the middle of three content IDs can win a tie. Searches with three values never propose at a higher index,
   /// and a packed step has no bits for more.
@@ -17,10 +18,10 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
     self.rawValue = rawValue
   }
 
-  /// The highest ID wins at `index`.
+  /// The value with the highest content ID wins a tie at log index `index`.
   static func highest(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << index) }
 
-  /// The middle of three IDs wins at `index`, which must be in ``middleIndexes``.
+  /// The value with the middle of three content IDs wins a tie at log index `index`, which must be in ``middleIndexes``.
   static func middle(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << (8 + index - middleIndexes.lowerBound)) }
 
   private var highest: [Int] { Self.highestIndexes.filter { contains(.highest(at: $0)) } }
@@ -33,7 +34,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
     }
   }
 
-  /// The flags that make the core break ties this way.
+  /// The flags that make the Raft core break ties this way.
   var rules: BrokenRules {
     if self == .everywhere { return .tiesToHighest }
     let rules = highest.map { BrokenRules.tiesToHighest(at: LogIndex($0)) } + middle.map { .tiesToMiddle(at: LogIndex($0)) }
@@ -42,7 +43,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
 }
 
 extension TieWinners: CustomStringConvertible {
-  /// The suffix for a step, such as ` (ties: highest at 2 3, middle at 4)`. Empty if the lowest ID wins everywhere.
+  /// The suffix printed after a step, such as ` (ties: highest at 2 3, middle at 4)`. Empty if the lowest content ID wins every tie.
   public var description: String {
     if isEmpty { return "" }
     if self == .everywhere { return " (ties: highest)" }

@@ -2,8 +2,9 @@ import Raft
 
 /// The set of indexes at which the two competing values are swapped, used for symmetry reduction.
 ///
-/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, slots, tallies, the entries that voters report to
-/// candidates, and committed values. If a step takes s to t, then the same step with its value swapped takes π(s) to π(t):
+/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, self-approved entries, vote tallies, the entries
+/// that voters report to candidates, and committed values. If a step takes s to t, then the same step with its value swapped takes π(s) to
+/// π(t):
 /// - The rules only compare contents for equality, which π preserves, and by order, to break a tie.
 /// - The search tries every tie-break independently at each index (``TieWinners``). If s reaches t by letting the highest ID win at k, then
 ///   π(s) reaches π(t) by letting the lowest win there.
@@ -15,13 +16,13 @@ import Raft
 /// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
 /// three values do not swap either.
 struct ValueSwap: Hashable, Sendable {
-  /// A bitmask of the log indexes at which x and y are swapped.
+  /// A bitmask of the log indexes at which the competing values x and y are swapped.
   let bits: UInt8
 
   /// Swaps nothing.
   static let none = ValueSwap(bits: 0)
 
-  /// The first index at which clients propose.
+  /// The lowest log index at which clients propose values.
   private static let indexMin = 2
   /// The maximum number of log indexes at which values are swapped. Each such index doubles the number of fingerprints stored per node
   /// state. Limiting them is sound, because the only effect is that fewer equivalent states are merged.
