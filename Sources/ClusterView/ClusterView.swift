@@ -29,7 +29,7 @@ public struct ClusterView: Hashable, Sendable {
 
   public init() {}
 
-  /// The current leader. Nil if no leader is running, or if the only running leader is stale.
+  /// The current leader. Nil if no leader is running, or if the only running leader has been superseded in a later term.
   public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
 
   /// The nodes, ordered so that those on the same side of a partition are adjacent.
@@ -69,7 +69,7 @@ public struct NetworkView: Hashable, Sendable {
     }
   }
 
-  /// A cut link between two nodes that are on the same side of any partition.
+  /// A link that is cut although no partition separates its two nodes.
   public struct Cut: Hashable, Sendable {
     public var from: NodeID
     public var to: NodeID

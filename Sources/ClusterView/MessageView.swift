@@ -57,7 +57,7 @@ public struct MessageView: Hashable, Sendable {
   public var sentIn: Int = 0
   /// The number of the event in which the message was received or lost, if any.
   public var endedIn: Int?
-  /// Whether this is a heartbeat or a reply that changed nothing. Such messages are shown only while they are in flight.
+  /// Whether this is a heartbeat, or a reply that had no effect on its receiver. Such messages are shown only while they are in flight.
   public var isRoutine: Bool = false
 
   public init(number: Int, from: NodeID, to: NodeID, content: Content) {

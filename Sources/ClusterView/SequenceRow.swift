@@ -69,8 +69,8 @@ public struct MessageGroup: Hashable, Sendable {
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
     let isReply: Bool = isReply
-    // A message that a client or a timer triggered (`delay` is 1) joins the broadcast only if both were sent in the same event. Otherwise
-    // the message is a retry.
+    // A message triggered by a client or a timer (`delay` is 1) belongs to this broadcast only if it was sent in the same event as the
+    // broadcast. Otherwise the message is a retry.
     guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
     else { return false }
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
@@ -99,7 +99,8 @@ extension SequenceRow {
   /// The number of recent rows to search for a group that a message can join.
   private static let lookBack: Int = 24
 
-  /// A cheap summary of a row, so that the search for a message's group can skip most rows without comparing strings.
+  /// A summary of a diagram row that is cheap to compare. When searching for the row that a message belongs in, it lets most rows be
+  /// skipped without comparing strings.
   private enum Outline {
     case messages(contentHash: Int)
     case note

@@ -1,7 +1,7 @@
 import Raft
 
-/// A count of progress towards a quorum. Tallies are used for fast-track votes, log replication, elections (both votes and recovery
-/// reports) and read confirmation.
+/// A count of progress towards a quorum. Tallies are used for fast-track votes, log replication, elections (both the votes and the entries
+/// reported for recovery) and read confirmation.
 public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {
@@ -23,7 +23,7 @@ public struct VoteTally: Hashable, Sendable {
     public var marks: [NodeID: Mark]
     /// Whether this value competes with an earlier proposal for the same log index.
     public var isRival: Bool = false
-    /// Whether another value or candidate won.
+    /// Whether this value or candidate lost to another one.
     public var hasLost: Bool = false
 
     public init(label: String, marks: [NodeID: Mark]) {

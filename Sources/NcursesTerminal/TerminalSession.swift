@@ -129,7 +129,7 @@ public final class TerminalSession {
     return !waiting.isEmpty
   }
 
-  /// Returns the next input event, ignoring mouse events if another program left mouse reporting enabled.
+  /// Returns the next input event. Drops mouse events while the mouse is off, in case another program left mouse reporting enabled.
   private func nextKey() -> KeyEvent? {
     while let key = input.next() {
       if case .mouse = key, !isMouseOn { continue }

@@ -2,7 +2,7 @@ import TerminalUI
 
 // Decoding of the body of an escape sequence.
 extension InputDecoder {
-  /// The maximum stored length of an escape sequence, which exceeds that of any key. Further bytes are consumed but not stored.
+  /// The maximum number of bytes to store for an escape sequence. No key sends a longer one. Further bytes are consumed but not stored.
   private static let bytesKept = 64
 
   mutating func takeControlSequence(_ byte: UInt8) {

@@ -41,7 +41,7 @@ package struct InputDecoder: Sendable {
   private var taken = 0
   /// Whether the decoder just emitted an Escape key that may really have been the start of a delayed sequence.
   private var didEscapeTimeOut = false
-  /// Whether the last chunk was a lone Escape or Ctrl-C, which suggests that the user is trying to cancel.
+  /// Whether the last read returned only an Escape or a Ctrl-C, which suggests that the user is trying to cancel.
   private var endsWithCancelKey = false
 
   package init(ownSequences: [[UInt8]: KeyEvent] = [:]) { self.ownSequences = ownSequences }

@@ -35,7 +35,7 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat, so use the latest line of the event list, which omits those.
+    // In a live cluster the last event is nearly always a tick or a heartbeat. Use the event list's last line, because the list omits both.
     headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
     advice = context.run.isLive ? "" : Self.advice(context)
   }

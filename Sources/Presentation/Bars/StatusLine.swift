@@ -16,7 +16,7 @@ struct StatusLine {
   let count: Int?
   /// The simulation's random seed, or nil if the run is not simulated.
   let seed: UInt64?
-  /// The origin of an imported trace. It is shown in place of the fast track's state, which traces don't report.
+  /// The origin of an imported trace. Traces don't report whether the fast track is in use, so the status line shows the origin instead.
   var source: String?
 
   private struct Item {

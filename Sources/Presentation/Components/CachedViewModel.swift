@@ -20,7 +20,7 @@ struct CachedViewModel: Sendable {
 
   /// Computes the view model at the run's cursor.
   ///
-  /// - Parameter history: The messages to show for a live cluster, where the interesting ones would otherwise be buried under heartbeats.
+  /// - Parameter history: For a live cluster, the recent messages without heartbeats, which would otherwise crowd out all other messages.
   init(_ run: Run, _ source: Source, history: MessageHistory? = nil) {
     let view: ClusterView = run.clusterView(indexes: source.indexes, history: history)
     self.source = source

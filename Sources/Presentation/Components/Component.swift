@@ -2,8 +2,8 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only itself, and
-/// requests other changes by returning ``ScreenAction``s.
+/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only
+/// itself, and requests other changes by returning ``ScreenAction``s.
 protocol Component: Sendable {
   /// The component's name as shown to the user, such as `the link matrix`.
   static var place: String { get }
@@ -76,7 +76,7 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// The default response of a read-only dialog to this key press, which is to close. Nil if the key is unbound or is the help key, because
+  /// The actions that close a read-only dialog, which is its default response to a key. Nil for the help key and for unbound keys, because
   /// the screen handles those.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 

@@ -43,7 +43,7 @@ struct HitArea: Hashable, Sendable {
 }
 
 extension KeyActionHint {
-  /// The clickable area of each key in a hint drawn at `place`. The label counts as part of the last key.
+  /// Returns a clickable area for each key name in this hint, which is drawn at `place`. The last key's area also covers the label.
   func hits(in place: Rect) -> [HitArea] {
     var hits: [HitArea] = []
     var column = 0

@@ -91,8 +91,8 @@ struct RenderContext: Sendable {
   /// The detailed state of the simulated cluster, used to build commands. The result is not cached.
   var view: ClusterDetails { run.view(indexes: viewModel?.source.indexes ?? 1...1) }
 
-  /// Returns a notice to show instead of performing `action`, which would reveal the answer to a lesson question. Returns nil if no
-  /// question is waiting for an answer.
+  /// While a lesson question is unanswered, returns a notice that refuses `action` because it would reveal the answer. Otherwise, returns
+  /// nil.
   func refusal(of action: Action) -> [ScreenAction]? {
     guard self.isQuestionOpen else { return nil }
     let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."

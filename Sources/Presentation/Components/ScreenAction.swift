@@ -9,12 +9,12 @@ import RaftVerification
 enum ScreenAction: Sendable {
   /// Apply an input to the simulation, possibly several times.
   case apply(Input, times: Int = 1)
-  /// Run a command in the simulation. If the screen is attached to a live cluster and `atRealNodes` is set, send that fault command to the
+  /// Run a command in the simulation. If the screen is attached to a live cluster and `atRealNodes` is not nil, send `atRealNodes` to that
   /// cluster instead.
   case perform(Command, atRealNodes: FaultCommand? = nil)
   /// Run a line from the command palette.
   case line(String)
-  /// Run several palette lines, stopping at the first failure.
+  /// Run several lines as if typed into the command palette, stopping at the first failure.
   case lines([String])
   /// Add a line to the command history.
   case remember(String)
@@ -42,7 +42,7 @@ enum ScreenAction: Sendable {
   case read(LessonNavigation)
   /// Pause playback.
   case pause
-  /// Perform a key action on the main screen, as if the user had pressed its key.
+  /// Perform an action on the main screen, as if the user had pressed the key that is bound to it.
   case main(Action)
   /// Search later events for a string.
   case search(String)

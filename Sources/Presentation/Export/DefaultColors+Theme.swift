@@ -1,6 +1,6 @@
 import TerminalUI
 
 extension SVGExport.DefaultColors {
-  /// The default colours of the terminals that a theme is meant for.
+  /// Returns the terminal colours that a theme assumes: a light background for the light theme, and a dark one for all others.
   public static func matching(_ theme: Theme) -> SVGExport.DefaultColors { theme.name == "light" ? .light : .dark }
 }

@@ -14,7 +14,7 @@ struct KeyHintSpec: Sendable {
 
   /// The actions that the hint describes. It shows one key for each action.
   var actions: [Action]
-  /// A short description of the actions. Setting it also sets `help` to the same text, so that the old help text isn't shown.
+  /// A short description of the actions. Setting it also overwrites `help`, which would otherwise still describe the previous label.
   var label: String {
     didSet { help = label }
   }

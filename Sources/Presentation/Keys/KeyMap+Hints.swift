@@ -20,7 +20,7 @@ extension KeyMap {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }
 
-  /// The hint for a spec, such as `j k scroll`. Nil if none of its actions has a key.
+  /// Builds the hint to display, such as `j k scroll`. Returns nil if none of the actions in `spec` is bound to a key.
   func hint(for spec: KeyHintSpec, among keyHints: [KeyHintSpec]) -> KeyActionHint? {
     if !spec.fixedKeys.isEmpty { return KeyActionHint(keyText: spec.fixedKeys, label: spec.label, keys: [KeyName.key(spec.fixedKeys)]) }
     let keys = spec.actions.compactMap { shownKey(of: $0, among: keyHints) }
@@ -33,7 +33,7 @@ extension KeyMap {
 struct KeyActionHint: Sendable {
   var keyText: String
   var label: String
-  /// For each space-separated name in `keyText`, the key press that clicking it simulates.
+  /// The key press to simulate when the user clicks a key name. There is one element for each space-separated name in `keyText`.
   var keys: [KeyEvent?]
 
   var text: String { "\(keyText) \(label)" }

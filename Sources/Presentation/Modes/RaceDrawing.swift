@@ -66,8 +66,8 @@ struct RaceDrawing {
     }
   }
 
-  /// A sentence that compares how many message delays the latest proposal took on each track. The track with fewer delays isn't always the
-  /// faster one.
+  /// A sentence that compares how many message delays (network hops) the latest proposal took on the fast and classic tracks. Fewer hops
+  /// don't always mean less time.
   private var explanation: String {
     guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
       let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
@@ -120,7 +120,7 @@ struct RaceDrawing {
       let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
       var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
-      // A proposal's race ends when it commits. Hide messages delivered after that, so that they don't scroll the proposal out of view.
+      // Hide the messages that were delivered after the proposal committed, so that they don't scroll the proposal out of view.
       if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
         !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
       {

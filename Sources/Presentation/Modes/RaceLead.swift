@@ -8,11 +8,11 @@ struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit
 
-  /// Sums the margins of the proposals that both clusters committed without waiting for an election or a retry. Returns nil if there are
-  /// none.
+  /// Sums the fast track's lead over the proposals that both clusters committed without waiting for an election or a retry. Returns nil if
+  /// there are no such proposals.
   ///
-  /// If any of those proposals has no message delay count, the lead is measured in time instead. Leaving such proposals out of the sum
-  /// would hide the worst losses.
+  /// If the number of message delays is unknown for any of those proposals, the lead is measured in time instead. Leaving such proposals
+  /// out of the sum would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
     let margins: [Int] = rows.compactMap(\.marginMilliseconds)
     let delays: [Int] = rows.compactMap(\.delaysAhead)

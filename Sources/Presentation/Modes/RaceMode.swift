@@ -53,7 +53,7 @@ struct RaceMode: Component {
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
-  /// Whether the user has switched from the logs to the message diagrams, or the reverse. Applies only if there is no room for both.
+  /// Whether the user has toggled between the logs and the message diagrams. Applies only if there is no room for both.
   private(set) var isSwapped = false
   private(set) var play = PlayState()
 

@@ -17,7 +17,7 @@ struct ExploreOverlay: Component {
   /// The run that the search starts from.
   private let run: Run
   private var isRunning = true
-  /// The counterexample, written as commands.
+  /// The steps that lead to the safety violation that was found, written as simulation commands.
   private var schedule: [OnwardReport.Counterexample.StepText] = []
   private var scrolling = Scrolling()
 

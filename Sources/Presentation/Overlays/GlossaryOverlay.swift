@@ -66,7 +66,7 @@ struct GlossaryOverlay: ListComponent {
     return handleRow(filter.forList(press), context)
   }
 
-  /// Clicking a row selects the term without closing the list. Links to related terms are handled as digit keys.
+  /// Clicking a row selects the term without closing the list. A click on a related term is delivered as a digit key press instead.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .choice(let row) = target { cursor.move(to: row, count: entries.count) }
     return []

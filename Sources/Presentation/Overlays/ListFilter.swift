@@ -30,7 +30,7 @@ struct ListFilter: Hashable, Sendable {
     return true
   }
 
-  /// The fixed key hints to show while the user is typing, or nil otherwise.
+  /// The key hints to show while the user is typing a filter, or nil otherwise. These keys can't be rebound.
   func keyHints(enter label: String) -> [KeyHintSpec]? {
     guard isTyping else { return nil }
     return [

@@ -3,7 +3,8 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// Shows what the voters in an election reported for each slot, and which values the new leader chose (R9, R10).
+/// Shows the entries that nodes reported with their votes in an election, and the value that the new leader chose for each log index (R9,
+/// R10).
 struct RecoveryOverlay: Component {
   static let place = "the recovery view"
   let backdrop: Backdrop = .logs
@@ -125,7 +126,8 @@ struct RecoveryOverlay: Component {
     return lines
   }
 
-  /// Returns lines that explain why the new leader's no-op is at index `end`, and that list any late reports for that index or higher.
+  /// Returns lines that explain why the new leader's no-op is at index `end`. They also list the entries at or after `end` that nodes
+  /// reported too late for the leader's recovery.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
     let who = late.isEmpty ? "no voter reported an entry" : "no voter reported an entry in time"

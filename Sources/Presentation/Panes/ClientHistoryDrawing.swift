@@ -82,7 +82,7 @@ struct ClientHistoryDrawing: Sendable {
     return columns.first.map { $0.lowerBound..<(columns.map(\.upperBound).max() ?? 0) }
   }
 
-  /// Returns the end column of the bar for the last operation that was invoked at or before `time`.
+  /// Returns the column at which an operation's bar ends, for the last operation invoked at or before `time`.
   func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
   /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.
@@ -130,8 +130,8 @@ struct ClientHistoryDrawing: Sendable {
 }
 
 extension ClientHistoryView {
-  /// Renders the linearizability verdict, then the operations that can't be linearized, or all operations if there are none. Long histories
-  /// wrap.
+  /// Renders a sentence that says whether the history is linearizable, followed by a chart. The chart shows only the operations that can't
+  /// be linearized, or every operation if none is at fault. Long charts wrap.
   func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains(where: \.isCulprit))
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))

@@ -13,7 +13,7 @@ struct EventText {
   let keys: KeyMap
   let glyphs: GlyphSet
 
-  /// The width of the event number and node columns.
+  /// The combined width of the two columns that show the event number and the node.
   static let indent = 11
 
   /// The placeholder before the first event: the scenario's full title and the key that steps forward.

@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftTraces
 import TerminalUI
 
-/// Lists the events and their reasons, newest last, with the rule for the newest one below.
+/// Lists the events and their reasons, newest last. Below the list, shows the protocol rule that explains the newest event.
 struct EventsPane: Component, Hashable {
   static let place = "the Events pane"
   static let observedAspects: RenderContext.Aspects = []

@@ -101,7 +101,7 @@ struct LessonPane: Component, Hashable {
 
   /// Handles navigation and answers. Other keys act on the cluster.
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    // Backspace goes back unless the user has bound it.
+    // Backspace goes to the previous lesson page, unless the user has bound that key to another action.
     let isBackspace = press.key == .backspace && press.action == nil && context.keys.action(for: press.key, in: .lesson) == nil
     if isAway(context.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
     if let question = stop?.question, let option = Self.option(press, question, context) {

@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
-  /// Starts or stops autoplay. It begins at the cursor, or at the start if the cursor is at the end.
+  /// Starts or stops autoplay. Playback begins at the current event, or at the start of the run if the current event is the last one.
   public mutating func autoplay(_ isOn: Bool) {
     playback.play.isPlaying = false
     playback.autoplay = Autoplay()
@@ -105,8 +105,8 @@ extension ClusterScreen {
     return isBrief ? .brief : .event
   }
 
-  /// Whether autoplay should pause only briefly at the current event. That applies to events up to the first milestone (normally the
-  /// initial election), to dropped messages, and to events with nothing worth reading.
+  /// Whether autoplay should pause only briefly at the current event. The pause is brief until the first event that is marked on the
+  /// timeline (normally the initial election), for dropped messages, and for events with nothing worth reading.
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }

@@ -5,7 +5,7 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Runs a line from the palette, which can be a screen command or a simulation command.
+  /// Runs a line from the command palette. The line can be a screen command or a simulation command.
   mutating func performCommand(_ line: String) {
     guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name) else { return perform(line: line) }
     // Pass the argument as typed, because a file name can contain consecutive spaces.

@@ -20,7 +20,7 @@ extension ClusterScreen {
     case .resize: return
     case .paste(let text): take(pasted: text)
     default:
-      // A key press stops the lesson's playback, unless handling the key has just started or changed that playback.
+      // A key press stops the lesson's playback, unless that same key press started or changed the playback.
       let before = lesson.playhead
       press(keyMap.meant(key))
       if lesson.playhead == before { lesson.playhead = nil }
@@ -67,9 +67,9 @@ extension ClusterScreen {
     perform(action, repeats: repeats, key: key)
   }
 
-  /// Sends a key to the topmost overlay. If the overlay doesn't handle the help key, opens the help.
+  /// Sends a key to the topmost overlay. If it is the help key and the overlay doesn't handle it, opens the help.
   ///
-  /// - Parameter meant: The action for a mouse gesture, which applies regardless of the key bindings.
+  /// - Parameter meant: The action to perform instead of looking `key` up in the key bindings. Used for mouse gestures.
   mutating func handleInOverlay(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
     if stack[top].isFullScreen { notice = nil }
@@ -162,9 +162,9 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Offers an action to the focused pane and then to the logs pane, and returns whether either handled it. The focused pane is skipped for
-  /// key presses, because `handleInPane` has already sent it the key. The lesson pane is offered only scrolling, so that a click elsewhere
-  /// doesn't advance the lesson.
+  /// Sends an action to the focused pane and, if it is not handled, to the logs pane. Returns whether either pane handled it. For a key
+  /// press, the focused pane is skipped, because `handleInPane` has already sent it the key. The lesson pane receives only scroll actions,
+  /// so that a click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil
@@ -217,7 +217,7 @@ extension ClusterScreen {
     if !record.violations.isEmpty { stopForViolation(record) }
   }
 
-  /// Runs palette lines in order, stopping if one fails or opens something that needs the user's attention.
+  /// Runs lines from the command palette in order, stopping if one fails or opens a dialog or a file.
   mutating func performCommands(_ lines: [String]) {
     for (number, line) in lines.enumerated() {
       let depth = stack.count

@@ -56,7 +56,7 @@ extension ClusterScreen {
 
   private var isReadingRecordings: Bool { run.isLive && live == nil }
 
-  /// Appends the next batch of events from long recordings. The user can browse earlier events in the meantime.
+  /// Appends the next batch of events while long recordings are being loaded. The user can browse the events loaded so far.
   public mutating func readMore(_ steps: [RecordedStep], isAtEnd: Bool) {
     for step in steps { run.follow(step) }
     if isAtEnd {

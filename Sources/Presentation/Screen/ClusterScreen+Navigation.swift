@@ -37,8 +37,8 @@ extension ClusterScreen {
     }
   }
 
-  /// The maximum number of events to simulate while looking for the next milestone. This covers many election timeouts and still feels
-  /// instant.
+  /// The maximum number of events to simulate while looking for the next milestone, such as an election or a commit. The limit spans many
+  /// election timeouts, but is low enough that the search feels instant.
   private static let eventCountToMilestoneMax = 500
 
   /// Goes to the branch's next milestone. If there is none, steps the simulation until one occurs.
@@ -137,8 +137,9 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Returns the first event that matches the search text, or the last one if searching backwards. The range `counts` is zero-based,
-  /// whereas event numbers start at 1. Events are read in batches, because old ones have to be recomputed from a checkpoint.
+  /// Returns the first event that matches the search text, or the last one if searching backwards. `counts` holds the zero-based positions
+  /// of the events to search, whereas event numbers start at 1. Events are read in batches, because old ones have to be recomputed from a
+  /// checkpoint.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

@@ -20,7 +20,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Returns where an exported recording of these events would be truncated, or nil if they all fit.
+  /// Returns the point at which an exported screen recording of `events` would be truncated, or nil if all of the events fit.
   package static func truncation(ofRecording events: ClosedRange<Int>) -> ExportedText.Truncation? {
     let last: Int = events.lowerBound + recordedEventCountMax
     return last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "3,000 events") : nil

@@ -34,12 +34,13 @@ extension ClusterScreen {
     return true
   }
 
-  /// Runs the current run's proposals in both a fast-track and a classic cluster, and returns a web page that compares the results.
+  /// Repeats this run's proposals in a fast-track cluster and a classic cluster, and returns a web page that compares the results.
   public func racePage() -> String { page(of: RaceMode(settled: context()).race) }
 
   private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
 
-  /// The race that is open on the screen. If there is none, a new race of the run's proposals is run to the end.
+  /// The comparison of the fast track with classic Raft that is open in race mode. If none is open, this creates one from the run's
+  /// proposals and runs it to completion.
   var race: RaceMode { openRace ?? RaceMode(settled: context()) }
 
   private func page(of race: Race) -> String {

@@ -9,7 +9,7 @@ extension KeyMap {
     KeyBinding.table.map { ($0.action.name, $0.keys.map(KeyName.text), $0.help) }
   }
 
-  /// Returns the key map with conflicts resolved: if the user bound a key, any other action that has it by default loses it.
+  /// Returns the key map with conflicts resolved. A key that the user bound is removed from any conflicting default binding.
   ///
   /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same pane or dialog.
   public func checked() throws(KeyMapError) -> KeyMap {

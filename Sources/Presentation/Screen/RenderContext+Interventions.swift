@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// Key actions that depend on the cluster's current state.
+/// Key commands whose effect depends on the cluster's current state.
 extension RenderContext {
   private var selectedNode: NodeID { uiState.selectedNode }
   private var repeats: Int? { uiState.repeats }

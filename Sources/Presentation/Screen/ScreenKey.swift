@@ -33,6 +33,6 @@ extension KeyBinding {
     }
   }
 
-  /// The binding with an empty handler, for keys that a pane handles before they reach the screen.
+  /// This binding paired with a no-op handler, for keys that a pane handles before they reach the screen.
   var handledByPane: ScreenKey { performing { _, _ in } }
 }

@@ -3,7 +3,7 @@ import RaftSession
 
 /// The screen's static text: the descriptions of keys, commands and legend symbols.
 public enum ScreenTexts {
-  /// All of the text, grouped by source table.
+  /// Every description of a key, command or legend symbol, in the order of the tables that define them.
   public static let all: [ShownText] =
     KeyBinding.table.map { ShownText("key \($0.keyText)", $0.help) } + Verbs.all.map { ShownText("command \($0.name)", $0.help) }
     + ScreenVerb.all.map { ShownText("command \($0.name)", $0.help) }

@@ -1,6 +1,6 @@
 import RaftSession
 
-/// A palette command that is handled by the screen rather than the simulation. Holds the command's syntax, completions and handler.
+/// A command in the command palette that the screen handles, rather than the simulation. Holds its syntax, completions and handler.
 package struct ScreenVerb: Sendable {
   /// The context for completing a command's arguments.
   struct CompletionContext {

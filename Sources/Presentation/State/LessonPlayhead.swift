@@ -37,7 +37,7 @@ enum LessonNavigation: Hashable, Sendable {
   case playToNextPage
   /// Play the events up to the next page. If they are already playing, pause.
   case playOrPause
-  /// Advance by one event, or turn to the next page if no events remain before it.
+  /// Advance by one event. If the current lesson page has no events left, turn to the next page.
   case oneEvent
   /// Go back one event, or turn to the previous page if the cursor is at the current page's first event.
   case back

@@ -24,7 +24,7 @@ public struct LiveState: Sendable {
   private(set) var history: MessageHistory = MessageHistory()
   /// The last event that was scanned for ``lines``.
   private var lastEvent = 0
-  /// Discards old events to limit the size of the run.
+  /// The retention policy, which discards old events to limit the size of the run.
   package var retention: LiveHistory = LiveHistory()
   /// Whether the user has been notified that old events are discarded.
   var hasAnnouncedDiscarding: Bool = false
@@ -33,7 +33,7 @@ public struct LiveState: Sendable {
     (self.lagMilliseconds, self.missingInputCount, self.acceptsFaults) = (lagMilliseconds, missingInputCount, acceptsFaults)
   }
 
-  /// The maximum number of events to scan per update, and of lines to keep.
+  /// The maximum number of events to scan per update, and the maximum number of event descriptions to keep.
   private static let (eventCountMax, lineCountMax) = (1000, 100)
 
   /// Copies the fields that the screen maintains, such as the event lines and the active faults, from the previous state.

@@ -3,7 +3,7 @@ import TerminalUI
 /// The line of feedback for the last key press.
 public struct Notice: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
-    /// An echo of the palette command that is equivalent to the key press.
+    /// The typed command that would have had the same effect as the key press.
     case command
     case information
     /// An error, or the reason why a key had no effect.

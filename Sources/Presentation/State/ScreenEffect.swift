@@ -11,7 +11,7 @@ public enum ScreenEffect: Hashable, Sendable {
   case save(path: String, text: String)
   /// Overwrite a file, after the user has confirmed it.
   case replace(path: String, text: String)
-  /// Export the screen or a part of it to a file. This needs the terminal's size and the theme, so the executable calls back into
+  /// Export the screen or a part of it to a file. Only the executable knows the terminal's size and the theme, so it passes them to
   /// ``ScreenModel/picture(_:of:size:glyphs:theme:)``.
   case picture(path: String, PictureFormat, of: ScreenPart?)
   /// Save the lesson progress.

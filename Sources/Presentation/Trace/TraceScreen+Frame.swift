@@ -46,7 +46,7 @@ extension TraceScreen {
     if !layout.timeline.isEmpty {
       Timeline(view: run.timeline(at: step, resolution: layout.timeline.width - 2)).draw(in: layout.timeline, on: &canvas)
     }
-    // If there is no notice, show the event's source line from the trace file.
+    // If there is no notice, show the line of the trace file that the current event came from.
     let line: StyledText =
       notice.map { StyledText(" " + $0.text, $0.role) }
       ?? (step == 0 ? StyledText() : StyledText(" \(run.location(of: step).line): \(run.sourceText(of: step))", .dim))

@@ -6,7 +6,8 @@ import TerminalUI
 extension TraceScreen {
   private static let paneActions: [Action] = [.rowDown, .rowUp, .changeLook, .zoomIn, .zoomOut, .olderIndexes, .newerIndexes]
 
-  /// The actions that work on a trace, each with its help text. An empty string means that the simulation's help text applies.
+  /// The key actions that are available when viewing a trace, each with its help text. An empty string means that the action has the same
+  /// help text as in a simulation.
   private static let actions: [Action: String] = [
     .forward: "Step forward one event.", .back: "", .nextMilestone: "Jump to the next election, commit, crash or violation.",
     .previousMilestone: "Jump to the previous election, commit, crash or violation.", .start: "",

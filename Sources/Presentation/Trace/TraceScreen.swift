@@ -33,7 +33,7 @@ public struct TraceScreen: ScreenModel {
   /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
 
-  /// Creates a screen positioned at the first event that violates a rule, or at the end of the trace if there is none.
+  /// Creates a screen positioned at the first violation in the trace, or at the end of the trace if there is none.
   ///
   /// - Precondition: There is at least one run.
   public init(

@@ -7,7 +7,7 @@ public enum Extent: Hashable, Sendable {
   /// A minimum number of cells, plus one share of the remaining space.
   case atLeast(Int)
 
-  /// The space reserved before the remainder is distributed.
+  /// The number of cells that this part gets before the remaining space is shared out.
   var minimum: Int {
     switch self {
     case .exactly(let cells), .atLeast(let cells): max(0, cells)

@@ -63,8 +63,8 @@ public struct GlyphSet: Hashable, Sendable {
   /// value.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
-  /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
-  /// `?` if there is none. All externally supplied text must go through this method.
+  /// Converts text to characters in this glyph set. The Unicode set keeps every character. The ASCII set substitutes an equivalent
+  /// (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or `?` if there is none. All externally supplied text must go through this method.
   public func show(_ text: String) -> String {
     var text = text
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }

@@ -54,7 +54,7 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   // Messages and links.
   /// A message in flight.
   case message
-  /// A message held by the user.
+  /// A message that the user is holding back from delivery.
   case messageHeld = "message-held"
   /// A dropped message.
   case messageLost = "message-lost"
@@ -128,7 +128,8 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
     }
   }
 
-  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z`, `a…z` and `0…9` in declaration order.
+  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z`, `a…z` and `0…9` in
+  /// declaration order.
   public var letter: Character { Self.letters[self]! }
 
   private static let letters: [StyleRole: Character] = {

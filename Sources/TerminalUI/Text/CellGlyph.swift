@@ -5,7 +5,7 @@ struct CellGlyph: Hashable, Sendable {
   /// The width in terminal columns, either 1 or 2.
   var width: Int
 
-  /// Replaces unprintable scalars: control characters, unassigned code points and private-use code points.
+  /// The glyph that is drawn in place of a control character, an unassigned code point or a private-use code point.
   static let replacement = CellGlyph(character: "\u{FFFD}", width: 1)
 
   /// The maximum number of combining marks to keep. Terminals store only a few per cell, but user data can contain any number.

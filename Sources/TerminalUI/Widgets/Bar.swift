@@ -23,7 +23,7 @@ public struct Bar: Hashable, Sendable {
     buffer.write(plainOnSurface(glyphs.show(left)), row: 0, in: room, ellipsis: glyphs.ellipsis)
   }
 
-  /// Gives unstyled spans the bar's own style role, `surface`, and leaves other spans unchanged.
+  /// Changes spans in the default style to the bar's style role (`surface`). Other spans are unchanged.
   private func plainOnSurface(_ text: StyledText) -> StyledText {
     text.restyled { $0.role == .text ? Style(surface, $0.attributes, on: $0.surface) : $0 }
   }

@@ -9,7 +9,7 @@ struct ClusterDrawing {
   var travel: MessagePosition?
   var highlights: Set<Highlight> = []
 
-  /// With more messages than this, a broadcast gets one label instead of one per receiver.
+  /// If more than this many messages are in flight, each broadcast gets one label instead of one per receiver.
   private static let singleLabelLimit: Int = 6
   /// The maximum number of message labels. More would be unreadable even if they fit.
   private static let labelLimit: Int = 24

@@ -2,8 +2,8 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into the available width. To save space, it first removes cell padding, then the common part of long values, and
-/// then the terms of older entries. If that isn't enough, the oldest indexes scroll out of view.
+/// Fits the log columns into the available width. To save space, it first removes cell padding, then abbreviates long values, and then
+/// hides the terms of older entries. If that isn't enough, the oldest indexes scroll out of view.
 struct LogColumns {
   struct Column {
     /// The index into `ClusterView.columns`.
@@ -59,8 +59,8 @@ struct LogColumns {
     }
   }
 
-  /// Returns whether this column can omit its term because the next column shows the same one. Columns without leader-approved entries are
-  /// skipped. If no later column has such entries, the cluster's current term is used for the comparison.
+  /// Returns whether a log column can omit its term because the next column shows the same term. The next column is the first later one
+  /// that has a leader-approved entry. If there is none, compares with the cluster's current term.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

@@ -93,8 +93,8 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // List first the threshold that determines the outcome, in case the others don't fit on the line. That is the last one, except that
-    // in a joint configuration either half may be the one that is missing.
+    // The line may not fit every quorum threshold, so list those not yet reached first. The last threshold normally determines the outcome,
+    // but in a joint configuration either the old or the new voters may be short of a quorum.
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
     return StyledText.joining(
       parts + (thresholds.filter { !$0.isReached } + thresholds.filter(\.isReached)).map(text), within: width, glyphs)

@@ -10,7 +10,7 @@ struct Focus: Sendable {
       if pane != .messages { enlargesMessages = false }
     }
   }
-  /// The pane that is shown below the logs where there is room for only one.
+  /// The pane that is shown below the logs when only one pane fits there.
   var lowerPane: Pane = .messages
   var node: NodeID = 1
   private(set) var enlargesMessages: Bool = false
