@@ -72,8 +72,8 @@ public struct TraceExport {
   private mutating func addInput(_ fact: Fact) {
     switch fact {
     case .delivered(let item):
-      // Before the node receives a snapshot, record that it has none yet. The node may ignore the snapshot, and without this event the
-      // trace reader would have to assume that it might have been installed.
+      // Before a snapshot is delivered, record that the receiver has no snapshot so far. The receiver may ignore the message, and the trace
+      // reader would otherwise have to allow for the snapshot having been installed.
       if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
         write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
       }

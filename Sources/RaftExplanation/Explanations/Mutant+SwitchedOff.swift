@@ -8,8 +8,8 @@ extension Mutant {
     return numbered + rules.compactMap(Self.ofRaft)
   }
 
-  /// Returns the rule of classic Raft that a disabled check enforces. Nil for checks that belong to the fast track or that protect against
-  /// faulty peers.
+  /// Returns the classic Raft rule that is violated when the check `broken` is disabled. Nil for checks that belong to the fast track or
+  /// that protect against faulty peers.
   private static func ofRaft(_ broken: BrokenRule) -> Rule? {
     switch broken {
     case .halfIsClassicQuorum, .refusalCountsAsGrant: .majority

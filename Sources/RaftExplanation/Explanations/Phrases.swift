@@ -106,8 +106,8 @@ extension StorageWrite {
     return state.incarnation > 0 ? "its incarnation number (\(state.incarnation))" : "its commit index"
   }
 
-  /// Whether the write contains state that other nodes depend on: entries, slots, a snapshot, a term or a vote. The commit index is not
-  /// such state.
+  /// Whether the write contains state that other nodes depend on: log entries, self-approved entries, a snapshot, a term or a vote. The
+  /// commit index doesn't count.
   var isReliedOn: Bool { snapshot != nil || !entries.isEmpty || !slotWrites.isEmpty || hardState?.term ?? 0 > 0 }
 }
 

@@ -43,7 +43,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The rule as a noun phrase, such as `rule R3 (no-op first)` or `the majority rule`.
   var phrase: String { isOfRaft ? "the \(modifier) rule" : "rule \(name) (\(title))" }
 
-  /// The name of a Raft rule in the form that goes before the word "rule".
+  /// The rule's name as a modifier, such as `one-vote-per-term` in "the one-vote-per-term rule".
   private var modifier: String {
     switch self {
     case .terms: "term"
@@ -62,7 +62,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// Whether this is a rule of classic Raft.
   public var isOfRaft: Bool { sources != nil }
 
-  /// The equivalent rule of classic Raft. Nil if only the fast track needs it.
+  /// The equivalent rule of classic Raft. Nil if this rule exists only for the fast track.
   public var ofRaft: Rule? {
     switch self {
     case .r1: .majority

@@ -23,7 +23,7 @@ public struct RecoveryReport: Hashable, Sendable {
     public var event: Int
   }
 
-  /// What a voter has at an index.
+  /// The kind of entry, if any, that a voter has at a log index.
   public enum Holding: Hashable, Sendable {
     case nothing
     /// A self-approved entry, in a slot.
@@ -76,7 +76,7 @@ public struct RecoveryReport: Hashable, Sendable {
   public var outcome: Election.Outcome
   /// Whether the cluster has the fast track. Without it, voters report no entries.
   public var isFastPath: Bool
-  /// Where the candidate's leader-approved log ended.
+  /// The index and term of the candidate's last leader-approved entry.
   public var logEnd: EntryPosition
   /// The granted votes, in order of arrival.
   public var grants: [Grant]

@@ -50,8 +50,8 @@ struct RecoveryReporter {
     }
   }
 
-  /// Returns how many entries a voter reported. The candidate sends itself no message, so its own entries are counted from its state or
-  /// from the election's record.
+  /// Returns how many entries a voter reported with its vote. The candidate's own vote is not a message, so the candidate's entries are
+  /// counted from its state or from the election's record.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
@@ -66,7 +66,8 @@ struct RecoveryReporter {
       index: recovery.index, reports: reports, choice: choice, isByMajority: recovery.isByMajority, newTerm: election.term)
   }
 
-  /// Returns the entries reported by votes that arrived after the election was decided, without duplicates.
+  /// Returns the entries that voters reported in late votes, without duplicates. A vote is late if it arrived after the election was
+  /// decided.
   private func lateReports(of election: Election) -> [RecoveryReport.Report] {
     var reports: [RecoveryReport.Report] = []
     for answer in lateGrants(in: election) {

@@ -17,7 +17,7 @@ public struct MessageDetails: Hashable, Sendable {
   public var kind: MessageKind { item.message.kind }
   /// Whether the message is a heartbeat or a reply to one. Lists of messages collapse these.
   public var isHeartbeat: Bool { item.isHeartbeat }
-  /// The number of message delays in the causal chain that ends with this message, formatted as an ordinal such as `2nd delay`.
+  /// The length of the causal chain of messages that ends with this one, as text such as `in message delay 2`.
   public var delayText: String { "in message delay \(item.delay)" }
 
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.

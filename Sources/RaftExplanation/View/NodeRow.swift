@@ -26,7 +26,7 @@ public struct NodeRow: Sendable {
   public var applied: LogIndex
   /// The first log index that hasn't been compacted.
   public var logFirst: LogIndex
-  /// The last leader-approved index.
+  /// The index of the node's last leader-approved entry.
   public var logLast: LogIndex
   /// The index of the node's latest snapshot.
   public var snapshotIndex: LogIndex
@@ -69,7 +69,7 @@ public enum CellView: Hashable, Sendable {
   case entry(EntryView)
 }
 
-/// A log or slot entry of one node, prepared for display.
+/// A leader-approved or self-approved entry of one node, prepared for display.
 public struct EntryView: Hashable, Sendable {
   /// Whether an entry came directly from a proposer or from a leader.
   public enum Approval: Hashable, Sendable {

@@ -11,7 +11,7 @@ public struct ProgressView: Hashable, Sendable {
   public var isPaused: Bool
   /// The number of appends in flight.
   public var inflightCount: Int
-  /// The index of the snapshot that the node must restore first, or 0.
+  /// The index of the snapshot that the node must restore before replication resumes, or 0 if there is none.
   public var pendingSnapshot: LogIndex
 
   init(_ progress: PeerProgress) {

@@ -140,14 +140,14 @@ extension ViewBuilder {
     let counted = raft.fastStatus.tallies
     let countedIndexes: Set<LogIndex> = Set(counted.map(\.index))
     let open = undecidedIndexes(votes, raft.replica).filter { !countedIndexes.contains($0) }
-    // Add empty tallies for indexes that so far have only votes in flight or an entry in the leader's own slot.
+    // Add empty tallies for indexes that so far have only votes in flight or the leader's self-approved entry.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
     return (counted + waiting).sorted { $0.index < $1.index }.map { source in
       (source.index, { tally(source, votes: votes, voters: voters) })
     }
   }
 
-  /// The uncommitted indexes for which the leader has a slot entry or an incoming vote, sorted.
+  /// The uncommitted indexes for which the leader has a self-approved entry or an incoming vote, sorted.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
     let announced = votes.flatMap { $0.message.entries.map(\.index) } + replica.slots.entries.map(\.index)
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()

@@ -24,7 +24,7 @@ public struct WriteView: Hashable, Sendable {
     return parts.isEmpty ? "removal of obsolete slots" : parts.joined(separator: "; ")
   }
 
-  /// Whether a message to the node's append thread carries the entry.
+  /// Whether a storage write request (`MsgStorageAppend`) contains the entry.
   static func holds(_ message: Message, _ entry: Entry, _ approval: EntryView.Approval) -> Bool {
     let write = message.storageWrite
     switch approval {

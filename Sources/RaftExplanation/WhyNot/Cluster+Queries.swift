@@ -19,7 +19,7 @@ extension SimulatedNode {
 
   func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
 
-  /// The entry in the log or, failing that, in a slot.
+  /// The node's log entry at the index or, if there is none, its self-approved entry at that index.
   func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
 }
 
@@ -41,15 +41,14 @@ extension Cluster {
     return count.isOutOfReach ? count.opposing : []
   }
 
-  /// The node whose configuration the answers treat as current: the leader, or else the running node with the most up-to-date log.
+  /// The node whose configuration "why not" answers treat as current: the leader, or else the running node with the most up-to-date log.
   var referenceNode: NodeID? {
     actingLeader ?? nodes.filter(\.isAlive).max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
   }
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
 
-  /// Returns the voters that can no longer vote for the candidate in its term, or an empty array if the remaining voters could still elect
-  /// it.
+  /// If the candidate can no longer win its term, returns the voters that can't vote for it. Otherwise returns an empty array.
   func opponents(of id: NodeID) -> [NodeID] {
     guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
     let count: QuorumCount = candidate.count { voter in

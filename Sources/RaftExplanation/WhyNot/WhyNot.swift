@@ -17,12 +17,12 @@ public struct WhyNot: Hashable, Sendable {
 
   /// The delivery of a message, or the completion of writes on a slow disk.
   public struct Step: Hashable, Sendable {
-    /// The message to deliver. Nil if the step completes writes.
+    /// The message to deliver. Nil if the step completes disk writes instead.
     public var message: MessageNumber?
     public var kind: MessageKind?
     /// The link that the message travels on. For a write, the link from the writing node to the node that is waiting for the write.
     public var link: Link
-    /// If set, the step also delivers the reply that the message triggers. The value is the node that receives the reply.
+    /// The node that receives the reply to this step, if the step delivers that reply too. Otherwise nil.
     public var answerTo: NodeID?
     /// The number of queued writes to complete. Zero if the step delivers a message.
     public var writeCount: Int = 0
@@ -94,9 +94,9 @@ public struct WhyNot: Hashable, Sendable {
   public var obstacles: [Obstacle]
   /// The solutions, shortest first. Among solutions of equal length, those with older messages come first.
   public var ways: [Solution]
-  /// What waiting would achieve. Nil if ``ways`` is not empty, or if a few election timeouts change nothing.
+  /// What happens if the user just lets time pass. Nil if ``ways`` has a solution, or if a few election timeouts change nothing.
   public var wait: Wait?
-  /// False if the search ran out of budget before it had tried every set.
+  /// False if the search for solutions ran out of budget before it had tried every combination of steps.
   public var isComplete: Bool
   public var rule: Rule?
   /// The text to show if ``ways`` is empty. It says what waiting would achieve and what would unblock the cluster.

@@ -42,7 +42,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var ink: SemanticColor
     public var text: String
     public var event: Int
-    /// For a group of messages, the number of message delays so far, such as `delay 2`.
+    /// For a group of messages, the length of the causal chain of messages that ends with the group, as text such as `delay 2`.
     public var delay: String = ""
     /// For a group of messages, the senders and receivers.
     public var route: String = ""

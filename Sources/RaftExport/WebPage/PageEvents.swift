@@ -84,7 +84,8 @@ package struct PageEvents {
     if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
-    // Don't cache the rows while a fast vote is undecided, because the message history is needed to tell competing values apart.
+    // Don't cache the diagram's rows while a fast-track tally is undecided, because telling its competing values apart needs the message
+    // history.
     let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
     let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil

@@ -4,7 +4,7 @@ import RaftSimulation
 /// Parses a list of links: `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. For `cut` and `mend`, links that are already in the
 /// requested state are left out.
 package struct LinksParameter: InputParameter {
-  /// True for `cut`, false for `mend`, and nil for verbs that take links in any state.
+  /// True for the `cut` command, false for the `mend` command, and nil for commands that accept both cut and intact links.
   fileprivate let isCutting: Bool?
 
   package var usage: String { "NODE NODE | NODE>NODE … | NODE-NODE …" }

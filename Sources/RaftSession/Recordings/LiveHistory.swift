@@ -31,7 +31,7 @@ package struct LiveHistory: Sendable {
   /// Whether the run has reached the memory limit. It then accepts no events until ``discardOldEvents(of:)`` is called.
   package var isFull: Bool { byteCount >= byteCountMax }
 
-  /// Appends an event from the live cluster to `run` and to its successor, if there is one.
+  /// Appends an event from the live cluster to `run`, and to the run that will replace it once it is full, if that run has started.
   ///
   /// - Parameter staying: If true, the cursor does not advance to the new event even if it was at the end of the branch.
   /// - Returns: The event's record, or nil if the run is full.
@@ -99,8 +99,8 @@ extension SimulatedNode {
 }
 
 extension RecordedStep {
-  /// The estimated size of the entries in this step, in bytes. The entries in a node's initial state are not counted, because a replacement
-  /// run would need them too.
+  /// The estimated size of the entries in this step, in bytes. The entries in a node's initial state are not counted, because discarding
+  /// old events would not free them.
   fileprivate var payloadByteCount: Int {
     switch event {
     case .begins(_, .first), .ends, .faultApplied: 0

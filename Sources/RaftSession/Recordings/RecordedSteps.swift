@@ -13,7 +13,7 @@ struct RecordedSteps {
   /// The time window for grouping inputs, in microseconds. A follow-up input such as `ready` joins an event only if it occurs within this
   /// time of the event's start.
   private static let followUpTimeMax: UInt64 = 10_000
-  /// A recording that ends within this many microseconds of the newest event is not shown as a crash.
+  /// A node is not shown as crashed if its recording ends within this many microseconds of the newest event.
   private static let endTimeMax: UInt64 = 1_000_000
   /// The maximum number of consecutive idle ticks that are combined into one event.
   private static let ticksMax = 5

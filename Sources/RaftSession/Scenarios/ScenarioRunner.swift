@@ -86,7 +86,7 @@ public struct ScenarioRunner: Sendable {
 }
 
 public enum ScenarioOutcome: Hashable, Sendable {
-  /// Every expectation held, and only expected safety properties were broken.
+  /// Every expectation held, and there were no unexpected safety violations.
   case passed(eventCount: Int, expectationCount: Int)
   case failed(ScenarioFailure)
 }

@@ -16,7 +16,7 @@ enum Contrast: Hashable, Sendable {
   case withAllRules(isComplete: Bool, divergence: Divergence?)
   case without(event: Int, command: String)
 
-  /// Longer runs take too long to replay for an explanation.
+  /// The maximum length of a run, in events, for which a safe variant is sought. Longer runs take too long to replay.
   private static let eventCountMax: Int = 2_000
   /// How many of the events before the violation the search tries to omit, one at a time.
   private static let omissionsMax: Int = 12
@@ -37,7 +37,7 @@ enum Contrast: Hashable, Sendable {
     self = .without(event: needed + 1, command: "\(commands[needed])")
   }
 
-  /// Verifies this contrast by replaying the safe variant that it describes, independently of the search that found it.
+  /// Checks this contrast by replaying the violation-free run that it describes, instead of trusting the search that found it.
   func holds(in run: Run, brokenAt event: Int) -> Bool {
     let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
     var commands: [Command] = all

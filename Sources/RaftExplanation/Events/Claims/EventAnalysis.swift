@@ -201,7 +201,7 @@ extension EventRecord {
 }
 
 extension Run {
-  /// A copy with the cursor at an event.
+  /// Returns a copy of this run with its cursor at `event`.
   func at(_ event: Int) -> Run {
     var copy: Run = self
     copy.seek(to: event)

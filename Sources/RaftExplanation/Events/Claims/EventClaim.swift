@@ -45,8 +45,8 @@ indirect enum EventClaim: Hashable, Sendable {
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
-  /// An earlier event that is a cause of the current one, and the fact that connects the two. If the earlier event sent the message that
-  /// the current event delivers, `fact` describes the delivery or its effect.
+  /// An earlier event that helped cause the current one. `fact` is what links the two events. If the earlier event sent the message that
+  /// the current event delivers, `fact` describes that delivery or its effect.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
 
   // MARK: Whether general statements about Raft apply
@@ -54,7 +54,7 @@ indirect enum EventClaim: Hashable, Sendable {
   case guaranteed(assumptions: Assumptions)
   case diskFault(fault: DiskFault)
 
-  // MARK: Predictions, which are checked by running the core
+  // MARK: Predictions, which are checked by simulation
 
   case wouldStepDown(leader: NodeID, reply: MessageNumber)
   case avoidable(Contrast)

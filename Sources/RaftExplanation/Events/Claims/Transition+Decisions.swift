@@ -152,8 +152,8 @@ extension Transition {
     return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty
   }
 
-  /// Returns whether `count` has the same voters as the node's configuration, and the classic quorum size for each half of that
-  /// configuration.
+  /// Checks that `count` lists the same voters as the node's configuration, and that it requires a classic quorum. Each half of a joint
+  /// configuration is checked separately.
   private func isTally(_ count: QuorumCount, at id: NodeID) -> Bool {
     ever(id) { $0.count { _ in nil }.halves.map(\.voters) == count.halves.map(\.voters) }
       && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }

@@ -203,7 +203,7 @@ extension EventWording {
     case .successorDemoted(let node, let successor):
       return abandons(node, successor, ", which is no longer a voter", "Only a voter can be elected.")
 
-    // MARK: Facts that support another line
+    // MARK: Facts that give context for another event-log line
 
     case .was(let node, let summary): return line(node, "was \(summary.phrase)")
     case .leaderLastIndex(let leader, let last): return line(leader, "has a log that ends at index \(last)")

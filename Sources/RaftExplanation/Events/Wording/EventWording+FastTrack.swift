@@ -156,7 +156,7 @@ extension EventWording {
       case .fastTrackClosed:
         (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so there is no reason to wait.")
       }
-    // The value in the leader's own slot affects the choice even before the leader's vote is counted.
+    // The leader's self-approved entry affects which value it chooses, even before its own vote is counted.
     let own: String? = ownSlot.isNone ? nil : "its own slot has \(explainer.quoted(ownSlot))"
     let value: String = explainer.quoted(content)
     let lead: String =

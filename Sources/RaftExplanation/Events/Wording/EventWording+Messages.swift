@@ -93,7 +93,7 @@ extension EventWording {
         "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName(other)) was elected in term \(newer)"
       return line(node, text, .refused, .terms).because("\(nodeName(node)) still believes that it is the leader.").inGeneral(principle)
     }
-    // Show the line as a fault if it cites the durability rule (R11), which happens only when a disk fault caused the rejection.
+    // A rejection cites the durability rule (R11) only if a disk fault caused it, so show such a rejection as a fault.
     return line(node, text, rule == .r11 ? .fault : .refused, rule).inGeneral(principle)
   }
 

@@ -32,8 +32,8 @@ struct CountBuilder {
     return [election, read].compactMap { $0 }
   }
 
-  /// Returns the state of a voter that hasn't been counted yet. It depends on the voter's first reply in flight to `counter`, the node that
-  /// collects the replies.
+  /// Returns whether an uncounted voter's agreement or refusal is in flight to `counter`, the node that collects the replies. Only the
+  /// voter's first reply in flight is considered.
   private func state(of voter: NodeID, countedBy counter: NodeID, isReply: (Message) -> Bool) -> Ballot.State {
     let messages: [InFlightMessage] = cluster.network.messages
     guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),
@@ -80,7 +80,7 @@ struct CountBuilder {
     }
   }
 
-  /// The count before any vote is recorded, while the candidate's own vote is still being persisted.
+  /// The election's vote count while the candidate is still persisting its own vote, before any vote has been recorded.
   private func firstCount(of election: Election) -> QuorumCount? {
     guard election.isRunning, let replica = cluster.running(election.candidate)?.replica else { return nil }
     return replica.count { replica.campaignVote(of: $0) }

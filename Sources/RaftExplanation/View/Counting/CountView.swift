@@ -7,13 +7,13 @@ import RaftSimulation
 struct CountView: Hashable, Sendable {
   /// What the quorum decides.
   enum Subject: Hashable, Sendable {
-    /// Whether the node would win an election in the term (Raft thesis, section 9.6).
+    /// A quorum grants the node its pre-votes for the term (Raft thesis, section 9.6).
     case preVote(NodeID, Term)
-    /// Whether the node becomes the leader of the term.
+    /// A quorum elects the node as the leader of the term.
     case election(NodeID, Term)
-    /// Whether a range of the leader's entries is committed.
+    /// A quorum commits a range of the leader's entries by acknowledging them.
     case entries(ClosedRange<LogIndex>)
-    /// Whether the leader is still the leader, so that it can serve a read (Raft thesis, section 6.4).
+    /// A quorum confirms that the leader still leads, so that it can serve a read (Raft thesis, section 6.4).
     case read(ReadRequest)
   }
 

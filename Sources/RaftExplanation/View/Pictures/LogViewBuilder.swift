@@ -96,7 +96,7 @@ struct LogViewBuilder {
 }
 
 extension Cluster {
-  /// The most recently elected leader, by term, even if it has since stepped down or crashed.
+  /// The leader with the highest term so far, even if it has since stepped down or crashed.
   var latestLeader: (node: NodeID, term: Term)? {
     var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
       node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }

@@ -79,7 +79,7 @@ struct TallyViewBuilder {
     return tally.options.isEmpty ? withoutVotes(tally, at: source.index, voters: voters) : tally
   }
 
-  /// Fills in the tally for an index at which the leader has a value in its slot, but no vote has been sent yet.
+  /// Fills in the tally for an index at which the leader has a self-approved entry, but no vote has been sent yet.
   private func withoutVotes(_ tally: VoteTally, at index: LogIndex, voters: [NodeID]) -> VoteTally {
     var tally: VoteTally = tally
     let label: String = details.leader?.raft?.replica.slots.entry(at: index).map(values.label) ?? ""

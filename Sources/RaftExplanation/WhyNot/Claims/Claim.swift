@@ -104,13 +104,13 @@ indirect enum Claim: Hashable, Sendable {
   case fastVoted(node: NodeID, leader: NodeID, index: LogIndex, value: EntryValue)
   case fastQuorumLost(leader: NodeID, index: LogIndex)
 
-  // MARK: Predictions, which are checked by running the core
+  // MARK: Predictions, which are checked by simulating a copy of the cluster
 
-  /// The claim would hold after these inputs.
+  /// `claim` would be true after `inputs` were applied to the cluster.
   case after(inputs: [Input], claim: Claim)
   /// The node would respond with `verdict` if messages arrived in order. If `overtaking` is set, that message is delivered first.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// The node would respond with `verdict`, but for a reason that arises only after earlier messages have been delivered.
+  /// Predicts that the node will respond with `verdict`, for a reason that holds only once other in-flight messages have been delivered.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)
@@ -148,8 +148,8 @@ enum Verdict: Hashable, Sendable {
     }
   }
 
-  /// Returns the claim that the node would give this response if messages arrived in order. The claim is `wouldRespond` if the reason for
-  /// the response already holds in `cluster`, and `wouldRespondLater` otherwise.
+  /// Returns a claim that predicts this response from node `id`, assuming that messages arrive in order. The claim is `wouldRespond` if the
+  /// reason for the response already holds in `cluster`, and `wouldRespondLater` otherwise.
   func claim(about id: NodeID, in cluster: Cluster) -> Claim {
     let voter: Replica? = cluster.replica(of: id)
     let isCurrent: Bool =

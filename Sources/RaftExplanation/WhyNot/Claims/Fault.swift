@@ -26,7 +26,7 @@ enum Fault: Hashable, Sendable {
     }
   }
 
-  /// Returns the node under which an answer lists this fault. A link fault is listed under the endpoint that is not the leader.
+  /// Returns the node in whose row a "why not" answer lists this fault. For a link fault, this is the endpoint that is not the leader.
   func node(leader: NodeID?) -> NodeID {
     switch self {
     case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node): node

@@ -31,7 +31,7 @@ struct Goal: Hashable, Sendable {
     return record.entry.data != expected.data
   }
 
-  /// Returns how the question was settled between the `start` and `end` states. Nil if it is still open in `end`.
+  /// Returns how the "why not" question was resolved between the `start` and `end` states. Nil if it is still unresolved in `end`.
   func outcome(from start: Cluster, to end: Cluster) -> Outcome? {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
     var outcome: Outcome = Outcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
@@ -68,7 +68,7 @@ struct Outcome: Hashable, Sendable {
   }
 
   var result: Result
-  /// The expected value, if another one commits instead.
+  /// The value that was expected to commit. Set only if a different value commits instead.
   var replaced: EntryValue?
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []

@@ -94,7 +94,7 @@ struct CommitQuestion: Question {
     guard isVoting, let replica = cluster.replica(of: leader) else {
       findings.needs.append(.nothingAt(leader: leader, index: index))
       if findings.rule == .r6, cluster.replica(of: leader)?.tracker.config.voters.isJoint == true { findings.rule = .jointQuorums }
-      // A lost proposal is relevant only if the question is about the next free index.
+      // Mention a lost proposal only if `index` comes directly after the end of the leader's log.
       if cluster.node(leader)?.lastLogIndex == index - 1 { findings.summary += lostProposal }
       let forwarded: InFlightMessage? = cluster.network.messages.first {
         $0.message.kind == .propose && cluster.network.linkStatus(of: $0) == .inFlight
@@ -152,7 +152,8 @@ struct CommitQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .propose && cluster.network.linkStatus(of: $0) != .inFlight }
   }
 
-  /// Claims about a forwarded proposal that can't be delivered. If there is none, a claim about the latest proposal if that was lost.
+  /// Explains what happened to a proposal: a forwarded proposal that can't be delivered or, failing that, the latest proposal if it was
+  /// lost.
   private var lostProposal: [Claim] {
     if let stuckProposal { return claims(about: stuckProposal) }
     guard let request = cluster.requests.last, !cluster.isAlive(request) else { return [] }
@@ -170,7 +171,7 @@ struct CommitQuestion: Question {
     let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
     let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in
       let last: LogIndex = countedIndex(at: leader)
-      // A node that learns of its leader sends votes for all its slots (rule L4), so even a heartbeat may trigger a vote.
+      // A node that learns of its leader sends votes for all its self-approved entries (rule L4), so even a heartbeat may trigger a vote.
       return CandidateSteps(
         cluster: state, receiver: leader, direct: [.fastVote, .fastProposal, .appendResponse],
         answered: [.fastProposal, .append, .heartbeat, .snapshot]

@@ -202,11 +202,11 @@ struct ElectQuestion: Question {
 extension ElectQuestion {
   private struct Approach {
     var isTransfer: Bool = false
-    /// Release the messages held between the leader and the node first.
+    /// Whether to first release the messages that the user is holding back between the leader and the node.
     var releasesHeld: Bool = false
-    /// Deliver the appends in flight to the node first, so that its log is as new as the others'.
+    /// Whether to first deliver the appends in flight to the node, so that its log is as up to date as the other nodes' logs.
     var deliversAppends: Bool = false
-    /// Let the other nodes' leases expire first.
+    /// Whether to wait for the other nodes' leases to expire before campaigning.
     var waitsForLeases: Bool = false
     var campaignCount: Int = 0
 

@@ -64,8 +64,8 @@ struct LagQuestion: Question {
     return findings
   }
 
-  /// Returns the next membership change that removes and re-adds a node that has lost acknowledged entries. The node can't catch up
-  /// otherwise, because the leader never resends entries that were acknowledged.
+  /// A node that has lost acknowledged entries can catch up only by being removed and added again, because the leader never resends
+  /// acknowledged entries. Returns the next membership change needed to do that.
   func action(in state: Cluster) -> Input? {
     guard let leader = state.leader, let node = state.node(id), node.isAlive else { return nil }
     let match: LogIndex? = state.progress(of: id, at: leader)?.match

@@ -72,7 +72,8 @@ extension Question {
       + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
   }
 
-  /// Returns a claim about the first entry, up to the quorum's index, that was sent to the follower but never arrived.
+  /// Returns a claim about the first entry that was sent to the follower but never arrived. Only entries up to the index that is waiting
+  /// for acknowledgements are considered.
   private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
     guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
     let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }

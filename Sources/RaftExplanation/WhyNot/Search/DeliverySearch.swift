@@ -6,7 +6,7 @@ import RaftSimulation
 struct DeliverySearch {
   /// The maximum number of single deliveries and writes that the search tries.
   static let deliveryCountMax: Int = 6000
-  /// The maximum number of events spent on steps that also deliver all the messages that they trigger.
+  /// The search budget, in events, for cascading steps. Such a step delivers a message and all the messages that follow from it.
   static let followedEventCountMax: Int = 600
   /// The maximum number of events spent on pre-vote steps, each of which may trigger a whole election.
   static let ballotEventCountMax: Int = 1500
@@ -76,7 +76,7 @@ protocol StepTarget {
 }
 
 extension StepTarget {
-  /// Applies a step, including the reply if the step asks for it.
+  /// Performs the step's delivery or disk writes. If `step.answerTo` is set, also delivers the resulting reply.
   ///
   /// - Returns: false if the step is not possible.
   @discardableResult

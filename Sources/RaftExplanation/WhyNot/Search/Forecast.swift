@@ -7,9 +7,9 @@ struct Forecast {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
   private var sent: [(kind: MessageKind, link: Link)] = []
-  /// Maps each voter that is counted during the forecast to the pending delivery or write that ultimately causes its reply.
+  /// For each voter whose reply counts toward the quorum during the forecast, the pending delivery or disk write that leads to that reply.
   private(set) var origins: [NodeID: Input] = [:]
-  /// Whether the forecast ran until no messages were left. False if there were too many.
+  /// Whether the forecast ran until no messages were left. False if it gave up because there were too many messages.
   private(set) var isComplete: Bool = false
 
   /// Runs the forecast on a copy of `start`.

@@ -9,7 +9,7 @@ struct MinimalSets {
   /// The search budget. A single delivery or write costs 1. A step that also delivers the messages that it triggers costs 1 per event.
   let costMax: Int
 
-  /// The sets found so far, as positions in `steps`.
+  /// The minimal sets found so far. Each set is a list of indexes into `steps`.
   private var found: [[Int]] = []
   private var cost = 0
 

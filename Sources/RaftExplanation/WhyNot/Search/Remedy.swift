@@ -13,8 +13,8 @@ struct Remedy: Hashable, Sendable {
   /// The maximum number of events to simulate while minimizing the list of faults to undo.
   private static let shrinkEventCountMax: Int = 2500
 
-  /// Searches for a remedy by undoing the suspected faults or, if that fails, all faults. It then leaves out faults that don't need to be
-  /// undone.
+  /// Searches for a way to reach the goal by undoing the suspected faults or, if that fails, all faults. The result omits any fault that
+  /// turns out not to need undoing.
   ///
   /// - Parameters:
   ///   - isStrict: Whether to reject a remedy that commits a value other than the expected one.

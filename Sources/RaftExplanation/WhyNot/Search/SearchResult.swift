@@ -8,10 +8,10 @@ struct SearchResult {
   var wait: WhyNot.Wait?
   var remedy: Remedy?
   var isComplete: Bool = true
-  /// Whether delivering everything in order was tried, and failed. False if there is nothing to deliver.
+  /// Whether the search tried delivering all messages in order and still did not reach the goal. False if there is nothing to deliver.
   var isDeliveryInsufficient: Bool = false
 
-  /// The risk of data loss in the safest solution: 0 for none, 1 for uncommitted entries and 2 for committed entries.
+  /// What the safest solution may lose: 0 for nothing, 1 for uncommitted entries and 2 for committed entries.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
 
   /// Whether the goal can be reached neither by delivering messages nor by waiting.
