@@ -84,8 +84,8 @@ final class LogDirectory: @unchecked Sendable {
     return next
   }
 
-  /// Atomically replaces the log by the replacement that
-  /// ``beginSuccessor(for:)`` started. Returns false if no replacement is ready for the snapshot at `index`.
+  /// Atomically replaces the log with the file that ``beginSuccessor(for:)`` started. Returns false if no such file is ready for the
+  /// snapshot at `index`.
   func adoptSuccessor(for index: LogIndex) throws(SystemError) -> Bool {
     defer { abandonSuccessor() }
     guard let successor, successor.index == index, !successor.isSplit, let next: LogFile = try successor.finish() else { return false }
@@ -110,7 +110,7 @@ final class LogDirectory: @unchecked Sendable {
   /// Makes the hard link `log.previous` durable, which must happen before the log is split. Runs on the background thread.
   func syncLink() throws(SystemError) { try Self.sync(directory: path, calls) }
 
-  /// Continues the log in the file that ``beginSplit(for:)`` started. Does nothing if that file is not ready.
+  /// Switches writes to the new log file that ``beginSplit(for:)`` started. Does nothing if that file is not ready.
   func split(for index: LogIndex) throws(SystemError) {
     defer { abandonSuccessor() }
     guard let successor, successor.index == index, successor.isSplit else { return }
@@ -121,7 +121,7 @@ final class LogDirectory: @unchecked Sendable {
     (version, previous.byteCount, previous.snapshotIndex) = (3, byteCount, index)
   }
 
-  /// Saves the snapshot for which the log was split, and deletes the log's first part.
+  /// Saves the snapshot for which the log was split into two files, and deletes the older file.
   func completeSplit(with snapshot: Snapshot) throws(SystemError) {
     abandonSuccessor()
     try append(.snapshot(snapshot), mustSync: true)

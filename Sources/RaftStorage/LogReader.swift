@@ -62,8 +62,8 @@ struct LogReader {
     return true
   }
 
-  /// Whether the broken first record could be an interrupted append to an empty log. In that case its `synced` field is missing, zero or
-  /// equal to `offset`. The first record needs this extra check because truncating it would empty the log.
+  /// Whether the log's first record, which is invalid, could be an interrupted append to an empty log. In that case its `synced` field is
+  /// missing, zero or equal to `offset`. The first record needs this extra check because truncating it would empty the log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
     let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))

@@ -53,7 +53,7 @@ enum LogRecord {
     }
   }
 
-  /// Finds a split record with no snapshot record after it, which means that the log still depends on its previous file.
+  /// Finds a `split` record with no snapshot record after it. Such a record means that recovery still needs the file `log.previous`.
   static func pendingSplit(in records: [LogRecord]) -> (position: Int, previousByteCount: Int)? {
     for (position, record) in records.enumerated().reversed() {
       if case .snapshot = record { return nil }

@@ -8,10 +8,11 @@ import Raft
   import Glibc
 #endif
 
-/// The file `log.previous`, which holds the first part of a split log until the snapshot that replaces that part is durable.
+/// The file `log.previous`. When the log is split into two files for a snapshot, this is the older one. It is kept until the snapshot is
+/// durable.
 struct PreviousLog {
   let path: String
-  /// The file's length while the log depends on it, and otherwise nil.
+  /// The length of `log.previous`, or nil if recovery does not need that file.
   var byteCount: Int?
   /// The index of the snapshot that will replace the file. It is nil after a restart, which cancels that snapshot.
   var snapshotIndex: LogIndex?

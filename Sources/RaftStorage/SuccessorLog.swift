@@ -4,19 +4,20 @@ import Synchronization
 /// A compacted copy of a log, which another thread writes while the log itself continues to grow.
 final class SuccessorLog: @unchecked Sendable {
   private struct State {
-    /// The records that were appended to the log and have not been copied yet.
+    /// The records that were appended to the current log and have not yet been copied to its replacement.
     var backlog: [LogRecord] = []
     var isAbandoned: Bool = false
     var isReady: Bool = false
   }
 
-  /// The backlog is copied in at most this many rounds. Copying stops earlier if a round copies less than ``remainderByteCountMax``.
+  /// The maximum number of passes that copy newly appended records in the background. Copying stops earlier if a pass copies less than
+  /// ``remainderByteCountMax``.
   private static let roundCountMax: Int = 8
   private static let remainderByteCountMax: Int = 1 << 20
 
   /// The index of the snapshot that triggered the compaction.
   let index: LogIndex
-  /// Whether the file will become the second part of a split log. In that case its snapshot has no data yet.
+  /// Whether the log is being split into two files, of which this will be the newer. If so, the snapshot in this file has no data yet.
   let isSplit: Bool
   private let path: String
   private let firstLine: [UInt8]
@@ -58,7 +59,8 @@ final class SuccessorLog: @unchecked Sendable {
   func finish(adding last: LogRecord? = nil) throws(SystemError) -> LogFile? {
     guard state.withLock({ $0.isReady }), let file else { return nil }
     if let last { follow(last) }
-    // A split log needs no extra record to mark the end of its image, because its last split record already does.
+    // When the log is split, the last `split` record already marks the end of the file's initial records (its image), so no extra marker is
+    // needed.
     try copyBacklog(to: file, endsImage: !isSplit)
     return file
   }

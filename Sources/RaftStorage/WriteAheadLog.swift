@@ -43,7 +43,8 @@ public struct WriteAheadLog: DurableStorage {
     truncatedByteCount = directory.byteCount - reader.offset
     try replay(records)
     try directory.recover(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
-    // After a failed sync, the record that completed the split may exist only in the page cache. Rewriting the log makes it durable.
+    // After a failed sync, the snapshot record that made `log.previous` obsolete may exist only in the page cache. Rewriting the log makes
+    // the snapshot durable.
     if split == nil && directory.previous.exists { try directory.replace(with: LogRecord.image(of: memory, metadata: metadata)) }
     SnapshotFile.removeAll(except: SnapshotFile(reference: memory.snapshot().data), in: path)
   }

@@ -48,8 +48,8 @@ struct StorageTrial<Subject: StorageUnderTest> {
     return difference(from: next).map { flaw($0.kind, $0.detail) }
   }
 
-  /// Generates a realistic write: entries that extend or overwrite the log's tail, a vote, a commit index alone, slot changes or a
-  /// snapshot.
+  /// Generates a realistic write: entries that extend or overwrite the log's tail, a vote, a commit index alone, changes to self-approved
+  /// entries, or a snapshot.
   private mutating func nextWrite() -> (StorageWrite, mustSync: Bool) {
     let last = model.lastIndex()
     var state = model.hardState
@@ -93,7 +93,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
       return nil
     }
     let found = difference(from: possible[0])?.detail ?? ""
-    // Contents that match no earlier state must come from a torn write.
+    // If the storage matches an earlier state, a write was lost. If it matches none, a write was only partly applied (torn).
     let isOld = history.contains { difference(from: $0) == nil }
     return flaw(isOld ? .lostWrite : .tornWrite, "\(kind.words): \(found)")
   }
@@ -130,7 +130,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
 extension StorageTrial {
   private typealias Difference = (kind: ConformanceFailure.Kind, detail: String)
 
-  /// Returns the first readable difference between the storage and the model.
+  /// Reads the storage and returns the first difference from `model`, which holds the expected contents.
   private func difference(from model: MemoryStorage) -> Difference? {
     do {
       let state = try storage.initialState()

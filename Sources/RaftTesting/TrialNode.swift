@@ -37,7 +37,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     if !latest.isEmpty { try install(latest, record) }
   }
 
-  /// Captures the current state, to be written as a snapshot once the stored commit index has caught up.
+  /// Captures the current state. It is written as a snapshot later, once the stored commit index has reached the current applied index.
   mutating func captureSnapshotDraft() {
     if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
   }

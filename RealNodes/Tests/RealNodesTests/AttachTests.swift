@@ -59,7 +59,8 @@ struct AttachTests {
       try await observer.see("third=value", behind: death)
       try await servers.start(leader)
       try await observer.see("S\(leader) resumes its recording", behind: death)
-      // The node may have caught up before the observer reconnected. Applying a new value proves that it has applied everything it missed.
+      // The node may have caught up before the observer reconnected. Write a new value: once the node applies it, the node must also have
+      // applied every entry that it missed.
       _ = try await servers.retryUntilOK(leader, "keys/fourth", put: "value")
       try await observer.see("S\(leader) applies", behind: "S\(leader) resumes its recording")
       #expect(!observer.text.contains("violated"))

@@ -54,7 +54,7 @@ import Testing
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)(no-op t\d ?✓.*){3}"#)
-      // A node's first proposal goes through the leader, which lets the node see that there is no contention.
+      // A node sends its first proposal through the leader. It tries the fast track only after it has seen that there is no contention.
       try await screen.type(":propose \(one) w\r")
       try await screen.see(#"(?s)(w t\d ?✓.*){3}"#)
       // With appends blocked, only the fast track can commit, and only the leader learns of the commit.

@@ -6,7 +6,7 @@ import Testing
 @Suite("A replicated node", .serialized, .timeLimit(.minutes(2))) struct ReplicatedNodeTests {
   private func command(_ number: Int) -> [UInt8] { Array("command \(number)".utf8) }
 
-  // With seed 0 each server picks its own. Any other seed is shared by all three, which must not make their requests collide.
+  // With seed 0, each server picks a random seed. Any other seed is shared by all three servers, whose request IDs must still differ.
   @Test("answers each command once, and applies commands in the same order on every node", arguments: [0, 7] as [UInt64])
   func order(seed: UInt64) async throws {
     let servers = try ServerNodes { $0.raft.seed = seed }

@@ -8,7 +8,7 @@ import Raft
 public enum FaultCommand: Hashable, Sendable {
   /// A one-way link between two nodes.
   public struct Direction: Hashable, Sendable {
-    /// The sender, which is the node that applies the fault.
+    /// The sending node. Faults on the link are injected at this node.
     public var from: NodeID
     /// The receiver.
     public var to: NodeID

@@ -14,7 +14,7 @@ package struct Recording: Sendable {
   /// The file name, for error messages.
   package let name: String
   package let header: RecordingHeader
-  /// How the recording ends, or nil until the reader reaches the end.
+  /// Whether the last record is complete or torn, or nil until the reader reaches the end.
   package private(set) var ending: Ending?
   /// The timestamp of the last record read, in microseconds since the Unix epoch.
   package private(set) var time: UInt64

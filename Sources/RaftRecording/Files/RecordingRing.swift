@@ -19,7 +19,7 @@ struct RecordingRing {
   /// The size of the current file.
   var bytesInFile: Int { files.last?.bytes ?? 0 }
 
-  /// The size at which to rotate: a quarter of the total, so that the ring holds several files.
+  /// The file size at which to start a new file. It is a quarter of the total size limit, so that several files are retained.
   var bytesInFileMax: Int { bytesMax / 4 }
 
   init(directory: String, node: NodeID, bytesMax: Int) throws(FileCalls.Failure) {

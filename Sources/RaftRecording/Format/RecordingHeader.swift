@@ -2,7 +2,7 @@ import Raft
 
 /// The header of a recording. It identifies the node and holds the complete state from which replay starts.
 package struct RecordingHeader: Sendable {
-  /// The protocol behaviour version of the recorded node.
+  /// The ``RecordingFormat/behaviourVersion`` of the library that made the recording.
   package var behaviourVersion = RecordingFormat.behaviourVersion
   /// Whether each payload was replaced by its length and hash.
   package var hashesPayloads = false
@@ -43,7 +43,7 @@ package struct RecordingHeader: Sendable {
     if hashesPayloads && config.votesByContentID { config.hasRedactedPayloads = true }
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }
-      // Discard the decisions logged while initializing the blank node. The recorded node never made them.
+      // Discard the `Decision` records produced while constructing this `RawNode`. The recorded node never made those decisions.
       _ = node.takeDecisions()
     }
     if rest.problem == nil && node.replica.haltReason == nil {

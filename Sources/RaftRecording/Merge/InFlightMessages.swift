@@ -4,7 +4,7 @@ import Raft
 struct InFlightMessages: Sendable {
   /// The result of matching a received message against the sent messages.
   enum Arrival {
-    /// The message was in flight.
+    /// The received message matches a recorded send that had not been received yet.
     case sent
     /// The message is a duplicate of one already received.
     case again
@@ -14,7 +14,8 @@ struct InFlightMessages: Sendable {
 
   /// Whether payloads are part of a message's identity. False if only some of the recordings hash their payloads.
   let comparesPayloads: Bool
-  /// Whether to bound memory use, as live streams require. If so, duplicates are reported as unknown and very old sends are forgotten.
+  /// Whether to bound memory use, as live streams require. If so, very old sends are forgotten, and a duplicate delivery is reported as
+  /// `Arrival.unknown`.
   private let isBounded: Bool
   private var sentCounts: [UInt64: UInt32] = [:]
   /// The previous generation of `sentCounts`, used only when memory is bounded. It is discarded the next time `sentCounts` fills up.

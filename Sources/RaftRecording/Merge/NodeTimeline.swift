@@ -195,7 +195,7 @@ extension NodeTimeline {
 }
 
 extension NodeInput {
-  /// Returns the message if this input is a message from another node.
+  /// Returns the message that this input delivers to node `id`, or nil if the input is not a message from another node.
   func sender(to id: NodeID) -> Message? {
     guard case .step(let message) = self, message.from != id, message.from != noNode, !message.from.isLocalThread else { return nil }
     return message

@@ -67,7 +67,8 @@ package struct RecordingMerge: Sendable {
     return MergedStep(node: timelines[position].id, time: time, event: next.event)
   }
 
-  /// The index of the timeline whose next event is earliest, skipping any event that receives a message that hasn't been sent yet.
+  /// The index in `timelines` of the node with the earliest next event. A node is skipped if that event receives a message whose send
+  /// hasn't been merged yet.
   private var nextPosition: Int? {
     let isWaiting = timelines.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
@@ -80,7 +81,8 @@ package struct RecordingMerge: Sendable {
       }
     }
     guard isWaiting else { return (best ?? waiting)?.position }
-    // A live node with no buffered records may still report an earlier event, so return no event later than that node's last record.
+    // A live node with no buffered records may still send an event that precedes `best`. So don't return an event that is later than that
+    // node's last record.
     return best.flatMap { best in
       timelines.indices.contains { isQuiet($0) && timelines[$0].report.times.upperBound < best.time } ? nil : best.position
     }
@@ -114,7 +116,7 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// Stops requiring that messages received from this node match a recorded send. Messages that the node sent during a gap in its recording
+  /// Stops requiring a recorded send for every message received from node `id`. Messages that the node sent during a gap in its recording
   /// may still arrive.
   private mutating func forget(_ id: NodeID) { connectedPairs = connectedPairs.filter { $0[0] != id } }
 }

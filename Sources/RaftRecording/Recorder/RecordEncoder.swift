@@ -11,7 +11,7 @@ struct RecordEncoder {
   private var newObservers: [RecordingStream] = []
   /// The records to send to observers at the next flush.
   private var batch = RecordBatch()
-  /// Which consumers are waiting for a copy of the node's state: the next file, new observers, or both. Nil if none was requested.
+  /// Which consumers are waiting for a copy of the node's state: the next file, new observers, or both. Nil if no copy was requested.
   private var asked: (forFile: Bool, forNewObservers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false

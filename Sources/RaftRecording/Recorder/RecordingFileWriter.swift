@@ -25,8 +25,8 @@ struct RecordingFileWriter {
   /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
   private var backlog: RecordBatch = RecordBatch()
-  /// The log's first index at the time when the node's state turned out to be too large to record. Only compaction can shrink the state, so
-  /// recording isn't retried until the first index changes.
+  /// If the node's state was too large to record, the log's first index at that time. Only compaction can shrink the state, so recording
+  /// isn't retried until the first index changes.
   private var oversizedFrom: LogIndex?
 
   init(directory: String, options: RecorderOptions) {

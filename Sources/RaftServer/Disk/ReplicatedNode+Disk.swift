@@ -37,8 +37,8 @@
       for response in responses where response.to == config.raft.id { try? node.step(response) }
     }
 
-    /// Delays an append response that acknowledges entries that this leader has not written yet, and any message from a peer whose identity
-    /// has not been saved yet. Returns whether the message was delayed.
+    /// Delays two kinds of message: an append response for entries that this leader has not written yet, and any message from a peer whose
+    /// identity has not been saved yet. Returns whether the message was delayed.
     ///
     /// Raft allows a leader to commit with only its followers' acknowledgements. However, followers treat the leader's commit index as
     /// proof that the entries are on the leader's disk (see ``Watermark``). If the leader crashed before writing them, the followers would

@@ -59,8 +59,8 @@
     /// By default, reports that nothing was truncated.
     public var truncatedByteCount: Int { 0 }
 
-    /// By default, no metadata is stored. A lost data directory is then detected only from a leader's heartbeat, and the state machine is
-    /// never upgraded.
+    /// By default, no metadata is stored. A node then detects the loss of its data directory only from a leader's heartbeat, and the state
+    /// machine version is never upgraded.
     public var metadata: [UInt8] { [] }
 
     /// The default implementation does nothing.

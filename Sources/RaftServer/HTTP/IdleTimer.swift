@@ -1,7 +1,8 @@
 #if RealNodes
   import NIOCore
 
-  /// Closes a channel at a deadline. Every request postpones the deadline several times, so postponing does not schedule a new task.
+  /// Closes a channel at a deadline. Postponing the deadline must be cheap, because every request does so several times, so it does not
+  /// schedule a new task.
   ///
   /// Confined to the channel's event loop.
   final class IdleTimer {

@@ -9,7 +9,8 @@
       var storageID: UInt64
       /// How many times the node has been started on this storage.
       var runNumber: UInt64
-      /// A random number for this run. It distinguishes a restored copy of the storage that has reached the same `runNumber`.
+      /// A random number chosen at each start. It distinguishes the original storage from a restored copy that has reached the same
+      /// `runNumber`.
       var runID: UInt64
       var stateMachineVersion: UInt16
     }
@@ -22,8 +23,8 @@
       var watermark: Watermark = Watermark()
     }
 
-    /// The version of the server-to-server protocol that this release supports in addition to Raft's messages. Level 1 adds snapshot files
-    /// and ``SnapshotSignal``.
+    /// The version (level) of the protocol that servers use for messages other than Raft's. Level 1 adds snapshot files and
+    /// ``SnapshotSignal``.
     static let currentLevel: UInt64 = 1
 
     var sender: Identity

@@ -19,7 +19,7 @@
       }
     }
 
-    /// Reads the identity from storage, or creates one, and records this start of the node in it.
+    /// Reads the node's identity from storage, or creates one, and adds the current run (this start of the node) to its history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
@@ -74,8 +74,8 @@
       peerLevels[peer] = credentials.level
     }
 
-    /// Saves the identity in the background. A write that only updates the peers' ``Watermark``s is not synced, because losing it only
-    /// weakens the detection of data loss.
+    /// Saves this node's ``StorageIdentity`` in the background. A write that only updates the peers' ``Watermark``s is not synced, because
+    /// losing that write only weakens the detection of data loss.
     func saveIdentity() {
       guard hasUnsavedIdentity, !isSavingIdentity else { return }
       isSavingIdentity = true
@@ -101,8 +101,8 @@
       return true
     }
 
-    /// Stops the node if a message from the current or a later leader proves that acknowledged entries are gone, either on this node or on
-    /// the leader.
+    /// Stops the node if a message from a leader of the current or a later term proves that this node or the leader has lost acknowledged
+    /// entries.
     func checkForDataLoss(_ message: Message) {
       guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
       if message.kind == .heartbeat {
@@ -111,7 +111,8 @@
         if acknowledged <= last { return }
         stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
       } else if message.index <= storedCommit {
-        // By the Log Matching Property, it is enough to compare the last entry of the append that this node knows to be committed.
+        // By the Log Matching Property, it is enough to compare one entry with the local log: the last entry in the message whose index
+        // this node knows to be committed.
         let last: Entry? = message.entries.last { $0.index <= storedCommit }
         let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
         let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)

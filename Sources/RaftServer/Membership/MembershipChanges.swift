@@ -45,7 +45,7 @@
       if refusal.reason == .unsafe { changes.removeValue(forKey: number)?.waiter.resume(throwing: refusal) }
     }
 
-    /// Records an applied change. Its caller resumes once the configuration is no longer joint.
+    /// Records that a membership change was applied. The caller that requested it is resumed once the configuration is no longer joint.
     mutating func applied(_ request: RequestID, session: UInt64, isJoint: Bool) {
       if request.session == session {
         changes[request.number]?.isApplied = true

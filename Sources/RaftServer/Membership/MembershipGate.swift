@@ -40,11 +40,11 @@
 
     private let electionTicks: Int
     private var requests: [Request] = []
-    /// The requests that were decided recently. A retry that was sent while the response was in flight is ignored, because it could
-    /// otherwise apply a change that was refused, or that the caller has since reverted.
+    /// The requests that were decided recently, so that retries of them can be ignored. A retry that was sent before the response arrived
+    /// could otherwise apply a change that was refused, or that the caller has since reverted.
     private var recentlyDecided: [RequestID] = []
     private var lastHeard: [NodeID: Int] = [:]
-    /// The commit index at each tick of the last election timeout. A learner has caught up when its log reaches the oldest of these
+    /// The commit index at each tick, going back one election timeout. A learner has caught up when its log reaches the oldest of these
     /// indexes.
     private var recentCommits: [LogIndex] = []
     private var nextProposalAt: Int = 0
@@ -105,7 +105,7 @@
         if !isExpired { remaining.append(request) }
       }
       requests = remaining
-      // Adding a reachable voter cannot break a reachable majority, so a promotion needs no quorum check.
+      // Promoting a learner needs no quorum check: if a majority is reachable, it stays reachable when a reachable voter is added.
       if requests.isEmpty, tick >= nextProposalAt, view.members.votersOutgoing.isEmpty,
         let learner: NodeID = view.cluster.awaitingPromotion.sorted().first(where: {
           lastHeard[$0, default: .min] >= tick - 1 && hasCaughtUp($0, view)

@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// The context of a configuration change: the ID of the request that caused it, and the addresses of the new members.
+  /// The data in a configuration change's `context` field: the ID of the request that caused the change, and the new members' addresses.
   struct MembershipNote {
     var request: RequestID
     var cluster: ClusterInfo

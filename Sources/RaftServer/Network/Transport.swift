@@ -29,8 +29,8 @@
     /// Does nothing by default, which suits a transport that cannot reach another cluster.
     public func setFounders(_ founders: String) {}
 
-    /// Does nothing by default. A lost data directory is then detected only from a leader's heartbeat, and the state machine is never
-    /// upgraded.
+    /// Does nothing by default. Without a verifier, a node detects the loss of its data directory only from a leader's heartbeat, and the
+    /// state machine version is never upgraded.
     public func setVerifier(_ verifier: any PeerVerifier) {}
   }
 

@@ -49,7 +49,8 @@
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
       for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
-      // An upgrade entry takes effect only for the membership that it names, so track the membership with a temporary Raft node.
+      // An entry that upgrades the state machine version takes effect only if the membership is unchanged since it was proposed, so track
+      // the membership with a temporary Raft node.
       let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
       var scratch: RawNode<MemoryStorage> = try RawNode(
         config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))
@@ -80,7 +81,8 @@
     /// Initializes empty storage from this backup, for a founding member of a new cluster. Restore the same backup, with the same
     /// `members`, on every founding member.
     ///
-    /// The cluster gets a new ID, so nodes of the old one are refused. No entry is carried over, so no content ID can be reused.
+    /// The cluster gets a new ID, so nodes of the old one are refused. The old log entries are not copied, so their content IDs cannot
+    /// collide with those of new proposals.
     ///
     /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; any error from the storage.
     public func restore(into storage: inout some ServerStorage, members: [NodeID: String]) throws {

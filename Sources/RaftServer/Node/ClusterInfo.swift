@@ -1,8 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// The cluster metadata that the servers replicate besides the state machine. Membership changes carry updates, and snapshots carry all
-  /// of it.
+  /// The cluster metadata that the servers replicate besides the state machine. A membership change contains an update to this metadata,
+  /// and a snapshot contains a full copy.
   struct ClusterInfo: Hashable {
     private(set) var addresses: [NodeID: String] = [:]
     /// A hash of the founding members. Empty until it is known.
@@ -40,7 +40,7 @@
       }
     }
 
-    /// The ``founders`` of a new cluster with these members: 16 hexadecimal digits.
+    /// Hashes the founding members of a new cluster into 16 hexadecimal digits, the value of ``founders``.
     static func founders(_ members: [NodeID: String], salt: [UInt8] = []) -> String {
       var encoder: StateEncoder = StateEncoder()
       encoder.encode(ClusterInfo(members).encoded + salt)

@@ -19,12 +19,12 @@
     /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
     private var tracker: ProposalTracker = ProposalTracker()
-    /// Maps the number that `tracker` assigned to each proposal to the proposal's request number.
+    /// The request number of each tracked proposal, keyed by the number that `tracker` assigned to it.
     private var tracked: [UInt64: UInt64] = [:]
     private var inFlightCount: Int = 0
     /// Why the queued proposals have not been submitted.
     var lastRefusal: String = "there is no leader"
-    /// A scheduled failure: at `tick`, the pending proposals that were sent to a leader before `term` fail with an unknown outcome.
+    /// If set, pending proposals that were sent to the leader of a term earlier than `term` will fail at `tick` with an unknown outcome.
     private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
@@ -64,7 +64,8 @@
       proposals[number]?.isInFlight = true
       inFlightCount += 1
       if case .fast = receipt { proposals[number]?.term = nil } else { proposals[number]?.term = term }
-      // Don't pass a forwarded proposal to `tracker`. The node recognizes such a proposal by its request ID when it is applied.
+      // Don't pass a proposal that was forwarded to the leader to `tracker`. The node recognizes such a proposal by its request ID when the
+      // proposal is applied.
       if case .forwarded = receipt { return }
       tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
     }

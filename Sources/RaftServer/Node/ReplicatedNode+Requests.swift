@@ -55,7 +55,7 @@
       throw ServerError.leadershipNotTransferred(to: successor)
     }
 
-    /// Starts an election, as an election timeout would. With pre-vote, it fails while the other nodes hear from a leader.
+    /// Starts an election, as an election timeout would. With pre-vote, the election fails if the other nodes still hear from a leader.
     ///
     /// - Throws: ``ServerError/notRunning``; `RaftError` if the node has halted.
     public func campaign() throws {

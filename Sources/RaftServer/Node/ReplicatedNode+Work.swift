@@ -18,7 +18,8 @@
       } catch { fail(error) }
     }
 
-    /// Whether the last known leader is no longer a voter. Followers still regard it as the leader until their election timeout.
+    /// Whether the last known leader is no longer a voter. Followers still regard that node as the leader until their election timeouts
+    /// expire.
     private func hasSteppedDown(_ leader: NodeID) -> Bool {
       let members: ConfState = state.members
       return config.raft.stepDownOnRemoval && !members.voters.isEmpty && !members.voters.contains(leader)
@@ -33,8 +34,8 @@
       }
       if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }
       if writes.isSyncing {
-        // Hold proposals only while a sync is in progress, so that they form the next batch. Waiting for an idle disk could starve them,
-        // because other nodes' proposals can keep the disk busy indefinitely.
+        // Hold proposals back while a sync is in progress, so that they form the next batch. Don't wait until the disk is idle, because
+        // other nodes' proposals can keep it busy indefinitely.
         proposals.lastRefusal = "the disk is busy"
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"
@@ -66,7 +67,8 @@
 
     private func process(_ ready: Ready) throws {
       send(ready.messages.filter { !$0.to.isLocalThread })
-      // Update the in-memory copy of the log now. Raft reads an entry from it only after the disk has acknowledged the write.
+      // Update the in-memory copy of the log before the disk. This is safe because Raft reads an entry from the copy only after the disk
+      // has acknowledged the write.
       try node.storage.write(ready.storageWrite)
       throttle.spend(ready.entries.reduce(0) { $0 + $1.data.count })
       proposals.update(from: ready)
@@ -95,7 +97,8 @@
     private func apply(_ entry: Entry) throws {
       if entry.term > appliedTerm {
         appliedTerm = entry.term
-        // Wait one election timeout, so that proposals that the old leader forwarded to the new one can still commit.
+        // Fail the proposals that were sent to earlier leaders, but only after one election timeout. The old leader may have forwarded them
+        // to the new one, so they can still commit.
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
       if entry.kind != .normal { return applyConfChange(entry) }

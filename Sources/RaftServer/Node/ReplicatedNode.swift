@@ -25,8 +25,8 @@
     let transport: any Transport
     let logger: Logger
     let recorder: FlightRecorder?
-    /// The first half of every ``RequestID`` that this server issues. It must differ between nodes and between restarts, or a
-    /// caller could get the result of another request, so it is not derived from the configured seed.
+    /// The first half of every ``RequestID`` that this server issues. It is not derived from the configured seed, because it must differ
+    /// between nodes and between restarts. Otherwise a caller could get the result of another request.
     let session: UInt64 = .random(in: 1 ... .max)
     /// Whether the storage supports metadata, and can therefore save the node's ``StorageIdentity``.
     let hasIdentity: Bool
@@ -61,7 +61,7 @@
     var isSavingIdentity: Bool = false
     /// The peers whose identity has changed since the last synced write, for example because they have restarted.
     var unsavedPeers: Set<NodeID> = []
-    /// The ``Credentials/level`` of each peer that has connected with version 2 of the handshake.
+    /// The server protocol version (``Credentials/level``) of each peer that has connected with version 2 of the handshake.
     var peerLevels: [NodeID: UInt64] = [:]
     /// The peers that have connected with version 1 of the handshake.
     var legacyPeers: Set<NodeID> = []
@@ -117,8 +117,8 @@
       let state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
-      // An empty log is always bootstrapped. This is safe even after a crash, because a node promises nothing before it writes its first
-      // entry.
+      // Bootstrap whenever the log is empty. This is safe even after a crash, because a node acknowledges nothing before it writes its
+      // first entry.
       let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
       let founders: String = members.isEmpty ? try storage.founders(state.cluster) : ClusterInfo.founders(members)
       transport.setFounders(founders)
@@ -181,7 +181,7 @@
     }
 
     private func awaitTick() async throws {
-      // Missed ticks are not made up, so a node that was paused does not conclude that its leader is dead.
+      // Skip missed ticks instead of catching up on them, so that a node that was paused does not conclude that its leader is dead.
       try await Task.sleep(for: config.tick)
       if let failure { throw failure }
       tick()

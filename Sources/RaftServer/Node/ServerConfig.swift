@@ -18,8 +18,8 @@
     /// While another node is taking a snapshot, this node postpones its own until the log reaches 1.5 times the triggering size. While a
     /// follower is catching up, the leader postpones its snapshot until the log reaches three times that size.
     public var snapshotThresholdBytes: Int = 64 << 20
-    /// How many entries are retained before a snapshot, for followers that lag slightly. Their total size is also limited to a quarter of
-    /// ``snapshotThresholdBytes``.
+    /// How many of the entries covered by a snapshot stay in the log, for followers that lag slightly. Their total size is also limited to
+    /// a quarter of ``snapshotThresholdBytes``.
     public var trailingEntries: Int = 10_000
     /// How many proposals may be in flight. Further ones wait.
     public var proposalsMax: Int = 4_096
@@ -37,7 +37,8 @@
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
-      // Enable an extension of the fast track by default only if nodes of every release can interoperate with a node that uses it.
+      // These fast-track options are on by default because a node that uses them can still interoperate with nodes of every release. Don't
+      // add an option that breaks this.
       raft.appendsEagerly = true
       raft.avoidsStalls = true
       raft.votesByContentID = true

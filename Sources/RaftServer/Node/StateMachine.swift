@@ -38,8 +38,8 @@
     /// Restores the state from a ``snapshot`` that is read piece by piece. The default reads all of it and calls ``init(restoring:)``.
     init(readingSnapshot reader: ByteReader) throws
 
-    /// Applies a command without copying it out of its log entry. The default copies it and calls ``apply(_:)``. A machine that stores
-    /// slices of `command` shares their memory with the log.
+    /// Applies a command without copying it out of its log entry. The default implementation copies the command and calls ``apply(_:)``. A
+    /// state machine that stores slices of `command` shares their memory with the log.
     mutating func apply(sharing command: ArraySlice<UInt8>) -> Answer
   }
 

@@ -68,7 +68,8 @@
 
     /// Starts a new log file, so that compaction does not have to copy the entries that arrive while a large snapshot is written.
     private func splitLog(at draft: Snapshot) async throws {
-      // Rule R12: the index must be committed on the classic track. The split is only an optimization, so give up after a short wait.
+      // Rule R12: wait until the snapshot's index is committed on the classic track. Starting a new log file is only an optimization, so
+      // give up after a short wait.
       let deadline: Int = now + config.raft.electionTicks
       while storedCommit < draft.index && now < deadline && phase == .running && failure == nil {
         try await Task.sleep(for: config.tick / 4)
@@ -104,7 +105,8 @@
       logger.error("could not save a snapshot, will retry: \(error)")
     }
 
-    /// How many entries ending at `index` to retain after compaction, given the count and size limits of ``ServerConfig/trailingEntries``.
+    /// How many entries up to and including `index` to retain after compaction. ``ServerConfig/trailingEntries`` describes the limits on
+    /// their number and size.
     private func trailingEntryCount(before index: LogIndex) throws(StorageError) -> Int {
       let first: LogIndex = max(node.storage.firstIndex(), index + 1 - min(LogIndex(config.trailingEntries), index))
       if first > index { return 0 }

@@ -16,7 +16,7 @@
       let events: AsyncStream<SnapshotDownload.Event>.Continuation
     }
 
-    /// For each follower that was offered a file, the tick of its last request.
+    /// For each follower that was offered a snapshot file, the tick at which the follower last requested a chunk.
     var outgoing: [NodeID: Int] = [:]
     var incoming: Incoming?
     var downloadCount: Int = 0

@@ -3,17 +3,17 @@
 
   /// Decides when a node takes a snapshot.
   ///
-  /// The log since the last snapshot is in memory, so its size relative to the state bounds the node's memory. Within that bound, nodes
+  /// The log since the last snapshot is held in memory, so its size is limited in proportion to the state's size. Within that limit, nodes
   /// take their snapshots one after another, and a leader postpones compaction while a follower is catching up.
   struct SnapshotSchedule {
-    /// Nodes whose snapshots are due at the same time start them this many ticks apart, which is long enough to learn of each other's
-    /// snapshots.
+    /// Nodes whose snapshots are due at the same time start them this many ticks apart, so that each node has time to learn that another
+    /// has started.
     private static let ticksPerRank: Int = 3
     /// How many ticks a peer counts as busy after it announces that it is taking a snapshot. The peer repeats the announcement every tick.
     private static let busyTicks: Int = 4
 
-    /// Whether to take a snapshot regardless of the log's size. It is set after a failed attempt, and when a new member needs a snapshot.
-    /// Raft reports that need only once, so the flag has to remember it.
+    /// Whether to take a snapshot regardless of the log's size. Set after a failed attempt, and when a new member needs a snapshot, which
+    /// Raft reports only once.
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?
@@ -30,8 +30,8 @@
     }
 
     mutating func stored(_ snapshot: Snapshot) {
-      // The log must grow in proportion to the state, so that a large state is not rewritten constantly. A small snapshot is stored inline,
-      // so it counts toward the size of the log.
+      // Make the next snapshot's threshold proportional to the state's size, so that a large state is not rewritten constantly. A small
+      // snapshot is stored in the log itself, so it counts toward the log's size.
       let proportional: Int = snapshot.file.map { $0.byteCount / 3 * 2 } ?? 2 * snapshot.data.count + thresholdBytes / 2
       dueByteCount = max(thresholdBytes, proportional)
       waitingSince = nil
@@ -43,8 +43,8 @@
     /// the member to restart its download.
     mutating func request(for member: NodeID) { if runningMembers?.names(member) != true { isRequested = true } }
 
-    /// How fast the log may grow while a follower catches up, or nil if the log is still small. At this rate, the follower has up to 800
-    /// ticks before the log reaches its size limit.
+    /// How many bytes per tick the log may grow while a follower catches up, or nil (no limit) if the log is still small. At this rate, the
+    /// follower has up to 800 ticks before the log reaches its size limit.
     func bytesPerTick(logByteCount: Int) -> Int? { logByteCount > dueByteCount ? max(dueByteCount / 400, 1 << 20) : nil }
 
     mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }

@@ -2,7 +2,7 @@
   /// Limits how fast a leader's log grows while a follower catches up. Without a limit, the leader might compact its log again before the
   /// follower has loaded the snapshot, so the follower would need one snapshot after another.
   struct WriteThrottle {
-    /// A large batch delays the next one by at most this many ticks.
+    /// The maximum number of ticks by which a batch that exceeds the write budget can delay the next batch.
     private static let debtTicksMax: Int = 5
 
     /// How many more bytes may be written in this tick, or nil while writes are not limited.

@@ -23,7 +23,7 @@
     private var queueEndsAt: Int = 0
     private var basis: Basis = .warmingUp
 
-    /// Whether to measure the latest proposal's latency. It is false if the proposal would not be comparable with the other samples.
+    /// Whether to measure the latest proposal's latency. False if that latency would not be comparable with the other measurements.
     var wantsSample: Bool { basis == .warmingUp || basis == .measured }
 
     /// Returns whether the next batch should use the fast track.

@@ -72,8 +72,8 @@ struct KeysAPI {
   /// Rejects a command that state machine version 0 would misinterpret. Waits up to one second for a new cluster to upgrade.
   private func requireSupport(for command: KeyValueCommand) async throws {
     let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
-    // A possibly stale local read is enough for an ASCII key. Any other key needs a linearizable read, because version 0 could confuse it
-    // with a canonically equivalent key that was just written.
+    // A possibly stale local read is enough for an ASCII key. Any other key needs a linearizable read, because state machine version 0
+    // could confuse it with a Unicode-equivalent key that was just written.
     if await node.readLocally({ $0.version > 0 || (isPlainKey && $0.supports(command)) }) { return }
     for _ in 0..<20 {
       if try await node.read({ $0.supports(command) }) { return }
