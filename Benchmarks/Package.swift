@@ -11,7 +11,7 @@ let package = Package(
   dependencies: [.package(name: "fastraft", path: "..", traits: [])],
   targets: [
     .target(name: "CAllocationCounter"),
-    // Shares its sources with `fastraft-bench core`, so that both run the same benchmark.
+    // This target shares its sources with `fastraft-bench core`, so that the two programs run the same benchmark.
     .executableTarget(
       name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
     // A wrapper that runs the script `servers/compare`.

@@ -48,8 +48,8 @@ import Testing
     }
   }
 
-  /// Each share token describes the same run as the saved session of the same name. The released build computed the token's digest and the
-  /// expectations at the end of the session.
+  /// Each share token describes the same run as the saved session of the same name. A released build computed both the token's digest and
+  /// the session's final `expect` lines.
   @Test func tokensAndSavedSessions() throws {
     for (token, session) in zip(try unpack("tokens", of: "f82a46a"), try unpack("sessions", of: "f82a46a")) {
       #expect(try output(of: ["run", "--quiet", session]).contains(": holds;"))

@@ -130,7 +130,7 @@ extension TerminalHarness {
   }
 
   private func look() throws -> [String] {
-    // The marker is unique, and written with an escape so that the echoed command line does not match it.
+    // Print a unique marker and wait for it. Its first letter is escaped so that the shell's echo of the command does not match.
     looks += 1
     let mark = "here-\(looks)"
     try type("stty -g > \(path("modes-after")); printf '\\150\(mark.dropFirst())\\n'")

@@ -21,8 +21,8 @@ struct TracesCommandTests {
     compact 2;restart 1;settle;joint add 4 remove 3;settle;propose 4 z;settle
     """.replacing(";", with: "\n")
 
-  /// Ways to corrupt a trace. Each edits the first line that has the event and matches the pattern, or drops that line if `replacement` is
-  /// nil.
+  /// Ways to corrupt a trace. Each one edits the first line that contains `event` and matches `pattern`, or drops that line if
+  /// `replacement` is nil.
   private static let damages: [(event: String, pattern: String, replacement: String?, verdict: String)] = [
     ("Start", #""incarnation":2"#, #""incarnation":1"#, "another incarnation"),
     ("Start", #""vote":"1""#, #""vote":"0""#, "another vote"),

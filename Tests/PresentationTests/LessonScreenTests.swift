@@ -171,7 +171,7 @@ import Testing
     let lesson = try #require(BuiltInLesson.named(name))
     let playback = try LessonPlayback(try lesson.lesson(), file: name)
     var application = try application(name)
-    // Drawing is slow, so check the smallest screen size at every stop in the lesson, and rotate through the other sizes.
+    // Drawing is slow, so check every lesson step at the smallest screen size and at only one of the other sizes, in rotation.
     let others = [(120, 36), (200, 60), (40, 10)]
     for (position, stop) in playback.stops.enumerated() {
       let question = stop.question.map { $0.isAnsweredByNode ? $0.text : $0.options.last?.text ?? "" }

@@ -177,7 +177,7 @@ import Testing
     #expect(driver.shows("fell back"))
     driver.type("q")
     #expect(driver.application.run.stateDigest() == digest)
-    // If nothing has been proposed yet, running the race proposes a value first.
+    // If nothing has been proposed yet, the comparison of the classic and fast tracks proposes a value first.
     driver.type("FL")
     #expect(driver.shows(":propose 2 x") && driver.shows("FAST by 11 ms"))
   }

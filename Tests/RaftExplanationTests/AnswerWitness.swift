@@ -38,7 +38,7 @@ struct AnswerWitness {
     }
     guard let ticks = answer.ticks else {
       counts["none", default: 0] += 1
-      // A remedy that only runs commands, with no faults to remove, counts as a solution.
+      // If the answer suggests commands to run and names no fault to remove, accept it as a solution.
       return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
     }
     counts["waits", default: 0] += 1
@@ -72,7 +72,7 @@ struct AnswerWitness {
     let leading = leader(of: before)?.raft?.replica.log
     for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
       for index in own.committed + 1...own.lastIndex {
-        // Entries from the first conflict with the leader's log onward would have been overwritten anyway.
+        // Stop at the first conflict with the old leader's log, because the remaining entries would have been overwritten anyway.
         if !before.settings.fastPath, let theirs = leading?.entry(at: index), theirs.term != own.termOrZero(at: index) { break }
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue

@@ -51,7 +51,7 @@ import Testing
   }
 }
 
-/// Independently tracks which messages each node received.
+/// Records the votes and acknowledgements that each node received, in order to check the quorum counts that the UI shows.
 private struct CountWitness {
   struct Counts { var elections = 0, entries = 0, commits = 0 }
 

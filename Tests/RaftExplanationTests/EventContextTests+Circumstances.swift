@@ -107,7 +107,7 @@ extension EventContextTests {
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
       present: ["survive a crash"]),
-    // Losing an entry does not imply that the disk lost a vote, and a lost vote matters only in its own term.
+    // A disk that lost an entry has not necessarily lost a vote. A lost vote affects only the term in which it was cast.
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",

@@ -4,7 +4,7 @@ extension EventContextTests {
   private static let uncontended = "campaign 1; settle; propose 2 x; "
 
   static let moments = [
-    // A value in the leader's own slot does not count as a vote yet.
+    // The leader's own self-approved entry does not count as a vote until the leader has chosen a value.
     Case(
       cluster: "nodes=3 fast slow-disks",
       lines: uncontended
@@ -87,7 +87,7 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
       absent: ["the node"]),
-    // If the rule that replies wait for the write is disabled, the explanation must not say that they wait.
+    // If a mutant lets a node reply before its write is durable, the explanation must not say that replies wait for the write.
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",

@@ -27,7 +27,7 @@ import Testing
       absent: ["checks its own entry"]),
     Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", present: ["ignores it"], absent: ["already knew"]),
     Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", absent: ["counts it as active"]),
-    // An acknowledgement that commits the removal of its sender or its receiver.
+    // An append response commits a membership change that removes the response's sender or receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
       absent: ["already knew"]),
@@ -54,7 +54,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
       present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
-    // Retransmissions, discarded slots and data loss that happen without a user command.
+    // Retransmissions, discarded self-approved entries and data loss that happen without a user command.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
       present: ["does not know yet what is committed at index 2"]),

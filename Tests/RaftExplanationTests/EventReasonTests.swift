@@ -35,7 +35,7 @@ import Testing
         "gets no confirmation of its snapshot from S3", "The snapshot covers all of them up to index 2",
         "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
       ], absent: ["did not reach"]),
-    // A follower commits only as far as its log is known to match.
+    // A follower commits only up to the last index at which its log is known to match the leader's.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
       present: ["S1 is the leader, and reported that the log is committed up to index 2.", "so S4 stops at index 1"],
@@ -58,12 +58,12 @@ import Testing
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",
       present: ["to S1 only (attempt 2)", "sent this retry to the leader only"], absent: ["to all nodes (attempt 2)"]),
-    // Votes are counted out of all voters, not out of those that have voted.
+    // The text reports the votes cast out of the total number of voters: "3 of 5", not "3 of 3".
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 x; deliver 2>3 MsgFastProp; deliver 2>4 MsgFastProp; deliver all MsgFastVote",
       present: ["puts ‘x’ at index 2: 3 of 5 voters have voted"], absent: ["3 of 3 vote"]),
-    // A membership change has no content identifier to look up.
+    // A membership change has no content ID, so the explanation must not look it up by ID.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; remove 3; propose 2 x; deliver 2>1 MsgFastVote",
       present: ["S1 has already put the membership change (remove S3) at that index"], absent: ["‘none’"]),

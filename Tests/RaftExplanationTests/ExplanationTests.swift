@@ -138,7 +138,7 @@ import Testing
     #expect(Rule.allCases.filter { !$0.isOfRaft }.map(\.name) == numbered)
     for rule in Rule.allCases {
       #expect(rule.sentence.hasSuffix("."))
-      // A Raft rule is cited by a name that fits before the word "rule", and a fast-track rule by its number.
+      // A classic Raft rule is cited by name, as in "Commit rule". A fast-track rule is cited by number, as in "Rule R10".
       let modifiers: [Rule: String] = [
         .terms: "term", .oneVote: "one-vote-per-term", .throughLeader: "request forwarding", .commitRule: "commit", .snapshots: "snapshot",
         .jointQuorums: "joint consensus", .oneChange: "one-change-at-a-time", .learners: "learner", .leaseReads: "lease read",

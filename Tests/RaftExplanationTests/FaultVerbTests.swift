@@ -73,7 +73,7 @@ import Testing
   @Test("cut can block one kind of message") func filtered() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>3 MsgApp\npropose 1 a\nplay 40")
     #expect(story.run.cluster.commits[2]?.tag == "a" && story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 1)
-    // Heartbeats pass, so no node campaigns.
+    // Heartbeats are still delivered, so no node campaigns.
     #expect(story.run.cluster.node(3)?.raft?.replica.term == 1)
     #expect(
       "\(Command(for: try #require(story.run.branches[0].inputs.first { if case .block = $0 { true } else { false } })))"

@@ -13,7 +13,7 @@ import Testing
 
   @Test("A rule's number finds the rule, and an unknown word finds nothing") func rules() {
     #expect(Glossary.entry(for: "r10")?.text == Rule.r10.citation)
-    // The text is the citation, so listing the rule as well would print it twice.
+    // A rule's glossary text already cites the rule, so `rules` is empty to avoid printing the citation twice.
     #expect(Glossary.entry(for: "L3")?.text == Rule.l3.citation && Glossary.entry(for: "L3")?.rules == [])
     #expect(Glossary.entry(for: "spoon") == nil && Glossary.entry(for: "") == nil && Glossary.entry(for: "s") == nil)
     #expect(Glossary.suggestions(for: "fast").first == "fast commit")

@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Rechecks the preconditions (guards) of each decision that the core recorded, using the record's numbers and the states before and after
-/// the event.
+/// Rechecks the preconditions of each decision that the Raft core recorded, using the numbers in the record and the node's state before and
+/// after the event.
 struct GuardWitness {
   private var tallies: [Place: [NodeID: ContentID]] = [:]
   /// The number of preconditions checked, by decision name.

@@ -95,7 +95,7 @@ struct RandomRun {
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)
-    // The extra seeds cover a remedy that depends on timing, an election that needs two campaigns, and a winner that loses its own entry.
+    // The extra seeds cover advice that depends on timing, an election that needs two campaigns, and a winner that loses its own entry.
     for seed in Array(Seeds.range(usual: 8)) + [187, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }

@@ -5,7 +5,7 @@ import Testing
 @testable import RaftExplanation
 @testable import RaftSimulation
 
-/// Random runs never produce these kinds of claim, so these tests verify that each check accepts a true claim and rejects false ones.
+/// Random runs never produce the `EventClaim`s tested here. Each test checks that a true claim is accepted and false ones are rejected.
 @Suite("Claims about errors, recordings and violations") struct RareClaimTests {
   private func transition(_ run: Run) throws -> Transition {
     Transition(run: run, record: try #require(run.record(of: run.cursor)), before: run.at(run.cursor - 1).cluster, after: run.cluster)

@@ -93,7 +93,7 @@ import Testing
   }
 }
 
-/// Independently tracks the core's election records and the messages that granted votes.
+/// Records the vote responses and each new leader's recovery decisions, in order to check a `RecoveryReport` against them.
 private struct ElectionWitness {
   private var recovered: [Term: [NodeID: [Decision]]] = [:]
   private var grants: [MessageNumber: Message] = [:]

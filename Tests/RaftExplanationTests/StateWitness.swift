@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Rechecks the precondition (guard) of each decision that the core recorded, using the previous state and the delivered message. It does
-/// not trust the numbers in the record.
+/// Rechecks the precondition of each decision that the Raft core recorded, using the node's previous state and the delivered message. It
+/// does not trust the numbers in the record.
 struct StateWitness {
   /// The number of preconditions checked, by decision name.
   private(set) var counts: [String: Int] = [:]
@@ -36,7 +36,7 @@ struct StateWitness {
       return voters
     }
 
-    /// The voters known to have voted at an index.
+    /// The voters whose fast votes at `index` had been counted before the event.
     func heard(at index: LogIndex) -> Set<NodeID> {
       Set(before.fastTallies.first { $0.index == index }?.candidates.flatMap(\.voters) ?? [])
     }
@@ -111,7 +111,8 @@ extension StateWitness {
     }
   }
 
-  /// The entry that a voter reported at `index` when granting its vote. For the candidate itself, this is its slot before the event.
+  /// The entry that a voter reported at `index` when granting its vote. For the candidate itself, this is its self-approved entry at
+  /// `index` before the event.
   private func report(of voter: NodeID, at index: LogIndex, _ context: Context) -> Entry? {
     if voter == context.node { return context.before.slots.entry(at: index) }
     return reported[Campaign(candidate: context.node, term: context.before.term)]?[voter]?.first { $0.index == index }

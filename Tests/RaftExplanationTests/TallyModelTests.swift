@@ -30,7 +30,7 @@ import Testing
   }
 }
 
-/// Independently tracks the votes that the cores counted.
+/// Records the fast votes that each node counted, in order to check the tallies that the UI shows.
 private struct VoteWitness {
   private var votes: [NodeID: [LogIndex: [NodeID: ContentID]]] = [:]
 

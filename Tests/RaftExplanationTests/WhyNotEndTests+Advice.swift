@@ -22,7 +22,7 @@ extension WhyNotEndTests {
       present: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
     Case(
       cluster: "nodes=5 classic checkquorum prevote", lines: "campaign 1; settle; crash 1", subject: .elect(5), present: ["S5 is elected"]),
-    // Pre-votes are summarized like votes.
+    // The advice summarizes the steps of a pre-vote round in the same way as those of an election.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
       present: ["After `campaign 3`, if you take any 2 of these 4 steps, S3 is elected"],

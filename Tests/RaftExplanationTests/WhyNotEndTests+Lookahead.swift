@@ -16,7 +16,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
       present: ["after 1 tick with no delays on the working links, S2 is elected"], absent: ["campaign 2"]),
-    // If only a campaign works, the answer names the entries at risk.
+    // If the node can only be elected by campaigning, the "why not" answer names the entries that could be overwritten.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),
     Case(

@@ -5,7 +5,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// A solution (a "way") in a "why not" answer must reach the goal, even if that requires future messages, a new leader or waiting.
+/// Each solution that a "why not" answer suggests must reach the goal, even if that requires future messages, a new leader or waiting.
 @Suite("Suggested solutions reach the goal") struct WhyNotEndTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
@@ -36,7 +36,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["Time has to pass"]),
-    // Committing a different value does not count.
+    // The goal is not reached if a different value commits at the index.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `mend 1"], absent: ["Time has to pass"]),
@@ -66,7 +66,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
       subject: .elect(3), isPossible: false, present: ["Time has to pass"]),
-    // Partial progress does not count.
+    // A suggested solution must reach the goal, not just make progress towards it.
     Case(
       lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3),
       present: ["S3 catches up with S1 through index 3"]

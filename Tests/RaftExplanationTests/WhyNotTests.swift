@@ -190,7 +190,8 @@ import Testing
     return nil
   }
 
-  /// Tries sets of messages of every kind, with their immediate replies. Any set that commits the index must contain a suggested solution.
+  /// Delivers subsets of the in-flight messages of any kind, along with their immediate replies. Any subset that commits `index` must
+  /// contain one of the answer's suggested solutions.
   private func checkAnyDeliveries(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let deliverable = start.cluster.network.messages.filter { start.cluster.network.status(of: $0) == .inFlight }

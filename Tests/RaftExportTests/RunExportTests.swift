@@ -73,7 +73,7 @@ import Testing
       last[host] = clock
       seen[host] = clock[host]
     }
-    // Each clock names exactly the hosts from which a chain of messages has arrived.
+    // Each host's final vector clock lists exactly the hosts that it has heard from, directly or indirectly.
     #expect(last.mapValues { Set($0.keys) } == hostsHeardFrom(in: run))
   }
 

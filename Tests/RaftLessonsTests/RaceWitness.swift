@@ -3,8 +3,8 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// Independently checks the results of one of the two clusters in a race. It uses only the cores' recorded commits and the messages that
-/// carried each proposal, not the race's own results or the simulation's commit history.
+/// Checks the results shown for one cluster in a comparison of the classic and fast tracks. It uses only the nodes' recorded commits and
+/// the messages that carried each proposal, not the comparison's own results or the simulation's commit history.
 struct RaceWitness {
   /// A proposal's outcome according to the cores.
   struct Fate {

@@ -18,7 +18,7 @@ private struct Respeller {
     return choices[Int(randomness.draw(.target, ordinal: ordinal, below: UInt64(choices.count)))]
   }
 
-  /// Returns the text after respelling it, saving it in one of the supported encodings and reading it back.
+  /// Reformats the text at random, encodes it in one of the supported file encodings, and returns the decoded result.
   mutating func saved(_ text: String) throws -> String {
     let lines = try SourceText.lines(of: text).map { try line($0) + one(of: ["", " ", "\t"]) }
     let file = one(of: ["", "\u{FEFF}"]) + lines.joined(separator: one(of: ["\n", "\r\n", "\r"]))
@@ -72,7 +72,8 @@ private struct Respeller {
 }
 
 @Suite("How a file is typed and saved does not change its run") struct RespellingTests {
-  /// Settings and commands determine a run, so comparing the parsed scenarios is enough. The first seed also compares the final states.
+  /// Settings and commands determine a run, so comparing the parsed scenarios is enough. For seed 1, the test also compares the final
+  /// states.
   @Test(arguments: BuiltInScenario.all.map(\.name)) func scenarios(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     let clean = try builtIn.scenario()

@@ -116,7 +116,7 @@ import Testing
     #expect(session.isWorthWaiting(at: 50 * second))
     _ = try session.take(RecordingFormat.magic, from: 0, at: 50 * second)
     #expect(session.isWorthWaiting(at: 100 * second) && !session.isWorthWaiting(at: 120 * second))
-    // A port that keeps accepting and closing connections must not extend the wait.
+    // A server that keeps accepting and closing connections must not extend the observer's connection timeout.
     session.lose(0, because: "closed")
     session.connect(0, at: 60 * second)
     #expect(!session.isWorthWaiting(at: 61 * second))

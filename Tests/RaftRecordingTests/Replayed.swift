@@ -12,7 +12,7 @@ struct Replayed {
   /// How the last recording ends.
   var ending: Recording.Ending?
 
-  /// Replays consecutive recordings from a single run of a node's process.
+  /// Replays consecutive recordings that one node wrote without restarting in between.
   init(_ recordings: [Recording]) throws {
     replay = NodeReplay(recordings[0].header)
     for (position, recording) in recordings.enumerated() where difference == nil {

@@ -9,7 +9,8 @@ import Testing
 @Suite("The same inputs keep giving the same states") struct BehaviourVersionTests {
   private static let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts/behaviour.txt")
 
-  /// A checksum of every state of each scenario, keyed by the version, the scenario's name and a checksum of its text.
+  /// Returns one checksum per scenario, covering all its states. The key is the behaviour version, the scenario's name and a checksum of
+  /// the scenario's text.
   private func found() throws -> [String: String] {
     var sums: [String: String] = [:]
     for builtIn in BuiltInScenario.all {

@@ -36,7 +36,7 @@ import Testing
       eventCount += end.eventCount
     }
     #expect(eventCount > 1000)
-    // `recorded` commands are never typed. Other tests cover saving a run that came from recordings.
+    // Users never type the `recorded` command. Other tests cover saving a run that was loaded from recordings.
     for verb in Verbs.all where !["expect", "recorded"].contains(verb.name) {
       #expect(performed[verb.name, default: 0] > 0, "no session used \(verb.name)")
     }

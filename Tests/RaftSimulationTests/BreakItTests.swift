@@ -43,8 +43,8 @@ import Testing
     // those.
     let orders = scenario.steps.filter { $0.command.claim == nil }
     let impossible = orders.filter { (try? run.perform($0.command)) == nil }
-    // The M26 scenarios are exempt. Restoring the rule delays the first vote request, so later commands refer to messages that were never
-    // sent. See `VoteRequestTests`.
+    // The scenarios of mutant M26 are exempt. Restoring rule R18 delays the first vote request, so later commands refer to messages that
+    // were never sent. See `VoteRequestTests`.
     #expect(name.hasPrefix("break-m26") || impossible.count * 3 <= orders.count, "\(impossible.map(\.text))")
     #expect(run.cluster.violations.isEmpty)
     let committed = run.cluster.commits.records.map { ($0.index, $0.tag) }

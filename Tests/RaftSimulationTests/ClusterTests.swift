@@ -57,7 +57,7 @@ import Testing
     var restarted = run
     restarted.apply(.restart(3))
     let applied = restarted.cluster.node(3)?.application.appliedIndex
-    // A volatile application restarts from the snapshot at index 2 and reapplies entries up to the durable commit index.
+    // An application without durable state restarts from the snapshot at index 2, and reapplies entries up to the durable commit index.
     #expect(applied == 3)
     #expect(restarted.cluster.node(3)?.application.value(of: "k") == "v")
     let facts = restarted.record(of: restarted.cursor)?.facts ?? []

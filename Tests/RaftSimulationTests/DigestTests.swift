@@ -13,7 +13,7 @@ import Testing
     var other = run
     for line in ["deliver 2>3 MsgFastProp", "drop 4>3 MsgFastProp"] { try run.perform(line: line) }
     for line in ["drop 2>3 MsgFastProp", "deliver 4>3 MsgFastProp"] { try other.perform(line: line) }
-    // The two runs differ only in the slot write queued at S3.
+    // The two runs differ only in which self-approved entry S3 is waiting to write to disk.
     for node in [run, other].compactMap({ $0.cluster.node(3) }) {
       #expect(node.waitingWrites.first?.slotWrites.count == 1 && node.disk.slots.isEmpty)
     }

@@ -70,8 +70,8 @@ import Testing
   }
 
   @Test("The liveness bound causes at most one false alarm in 10¹¹ elections") func bound() {
-    // Derive the probability that a round fails. Each of four nodes picks one of ten timeouts, and only two nodes are electable. Two
-    // simultaneous candidates compete for the other two votes. Counting every such tie as a failure overestimates the rate.
+    // Derive the probability that an election round elects no leader. Each of four nodes picks one of ten timeouts, and only two nodes are
+    // electable. Two simultaneous candidates compete for the other two votes. Counting every such tie as a failure overestimates the rate.
     var alone = 0.0
     for timeout in 0..<10 { alone += 4 * 0.1 * Double((9 - timeout) * (9 - timeout) * (9 - timeout)) / 1000 }
     let failure = 1 - alone / 2

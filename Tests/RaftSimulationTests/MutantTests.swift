@@ -24,7 +24,8 @@ import Testing
     #expect(scenario.settings.mutants.map(\.name) == ["M9", "M2", "severalVotesInTerm"])
   }
 
-  /// Returns the mutant that disables a rejection. The exhaustive switch forces every new rejection reason to have one.
+  /// Returns the mutant that disables one reason for rejecting a vote request. The exhaustive switch forces every new reason to have a
+  /// mutant.
   private func mutantDisabling(_ refusal: VoteRefusal) -> BrokenRule {
     switch refusal {
     case .votedFor, .leaderKnown: .severalVotesInTerm
@@ -51,7 +52,7 @@ import Testing
     }
   }
 
-  /// Returns nil for `notLeader`, which is not a rule: only a leader has vote tallies.
+  /// Returns the mutant that keeps the fast track open despite `closure`. `notLeader` has none, because only a leader tallies votes.
   private func mutantDisabling(_ closure: FastTrackClosedReason) -> BrokenRule? {
     switch closure {
     case .notLeader: nil

@@ -72,13 +72,13 @@ import Testing
     var wanted = run
     try wanted.perform(line: "settle")
     #expect(wanted.cluster.commits.records.last?.tag == "x" && wanted.cluster.isSettled)
-    // S2 restarts with the slot but no pending proposal. It votes as soon as it learns of the leader, and that vote is lost.
+    // S2 restarts with its self-approved entry but no pending proposal. It votes as soon as it learns of the leader, and that vote is lost.
     for line in ["crash 2", "restart 2", "tick", "deliver all MsgHeartbeat", "drop all MsgFastVote", "settle"] {
       try run.perform(line: line)
     }
     #expect(run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.map(\.index) == [2])
-    // The orphaned slot does not block the next proposal, and is discarded once the log reaches its index.
+    // S2's leftover self-approved entry does not block the next proposal, and is discarded once the log reaches that index.
     for line in ["propose 3 y", "settle"] { try run.perform(line: line) }
     #expect(run.cluster.commits.records.contains { $0.tag == "y" } && run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.isEmpty == true)
@@ -94,8 +94,8 @@ import Testing
     for line in ["propose 4 x", "drop all", "add 4", "settle"] { try own.perform(line: line) }
     #expect(own.cluster.commits.records.count { $0.tag == "x" } == 1 && own.cluster.isSettled)
     #expect(own.cluster.node(1)?.confState.voters == [1, 2, 3, 4])
-    // Another node's proposal reaches only the learner, whose vote does not count, and the proposer crashes. The orphaned slot must not
-    // block proposals at or above its index.
+    // Another node's proposal reaches only the learner, whose vote does not count, and the proposer crashes. The learner's leftover
+    // self-approved entry must not block proposals at that index or later ones.
     var orphan = start
     for line in ["propose 2 x", "deliver S2>S4 MsgFastProp", "deliver all MsgFastVote", "drop all", "crash 2", "add 4", "settle"] {
       try orphan.perform(line: line)

@@ -82,7 +82,7 @@ import Testing
         var damaged = bytes
         damaged[position] ^= mask
         guard let log = try open(damaged, node: node, in: directory), try Contents(log) != whole else { continue }
-        // Only the last record may be truncated, and only if it is not one of the file's initial records.
+        // Recovery may drop only the last record, and only if that record was appended after the file was created.
         try #require(position >= last.offset && last.synced > 0, "byte \(position) ^ \(mask)")
         try #require(log.truncatedByteCount == bytes.count - last.offset)
       }

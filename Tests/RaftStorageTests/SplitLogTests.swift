@@ -71,7 +71,7 @@ import Testing
     let (url, previous) = (URL(filePath: "\(log.directory.path)/log"), URL(filePath: "\(log.directory.path)/log.previous"))
     let (intact, firstPart) = (try Data(contentsOf: url), try Data(contentsOf: previous))
     var openedCount = 0
-    // Shorter prefixes end within the first record, and look like a new log whose first write was torn.
+    // Start at 60 bytes. A shorter file ends within its first record, and looks like a new log whose first write was torn.
     for count in 60...intact.count {
       try intact.prefix(count).write(to: url)
       try firstPart.write(to: previous)

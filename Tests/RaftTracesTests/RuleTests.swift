@@ -71,17 +71,18 @@ struct RuleTests {
     #"0 state term:1; 0 send id:1 to:1 type:"VoteReply" term:2 granted:true; 0 send id:2 to:2 type:"VoteReply" term:2 granted:true"#,
     // A candidate that lost the election records the winner as its vote.
     #"0 state term:1 vote:0; 0 send id:1 to:1 type:"RequestVote" term:1; 1 state role:"leader" term:1; 0 state vote:1"#,
-    // Log values and applied values are compared separately, only when both sides are known, and regardless of JSON formatting.
+    // Logged values are compared only with logged values, and applied values with applied ones. Missing values and JSON formatting are
+    // ignored.
     #"0 log from:1 entries:[{term:1,value:"put"}]; 1 log from:1 entries:[{term:1}]; 0 apply index:1 value:{a:1,b:2.0}; "#
       + "1 apply index:1 value:{b:2,a:1}; 2 apply index:1",
-    // A leader of an old term is elected late.
+    // A node becomes the leader of term 2 after another node has already reached term 3.
     #"0 log from:1 entries:[{term:3}]; 0 state term:3 commit:1; 1 log from:1 entries:[]; 1 state role:"leader" term:2"#,
     // A leader raises its commit index one entry at a time.
     #"1 state term:2; 0 state role:"leader" term:2 commit:0; 0 log from:1 entries:[{term:1},{term:2}]; 0 state commit:1; 0 apply index:1; "#
       + "0 state commit:2",
     // A snapshot covers the entries that are missing from the leader's log.
     #"0 log from:1 entries:[{term:1}]; 0 state term:1 commit:1; 1 log from:1 entries:[]; 1 snapshot index:1 term:1; 1 state role:"leader" term:2"#,
-    // Fast Raft gives a committed value a new term.
+    // In Fast Raft, a committed entry may be rewritten with the same value and a later term.
     "0 slot index:1 value:7; 0 log from:1 entries:[{term:1,value:7}]; 0 state commit:1; 0 apply index:1; 0 log from:1 entries:[{term:2,value:7}]",
     // Each test run in the output is checked independently.
     #"0 state role:"leader" term:1; === RUN   TestB; 1 state role:"leader" term:1; 1 reset; 2 state role:"leader" term:1"#,

@@ -3,8 +3,8 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// R18: a vote request is only sent once the state that it describes is durable. Otherwise a candidate that crashes before its write
-/// completes can campaign in the same term again.
+/// R18: a vote request is only sent once the candidate's term, vote and log are durable. Otherwise a candidate that crashes before its
+/// write completes can campaign in the same term again.
 @Suite("Pending writes and crashes")
 struct SlowDiskTests {
   /// The mutant that disables R18.

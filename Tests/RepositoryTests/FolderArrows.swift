@@ -28,7 +28,7 @@ struct FolderArrows {
       }
     }
     var found: [String: Set<String>] = [:]
-    // The core passes a whole node to its recorder. That is the one intended upward dependency.
+    // Skip the one intended dependency on a higher layer: the Raft core passes a whole node to its recorder.
     for (path, text) in code where path != "Replica/InputRecorder.swift" {
       let folder = Self.folder(of: path)
       // A nested type may have the same name as a type in another folder.

@@ -10,7 +10,7 @@ struct BuiltInThemesTests {
   @Test("Each theme defines every role without inheriting", arguments: ThemeLibrary.builtInNames)
   func complete(name: String) throws {
     let text = try String(contentsOf: Self.directory.appendingPathComponent("\(name).toml"), encoding: .utf8)
-    // The mono theme omits the style roles that have a fallback, because user themes inherit from it.
+    // User themes inherit from the mono theme, so mono leaves undefined every style role that can fall back to another role.
     let roles = StyleRole.allCases.filter { name != "mono" || $0.fallback == nil }
     for role in roles { #expect(text.contains("\n\(role.rawValue) = "), "\(name) does not define \(role.rawValue)") }
     #expect(!text.contains("\ninherits"))

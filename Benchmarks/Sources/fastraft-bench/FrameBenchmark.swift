@@ -69,7 +69,7 @@ struct FrameBenchmark: ParsableCommand {
     return (holds, all)
   }
 
-  /// Prints the painting times of both clusters for each script, and checks their ratio.
+  /// Prints the painting times of the small and large clusters for each key script, and checks the ratio between them.
   private func compare(_ small: [[FrameResult]], _ large: [[FrameResult]]) -> Bool {
     var holds = true
     for (position, size) in Self.sizes.enumerated() {

@@ -24,7 +24,7 @@ struct RecordingBenchmark: ParsableCommand {
     while !session.isAtEnd { screen.readMore(session.readMore(), isAtEnd: session.isAtEnd) }
     let whole = start.duration(to: .now) / .seconds(1)
     var run = screen.run
-    // 77 is coprime to `jumpCount`, so every position is visited once, each far from the previous one.
+    // 77 is coprime to `jumpCount`, so the seeks visit every position once, and consecutive seek targets are far apart.
     let jumps = (0..<Self.jumpCount).map { number in
       ContinuousClock().measure { run.seek(to: number * 77 % Self.jumpCount * run.eventCount / Self.jumpCount) } / .milliseconds(1)
     }.sorted()

@@ -1,6 +1,6 @@
 /// Runs the core benchmark from a separate package, comparing a user-defined storage with `MemoryStorage`.
 ///
-/// Arguments select benchmark cases by part of their names, such as `"n=5 window=64 batch=1 bytes=16"`. By default all run. A numeric
+/// A text argument selects the cases whose names contain it, such as `"n=5 window=64 batch=1 bytes=16"`. By default all run. A numeric
 /// argument scales the number of entries, as a percentage. A few percent is enough to count instructions with `valgrind --tool=callgrind`.
 /// `--tuned` enables the optional settings.
 let arguments = CommandLine.arguments.dropFirst()

@@ -51,7 +51,7 @@ import Testing
     return ((json as? [String: Any]).map { Array($0.values) } ?? json as? [Any] ?? []).flatMap(strings)
   }
 
-  /// All of a page's tags come from its own markup and script, so counting them detects tags injected by user text.
+  /// Counts the tags in a page. User text must not add any, so a higher count reveals injected markup.
   private func tagCount(_ page: String) -> Int { page.utf8.count { $0 == UInt8(ascii: "<") } }
 
   @Test(arguments: delimiters.indices) func runFormats(seed: Int) throws {

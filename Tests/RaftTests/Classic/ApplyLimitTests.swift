@@ -18,7 +18,7 @@ import Testing
 
   @Test("Each Ready has as many entries as fit, and at least one", arguments: [(0, 1), (1, 1), (2, 2), (3, 3), (9, 5)] as [(UInt64, Int)])
   func pages(entries: UInt64, count: Int) throws {
-    // Leave some room, but not enough for another entry.
+    // The size limit fits `entries` entries and half of another one.
     var node = try node(asynchronous: false, limit: max(1, entries * entrySize + entrySize / 2))
     var sizes: [Int] = []
     while node.hasReady() {

@@ -99,7 +99,7 @@ import Testing
     for context in [[], [0, 0, 0, 0, 0, 0, 0, 9], [1], Array(repeating: UInt8.max, count: 8)] as [[UInt8]] {
       try cluster.receive(.heartbeatResponse, from: 2, to: 1, term: 2) { $0.context = context }
     }
-    // The leader's own acknowledgement does not count twice.
+    // The leader already counts itself towards the read quorum, so a heartbeat response from itself adds nothing.
     try cluster.receive(.heartbeatResponse, from: 1, to: 1, term: 2) { $0.context = [0, 0, 0, 0, 0, 0, 0, 1] }
     try cluster.drain()
     #expect(cluster.readStates[0].isEmpty)

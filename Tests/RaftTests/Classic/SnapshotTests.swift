@@ -109,7 +109,7 @@ import Testing
   @Test("A follower that is not recently active gets no snapshot") func inactive() throws {
     var cluster = try behind(checkQuorum: true)
     cluster.isolate(2)
-    // The first quorum check finds every node active and clears the flags. After that, only node 3 responds.
+    // The first quorum check finds every node active and resets `recentActive`. After that, only node 3 responds.
     for _ in 0..<10 { try cluster.tick() }
     #expect(cluster.role(1) == .leader && cluster[1].status.progress[2]?.recentActive == false)
     cluster[1].reportUnreachable(2)

@@ -87,7 +87,7 @@ import Testing
     try script.votes(from: .b, to: .a)
     #expect(script[.a].fastStatus.tallies.flatMap(\.candidates).map(\.content) == [ScriptedCluster.entry("2x").content])
 
-    // A crash after deciding to vote but before the write must leave neither a slot nor a vote.
+    // If a node crashes after deciding to vote but before writing, it must neither keep the self-approved entry nor have sent the vote.
     var node = script[.c]
     try node.step(Message(kind: .fastProposal, to: .c, from: .client, entries: [ScriptedCluster.entry("2x")], fastPath: true))
     let ready = node.ready()

@@ -22,7 +22,7 @@ import Testing
     var config = Config(id: 1)
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: fast[1].storage) }
 
-    // The entries' content IDs show that the fast track was enabled, even if the incarnation was lost.
+    // Even if the stored `incarnation` is reset to 0, the entries' content IDs show that the fast track was enabled.
     var stripped = fast[1].storage
     var state = stripped.hardState
     state.incarnation = 0

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R12 and R15: the classic and fast commit indexes (frontiers), compaction and snapshots.
+/// Rules R12 and R15: the classic and fast commit indexes, compaction and snapshots.
 @Suite("Rules R12 and R15, frontiers and snapshots") struct RuleFrontierTests {
   /// Returns a cluster in which A has fast-committed and applied x at indexes 2 and 3, and B has recovered both entries in term 2.
   private func restamped() throws -> ScriptedCluster {
@@ -42,7 +42,7 @@ import Testing
     let late = script.decisions(.c)[before...]
     #expect(script.commit(.c) == 4 && script.fast(.c) == 3)
     #expect(!late.contains { if case .frontiersLearned = $0 { true } else { false } }, "\(late)")
-    // A node records that it learned a commit index only if that index is higher than the one it knew.
+    // A node records `frontiersLearned` only if a commit index from the leader is higher than its own.
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 2)
     #expect(script.decisions(.a).last { if case .frontiersLearned = $0 { true } else { false } } == nil)
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 4)

@@ -23,7 +23,7 @@ extension RuleLivenessTests {
     try script.append(term: 3, through: 4, to: .c)
     try script.acknowledge(from: .c, to: .a)
     #expect(script.commit(.a) == 4 && script[.a].basicStatus.applied == 4)
-    // Nothing is uncommitted, so a four-byte proposal fits.
+    // No entries are uncommitted, so a four-byte proposal is within the limit on uncommitted bytes.
     try script.lead(.a, appends: "5xyz")
     #expect(script.log(.a) == "1:N 2x 3x 4:N 5xyz")
   }

@@ -80,7 +80,7 @@ import Testing
     try script.pass(.c, proposes: "9z")
     #expect(script[.c].fastStatus.pending.isEmpty)
     #expect(script.sent.contains { $0.kind == .propose && $0.from == .c })
-    // The rejection's next free index was capped at the window. Once the log grows past that cap, the node uses the fast track again.
+    // The node capped `rejectHint` at the end of its `fastWindow`. Once its log grows past that index, it uses the fast track again.
     for number in 2...9 { try script.lead(.a, appends: "\(number)z") }
     try script.append(term: 1, through: 9, to: .c)
     try script.pass(.c, proposes: "10x")

@@ -135,7 +135,7 @@ import Testing
     for voter in others {
       try script.votes(from: voter, to: .a)
       votes += 1
-      // The leader's own vote counts once it has decided the value, which takes a classic quorum of votes.
+      // The leader counts its own vote once it has chosen the value, which requires votes from a classic quorum.
       let isDecided = votes >= QuorumSize.classic(voters: count)
       #expect(script.fast(.a) == (isDecided && votes + 1 >= needed ? 2 : 0), "\(votes) votes of \(count)")
     }

@@ -11,8 +11,8 @@ extension NodeID {
   static let client: NodeID = 9
 }
 
-/// A scripted cluster. Messages are only delivered when the test asks, and can be delivered repeatedly. The initial state matches the
-/// mutants' schedules: A leads term 1, and every node has the no-op N1 at index 1.
+/// A scripted cluster. Messages are only delivered when the test asks, and can be delivered repeatedly. The initial state is the one that
+/// the mutants' counterexamples assume: A leads term 1, and every node has the no-op N1 at index 1.
 ///
 /// Values are named by index and letter, such as `2x`. At each index, y has the lower content ID and so wins ties.
 struct ScriptedCluster {
@@ -69,7 +69,7 @@ extension ScriptedCluster {
     try observe()
   }
 
-  /// Delivers the client's proposals to some nodes, which fill their slots and vote. The votes are not delivered.
+  /// Delivers the client's proposals to `nodes`, which store them as self-approved entries and vote. The votes are not delivered.
   mutating func propose(_ names: String..., to nodes: NodeID...) throws {
     for node in nodes {
       for name in names { try step(Message(kind: .fastProposal, from: .client, entries: [Self.entry(name)]), at: node) }
@@ -104,7 +104,7 @@ extension ScriptedCluster {
     try deliver(.vote, from: candidate, to: voter) { $0.term == term }
   }
 
-  /// Delivers these voters' responses and checks that the candidate wins.
+  /// Delivers the vote responses from `voters` and checks that the candidate wins.
   mutating func win(_ candidate: NodeID, with voters: NodeID...) throws {
     for voter in voters { try deliver(.voteResponse, from: voter, to: candidate) }
     #expect(cluster[candidate].basicStatus.softState.role == .leader)

@@ -111,7 +111,7 @@ import Testing
     #expect(commit == 5)
     try cluster[1].storage.createSnapshot(at: commit, confState: nil, data: [])
     try cluster[1].storage.compact(to: commit)
-    // Node 3 has a slot above the snapshot that it is about to receive, and its vote for that slot is pending.
+    // Node 3 has a self-approved entry after the index of the snapshot that it is about to receive. Its vote for that entry is pending.
     let entry = Entry(index: 6, content: ContentID(node: .client, incarnation: 1, sequence: 1), data: [9])
     try cluster[3].step(Message(kind: .fastProposal, to: 3, from: .client, entries: [entry], fastPath: true))
     #expect(cluster[3].fastStatus.slots.map(\.index) == [6])

@@ -38,7 +38,8 @@ import Testing
 
   @Test("L4: the vote bytes per entry don't grow with the window") func bytes() throws {
     let entryBytes = Int(Entry(term: 1, index: 1000, data: [7, 7, 7, 7]).sizeInBytes)
-    // Each of the four followers votes for the entry, repeats its votes for the lowest few slots, and revotes once on learning the leader.
+    // Each of the four followers votes for the entry, repeats its votes for its first few self-approved entries, and votes once more when
+    // it learns who the leader is.
     let most = 4 * entryBytes * (2 + Config(id: 1).fastVoteRepeatsMax)
     for window in [4, 32, 128] {
       let bytes = try voteBytesPerEntry(window: window)

@@ -9,7 +9,7 @@ import Testing
     return cluster
   }
 
-  /// The track that each of a node's proposals took, in order: `c` for classic and `f` for fast.
+  /// One letter for each of a node's proposals, in order: `c` if it took the classic track and `f` if it took the fast track.
   private func tracks(_ cluster: TestCluster, _ id: NodeID) -> String {
     cluster.decisions[Int(id) - 1].compactMap { decision in
       switch decision {

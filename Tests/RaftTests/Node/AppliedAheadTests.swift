@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// An entry is applied once it is committed and durable. The commit index may be persisted later, so a crash can leave the applied index
-/// ahead of it.
+/// ahead of the stored commit index.
 @Suite("An applied index ahead of the stored commit index") struct AppliedAheadTests {
   private func storage(fast: Bool, commit: LogIndex) throws -> MemoryStorage {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 0, term: 0)

@@ -120,7 +120,7 @@ import Testing
     let node = try Node.restart(config: config(), storage: storage)
     let waiting = Task { try await node.propose([1]) }
     await wait { await node.waitingProposalCount == 1 }
-    // Compact away entries that the node has not applied yet.
+    // Compact the log past the applied index, which discards entries that the node still needs.
     try await node.withStorage { storage throws(StorageError) in
       try storage.createSnapshot(at: 3, confState: ConfState(voters: [1, 2]), data: [])
       try storage.compact(to: 3)

@@ -3,8 +3,8 @@ import RaftVerification
 import Testing
 
 /// `fastraft explore` identifies a node's state by its encoding, after erasing some fields. Erasing a field that matters would merge
-/// distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. Leader state, candidate state and peer
-/// progress are each replaced as a whole.
+/// distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. These tests mutate leader state,
+/// candidate state and peer progress as whole values, not field by field.
 @Suite("A node's search fingerprint covers every field", .serialized) struct NodeFingerprintTests {
   /// The structs whose fields are mutated individually.
   private static let flattenedTypes: Set = [

@@ -43,7 +43,7 @@ enum NotEncoded {
     "Cluster.invariants": record, "Cluster.newestLeader": record, "Cluster.draft": record, "Cluster.cause": record,
   ]
 
-  /// The fields that `OnwardSearch` also omits.
+  /// The fields that `OnwardSearch` omits from the state encoding, in addition to those in `always`.
   static let onward = [
     "InFlightMessage.number": anyOrder, "InFlightMessage.dueAt": anyOrder,
     "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,

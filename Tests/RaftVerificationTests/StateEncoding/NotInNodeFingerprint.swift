@@ -14,7 +14,7 @@ enum NotInNodeFingerprint {
     "raft.replica.decisions": "history; no node reads it",
     "raft.replica.logger": listener, "raft.replica.traceLogger": listener, "raft.replica.recorder": listener,
     "raft.replica.isRecorded": listener,
-    // The log and its slots.
+    // The log and the self-approved entries.
     "raft.replica.log.storage": together, "raft.replica.log.unstable": together,
     "raft.replica.log.applyingSizeMax": setting, "raft.replica.log.applyingSize": bytes, "raft.replica.log.applyingPaused": bytes,
     "raft.replica.slots.stableSequence": written, "raft.replica.slots.acceptedSequence": written,

@@ -17,8 +17,8 @@ struct StateEncodingTests {
     }
   }
 
-  /// States captured in the middle of reads, a fast commit, snapshots waiting for the classic commit, contention, a decision and an
-  /// election.
+  /// States captured while something is in progress: a read, a fast commit, a snapshot that waits for the classic commit, conflicting
+  /// proposals, the leader's choice of a value, or an election.
   private static func intermediateStates() throws -> [Cluster] {
     var run = Run(settings: ClusterSettings(nodeCount: 5))
     var states: [Cluster] = []
@@ -39,7 +39,7 @@ struct StateEncodingTests {
     return states.reversed()
   }
 
-  /// A `ContentionDetector` with forwarded proposals outstanding, which is rare between events.
+  /// A `ContentionDetector` that is waiting for forwarded proposals. Sampled states rarely contain one.
   private static var passedProposals: ContentionDetector {
     var watch = ContentionDetector()
     watch.noteForwarded(2)

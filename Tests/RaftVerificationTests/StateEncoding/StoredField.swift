@@ -43,7 +43,8 @@ struct StoredField {
     _openExistential(value, do: write)
   }
 
-  /// Calls `change` on `whole` with this field set to `value`. A class instance is restored afterwards.
+  /// Calls `change` on `whole` with this field set to `value`. If `whole` is a class instance, the field's old value is restored
+  /// afterwards.
   func withValue<Whole, Result>(_ value: Any, in whole: Whole, _ change: (Whole) -> Result) -> Result {
     if Swift.type(of: whole) is AnyClass {
       let base = Unmanaged.passUnretained(whole as AnyObject).toOpaque()

@@ -90,7 +90,7 @@ import Testing
     }
     let events = try TracedEvent.read(try StateTrace.text(of: run))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)
-    // The checker must detect the removal of any of these events. The other kinds of event can be inferred from their neighbours.
+    // `TraceOrder` must detect a missing event of any of these kinds. Events of other kinds can be inferred from the surrounding events.
     let said = [
       "BecomeCandidate", "BecomeFollower", "BecomeLeader", "InitState", "Replicate", "SendAppendEntriesRequest",
       "SendAppendEntriesResponse", "SendRequestVoteRequest",

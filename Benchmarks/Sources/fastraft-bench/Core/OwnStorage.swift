@@ -1,7 +1,7 @@
 import Raft
 
 /// A storage written as a library user would write it, using only the public API. The entries after the latest snapshot are in an array,
-/// and the slots are in a dictionary keyed by index.
+/// and the self-approved entries are in a dictionary keyed by index.
 struct OwnStorage: MeasuredStorage {
   private var state: HardState
   private var latest: Snapshot
