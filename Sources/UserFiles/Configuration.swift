@@ -19,7 +19,7 @@ public struct Configuration: Hashable, Sendable {
   public var color: String?
   public var ascii: Bool?
   public var mouse: Bool?
-  /// The naming scheme for messages.
+  /// The default for the `--names` option, which selects the Raft paper's or etcd/raft's message names.
   public var names: String?
   public var nodes: Int?
   public var seed: Int?

@@ -1,7 +1,7 @@
 import TerminalUI
 import TextFormats
 
-/// A parsed theme file whose roles still refer to colours by name, so that it can be merged with the theme it inherits from.
+/// A parsed theme file whose colour names are not resolved yet, so that it can be merged with the theme that it inherits from.
 struct ThemeDocument {
   struct Entry {
     var color: TOMLField?

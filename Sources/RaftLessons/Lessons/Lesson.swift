@@ -47,7 +47,7 @@ public struct Lesson: Hashable, Sendable {
   /// Likely mistakes that the parser found.
   public var warnings: [FileWarning] = []
 
-  /// The number of statements that running the lesson checks, in its text, expectations and questions.
+  /// The number of statements in the lesson's text, expectations and questions that are checked when the lesson runs.
   public var claimCount: Int {
     pages.flatMap(\.items).reduce(0) { count, item in
       switch item {

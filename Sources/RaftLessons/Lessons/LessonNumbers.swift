@@ -95,7 +95,7 @@ struct LessonNumbers {
 
 /// Checks arithmetic in a lesson's text, such as `4 + 5 − 6 = 3`.
 enum LessonSum {
-  /// Whether the word is part of a correct sum.
+  /// Returns whether the word at `position` is part of a correct equation, such as `4 + 5 − 6 = 3`.
   static func holds(at position: Int, in words: [LessonWord]) -> Bool {
     var (first, last) = (position, position)
     while first > 0, isPart(words[first - 1]) { first -= 1 }

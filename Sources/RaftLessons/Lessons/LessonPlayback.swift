@@ -11,7 +11,7 @@ public struct LessonPlayback: Sendable {
   /// The recorded run, with its cursor at the lesson's first pause.
   public private(set) var run: Run
   public private(set) var stops: [LessonStop] = []
-  /// The number of claims that were checked.
+  /// The number of the lesson's statements that were checked against the run.
   public private(set) var claimCount = 0
 
   private let file: String
@@ -120,7 +120,7 @@ extension LessonPlayback {
 
   private func agrees(_ text: String, with answer: String, to query: LessonQuery) -> Bool {
     if LessonClaim.agrees(text, with: answer) { return true }
-    // The lesson may also write a log in the notation that the screen uses.
+    // Also accept a log that the lesson writes in the screen's notation, such as `[x t1]`.
     guard case .log(let node) = query, case .holds = run.check(.log(node, text)) else { return false }
     return true
   }

@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A query about the cluster. Its short answer is compared with a lesson's text.
+/// A query about the cluster's state. A lesson is checked by comparing the query's answer with what the lesson's text says.
 public enum LessonQuery: Hashable, Sendable {
   /// `leader`: the leader's name, such as `S1`, or `nobody`
   case leader
@@ -15,9 +15,9 @@ public enum LessonQuery: Hashable, Sendable {
   case state(NodeSelector)
   /// `log NODE`: the node's log, such as `[·1]= [x1]`
   case log(NodeSelector)
-  /// `slot NODE INDEX`: the self-approved value in the node's slot at that index, or `nothing`
+  /// `slot NODE INDEX`: the value of the node's self-approved entry at that index, or `nothing`
   case slot(NodeSelector, LogIndex)
-  /// `held NODE INDEX`: the value in the node's log or slot at that index, or `nothing`
+  /// `held NODE INDEX`: the value of the node's log entry or self-approved entry at that index, or `nothing`
   case held(NodeSelector, LogIndex)
   /// `holders INDEX VALUE`: the live nodes that have the value at that index, such as `S1, S2 and S4`, or `nobody`
   case holders(LogIndex, String)
@@ -33,7 +33,7 @@ public enum LessonQuery: Hashable, Sendable {
   case commit(NodeSelector)
   /// `applied NODE`: the node's applied index
   case applied(NodeSelector)
-  /// `frontiers NODE`: the node's classic commit index, such as `6`, or `6+1` if one more index is committed on the fast track only
+  /// `frontiers NODE`: the node's classic commit index, such as `6`, or `6+1` if its fast commit index is one higher
   case frontiers(NodeSelector)
   /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
@@ -53,9 +53,9 @@ public enum LessonQuery: Hashable, Sendable {
   case votes(LogIndex, String?)
   /// `grants`: the number of votes that the latest candidate has received
   case grants
-  /// `reports INDEX VALUE`: how many of the latest candidate's voters reported the value at that index
+  /// `reports INDEX VALUE`: how many of the nodes that voted for the latest candidate reported the value at that index
   case reports(LogIndex, String)
-  /// `majority`: the smallest number that is more than half of the votes that the latest candidate has received
+  /// `majority`: the size of a majority of the nodes that voted for the latest candidate
   case majority
   /// `recovered INDEX`: the value that the new leader recovered at that index, or `nothing`
   case recovered(LogIndex)
@@ -154,7 +154,7 @@ extension LessonQuery {
 }
 
 public enum MemberKind: String, Hashable, Sendable, CaseIterable {
-  /// In a joint configuration, the incoming voters.
+  /// The voters or, in a joint configuration, the incoming voters.
   case voters
   case learners
   /// In a joint configuration, the outgoing voters.

@@ -1,6 +1,6 @@
 /// A word of a lesson's prose, classified for ``LessonNumbers``.
 struct LessonWord {
-  /// The meaning that a word gives to the number after it. For example, the number after `term` is a term.
+  /// What the number after a word refers to. For example, the number after `index` is a log index.
   enum Subject {
     case index, indexes, term, figure
   }

@@ -22,8 +22,8 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    // Fall back to the classic track when proposals collide, as the library does by default. Scenarios instead follow the Fast Raft paper,
-    // which backs off for much longer.
+    // Fall back to the classic track when proposals collide, as the library does by default. Scenarios default to the behaviour in the Fast
+    // Raft paper, in which a proposer backs off for much longer.
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
@@ -113,7 +113,7 @@ extension Race {
   public init(replaying run: Run, options: RaceOptions? = nil) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
-    // How far the race has fallen behind the original run's clock, which happens on a slower network.
+    // How much later than in the original run the inputs are being applied. This grows if the race's network is slower.
     var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)

@@ -14,11 +14,11 @@ struct RaceLane: Sendable {
     let action: Int
     let input: Input
     let node: NodeID
-    /// The leader's term at the first attempt.
+    /// The leader's term when the client first submitted the proposal, or nil if there was no leader.
     let firstTerm: Term?
     /// The position of each attempt in `lane.proposals`. Never empty.
     var attempts: [Int]
-    /// The term of the leader that the node knew at the latest attempt.
+    /// The term of the leader that the proposing node was following when the client last submitted the proposal.
     var attemptTerm: Term?
     var ticksSinceAttempt: Int = 0
     var sawElection: Bool = false
@@ -169,11 +169,12 @@ extension RaceLane {
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
     if submission.sawElection { return .election }
     if submission.attempts.count > 1 { return .retry }
-    // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a wait, because that would exclude the
-    // proposal from the comparison.
+    // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
+    // the proposal from the race's score.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
-    // A commit that took at least a tick, and was not the result of one unbroken chain of messages, must have needed a retransmission.
+    // A commit has no message delay count if a tick or another request triggered it. If it also took at least a tick, assume that a message
+    // was retransmitted.
     guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
   }

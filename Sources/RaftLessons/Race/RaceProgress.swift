@@ -1,8 +1,8 @@
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
   public var isCommitted: Bool
-  /// The number of message delays until the commit, or until now if the proposal is uncommitted. Nil if the commit was not the result of
-  /// one unbroken chain of messages.
+  /// The number of message delays until the commit, or until now if the proposal is uncommitted. Nil if the commit needed a retry, or was
+  /// triggered by a tick or another request.
   public var delays: Int?
   /// The time from the proposal until its commit, or until now if it is uncommitted.
   public var microseconds: UInt64
@@ -12,7 +12,7 @@ public struct RaceProgress: Hashable, Sendable {
   public var wait: RaceWait?
 }
 
-/// A reason for a slow commit that depends on timers and chance, and not on which track was used.
+/// A delay before a commit that is caused by an election or a retry. It depends on timers and chance, not on which track was used.
 public enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.

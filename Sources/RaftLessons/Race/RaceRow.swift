@@ -8,7 +8,7 @@ public struct RaceRow: Hashable, Sendable {
   public var request: RequestID
   /// A short form of the proposed value.
   public var tag: String
-  /// The time of the proposal, in microseconds.
+  /// The simulated time at which the value was proposed, in microseconds.
   public var proposedAt: UInt64
   public var fast: ProposalResult
   public var classic: ProposalResult
@@ -37,7 +37,7 @@ public struct RaceRow: Hashable, Sendable {
   /// Nil if either cluster waited for an election or a retry, or has not committed.
   public var marginMilliseconds: Int? {
     guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
-    // If both commits took the same number of message delays, the jitter of each of those messages can add to the difference in time.
+    // If both commits took the same number of message delays, allow for jitter on every one of those messages.
     let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
     return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
   }
@@ -69,8 +69,8 @@ public struct RaceRow: Hashable, Sendable {
     return other - one
   }
 
-  /// The track that is ahead, judged by message delays if both clusters have a count, and otherwise by time. Nil for a tie, or if either
-  /// cluster waited for an election or a retry.
+  /// The track that committed this proposal sooner, judged by message delays if both clusters have a delay count, and otherwise by time.
+  /// Nil for a tie, or if either cluster waited for an election or a retry.
   public var leader: CommitTrack? {
     if hasWaited { return nil }
     switch (fast.isCommitted, classic.isCommitted) {
@@ -109,7 +109,7 @@ public struct RaceScore: Hashable, Sendable {
   /// The number of proposals that fell back to the classic track.
   public var fallBackCount: Int
 
-  /// The track that is ahead, judged first by the number of commits and then by message delays. Nil for a tie.
+  /// The track that is winning the race: the one with more commits or, if those are equal, fewer message delays. Nil for a tie.
   public var leader: CommitTrack? {
     if fastCommitCount != classicCommitCount { return fastCommitCount > classicCommitCount ? .fast : .classic }
     return delaysAhead == 0 ? nil : delaysAhead > 0 ? .fast : .classic

@@ -3,7 +3,7 @@ public struct FallBack: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     /// The leader itself was the proposer. It doesn't use the fast track, because its append already goes to every node.
     case leaderProposed
-    /// The proposer's fast track was closed.
+    /// The proposer could not use the fast track, for example because it did not know the leader.
     case notOpenToProposer
     /// Another value won the index, so the proposal was retried at a later one.
     case lostIndex
@@ -11,11 +11,11 @@ public struct FallBack: Hashable, Sendable {
     case splitVote
     /// Too few votes arrived, because of crashes, partitions or message loss.
     case missingVotes
-    /// A classic quorum acknowledged the entry before the last vote arrived.
+    /// The classic track committed the entry before enough votes for a fast quorum had arrived.
     case acknowledgedFirst
     /// The leader chose the value without waiting for a quorum of votes.
     case decidedAlone
-    /// A new leader recovered the value from the voters' reports.
+    /// A new leader recovered the value from the entries that nodes reported when they voted for it.
     case recovered
   }
 

@@ -66,7 +66,7 @@ extension Lane {
   ) {
     guard let position = position(of: content) else { return }
     switch cause {
-    // Choosing a value eagerly, without waiting for votes, is not a fallback, because the value can still commit on the fast track.
+    // It is not a fallback if the leader chooses a value at once, without waiting for votes: the value can still commit on the fast track.
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(

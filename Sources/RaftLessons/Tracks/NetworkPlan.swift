@@ -12,7 +12,7 @@ public struct NetworkPlan: Hashable, Sendable {
   /// The maximum random latency that is added to a message's base latency. Half of this limit is for a fixed offset per link, and the other
   /// half is for jitter per message.
   public var jitterMicroseconds: UInt64
-  /// The length of a tick. It exceeds the longest round trip, as it would in production.
+  /// The length of a tick. It is longer than the slowest round trip, as it would be in production.
   public let tickMicroseconds: UInt64
 
   /// One datacenter: 0.25 ms between any two nodes.

@@ -62,18 +62,18 @@ public struct TrackComparison: Hashable, Sendable {
 
 /// The results of each ``TrackMode`` when only a classic quorum of nodes is alive.
 public struct DegradedComparison: Hashable, Sendable {
-  /// Clusters of three, five and seven nodes with a bare majority alive.
+  /// The cluster sizes to measure, each with as many nodes down as still leaves a majority.
   public static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
   /// The values of ``window`` to measure, that is, how many proposals are outstanding at once.
   public static let windows: [Int] = [1, 4, 64]
 
   public let nodeCount: Int
   public let downCount: Int
-  /// The number of outstanding proposals.
+  /// The number of values that the follower proposes at once.
   public let window: Int
   public let figures: [TrackMode: TrackFigures]
 
-  /// Measures a follower's proposals, with all nodes 10 ms apart.
+  /// Measures the latency of one follower's proposals, with a latency of 10 ms between any two nodes.
   public init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>) {
     self.nodeCount = nodeCount
     self.downCount = downCount
@@ -84,8 +84,8 @@ public struct DegradedComparison: Hashable, Sendable {
     for mode in TrackMode.allCases {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
-        // With `yieldsUnderContention`, a node sends its first proposals through the leader. This measurement makes only one batch of
-        // proposals, so turn the setting off to exercise the fast track.
+        // With `yieldsUnderContention`, a node forwards its first proposals to the leader instead of using the fast track. This measurement
+        // makes only one batch of proposals, so turn the setting off.
         settings.yieldsUnderContention = false
         var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })

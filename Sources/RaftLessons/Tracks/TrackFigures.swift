@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// The measurements of one protocol under one condition. A distribution is nil if it has no samples.
+/// The latency and traffic of one ``TrackMode`` in one experiment. Each ``Spread`` is nil if it has no samples.
 public struct TrackFigures: Hashable, Sendable, Codable {
   /// A summary of a distribution.
   public struct Spread: Hashable, Sendable, Codable {
@@ -21,7 +21,7 @@ public struct TrackFigures: Hashable, Sendable, Codable {
   public var proposalCount: Int
   /// The number of proposals that every live node knows to be committed.
   public var committedCount: Int
-  /// The number of proposals that the fast track committed first.
+  /// The number of proposals that were committed on the fast track before the classic track could commit them.
   public var fastCount: Int
   /// The time until the leader commits.
   public var millisecondsAtLeader: Spread?

@@ -30,7 +30,7 @@ public struct SessionFiles {
     directory.map { "\($0)/\(stem)\(branch == 0 ? "" : "-branch-\(branch)").fastraft" }
   }
 
-  /// Replaces the contents of a branch's file.
+  /// Replaces the contents of the autosave file for one branch of the session's history.
   public mutating func write(branch: Int, _ text: String) {
     guard let directory, let path = path(ofBranch: branch) else { return }
     if descriptors[branch] == nil {

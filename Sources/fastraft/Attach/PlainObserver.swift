@@ -5,7 +5,7 @@ import RaftSimulation
 
 /// `fastraft attach --plain`: prints the events of a running cluster, one per line.
 struct PlainObserver {
-  /// The size limit of the history. Events that have been printed are kept only as context for describing later ones.
+  /// The size limit of the event history. Printed events are kept only because they are needed to describe later events.
   private static let historyByteCountMax: Int = 32 << 20
 
   let names: MessageNames

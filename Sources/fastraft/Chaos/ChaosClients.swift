@@ -113,7 +113,7 @@ struct ChaosClients {
     history[operation.key, default: []].append(operation)
   }
 
-  /// Ends each key's history with a read, so that a lost acknowledged write breaks linearizability.
+  /// Reads every key one last time, so that the linearizability check fails if an acknowledged write was lost.
   mutating func finish(reading read: (_ key: String) throws -> String?) rethrows {
     for key in history.keys.sorted() {
       history[key]?.append(ClientOperation(key: key, action: .read(try read(key)), invoked: clock + 1, answered: clock + 2))

@@ -89,7 +89,7 @@ struct OpenCommand: ParsableCommand {
 }
 
 extension Start {
-  /// Starts at the end of the recorded run.
+  /// Opens a recorded run at its last event.
   init(_ recorded: RecordedSession, title: String) {
     run = recorded.run
     self.title = title

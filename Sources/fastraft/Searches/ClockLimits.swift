@@ -3,8 +3,8 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// The options of `fastraft explore` that involve clocks. The command's default model has no clocks, so any of these options makes it
-/// search the full simulation instead, as `fastraft onward` does.
+/// The options of `fastraft explore` that involve clocks. By default the command searches a simplified model without clocks. With any of
+/// these options it searches the full simulation instead, as `fastraft onward` does.
 struct ClockLimits: ParsableArguments {
   @Option(
     name: .long,

@@ -5,8 +5,8 @@ import RaftVerification
 /// Reports the progress and the result of a search.
 struct ExploreProgress {
   let isQuiet: Bool
-  /// Whether the whole search runs in this process's memory. If it uses a checkpoint directory instead, other processes may have done part
-  /// of the work, so its speed and coverage are not reported.
+  /// Whether the whole search runs in this process's memory. If the search uses a checkpoint directory instead, other processes may have
+  /// done part of the work, so speed and coverage are not reported.
   let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds

@@ -11,7 +11,7 @@ struct ExploreStart {
   var bounds: ExplorationBounds
   /// The mutants given on the command line, plus those that the scenario enables.
   var mutants: [Mutant]
-  /// Describes a safety violation in the starting scenario itself, if the search's coarse steps (macro steps) cannot reproduce it.
+  /// Describes a safety violation that the starting scenario already contains, if the search's coarser steps cannot reproduce it.
   var violation: String?
 
   /// Loads the scenario, if one is given, and converts its commands to macro steps. A macro step is one action of a node together with the

@@ -7,7 +7,7 @@ struct SoakTotals {
   let seedCount: Int
   var seedsDone = 0
   var eventCount = 0
-  /// The number of proposals that were compared with classic Raft.
+  /// The number of proposals whose outcome on the fast track was checked against a classic Raft cluster.
   var comparedCount: Int = 0
   var seconds = 0.0
   var coverage = Coverage()

@@ -38,7 +38,7 @@ enum Output {
     return options.contains("--ascii") || !localeSupportsUnicode
   }
 
-  /// Whether the locale supports Unicode. With no locale at all, as in a container or cron job, files and pipes still get Unicode.
+  /// Whether the locale supports Unicode. If no locale is set, as in a container or cron job, this is true unless the output is a terminal.
   private static var localeSupportsUnicode: Bool {
     let environment = ProcessInfo.processInfo.environment
     let name = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }

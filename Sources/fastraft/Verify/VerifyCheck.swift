@@ -11,7 +11,7 @@ struct VerifyCheck {
   var claim: String
   /// The command-line arguments of the subcommand to run, without the program's name.
   var arguments: [String]
-  /// The expected exit status. It is 1 for a check that must find a planted bug.
+  /// The expected exit status. It is 1 for a check that passes by finding a deliberately injected bug.
   var status: Int32 = 0
   /// The reason why the check can't run on this machine, or nil if it can.
   var obstacle: String?
