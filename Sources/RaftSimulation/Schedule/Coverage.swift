@@ -141,7 +141,7 @@ extension Coverage {
     case .slotFilled(let index, _, _, _, _):
       guard let replica = cluster.running(node)?.replica else { return }
       count(.gap, if: index > replica.log.lastIndex + 1 && replica.slots.entry(at: index - 1) == nil)
-    case .slotTaken: count(.contention)
+    case .slotTaken(_, let held, let proposed) where held != proposed: count(.contention)
     case .slotRefused(_, _, .beyondWindow), .classicProposed(_, .windowFull), .classicProposed(_, .proposalsFull):
       count(.windowFull)
     case .proposalSettled(.reproposed): count(.reproposal)
