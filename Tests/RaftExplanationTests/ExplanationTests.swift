@@ -170,7 +170,7 @@ import Testing
       "crash 4 before write", "deliver 3>4 MsgFastProp", "restart 4", "fast off", "snapshot 1", "read 2 k", "settle",
     ])
     for text in [
-      "is dropped. It carried: ‘a’ at index 2", "is held back. It carries: ‘a’ at index 2", "is released", "cut: S1-S2",
+      "is dropped (content: ‘a’ at index 2", "is held back (content: ‘a’ at index 2", "is released", "cut: S1-S2",
       "link restored: S1-S2",
       "will crash before its next write",
       "crashes before its write: the write is lost, and no message is sent", "restarts from its disk",

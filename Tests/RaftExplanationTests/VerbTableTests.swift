@@ -83,6 +83,6 @@ import Testing
   @Test("An input without facts is described by its verb's help text") func withoutFacts() {
     let run = Run(settings: ClusterSettings(nodeCount: 3))
     let record = EventRecord(number: 4, input: .forgetLeader(2), time: 0, facts: [])
-    #expect(run.lines(of: record).map(\.text) == ["forget-leader 2: the node forgets its leader"])
+    #expect(run.lines(of: record).map(\.text) == ["forget-leader 2: makes the node forget its leader"])
   }
 }

@@ -29,7 +29,7 @@ extension WhyNotEndTests {
       absent: ["until none are in flight", "all messages"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
-      present: ["S3 is elected", "S3: would hear from S1, the leader of term 1"],
+      present: ["S3 is elected", "S3 would hear from S1, the leader of term 1"],
       absent: ["did not try every delivery order", "until none are in flight", "all messages"]),
   ]
 
@@ -61,7 +61,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; cut 1>2; cut 3>2", subject: .elect(2), isPossible: false,
       present: [
-        "S1: would grant S2 its vote for term 2; the link S1>S2 is cut (fix: `mend 1>2`)", "the link S3>S2 is cut (fix: `mend 3>2`)",
+        "S1 would grant S2 its vote for term 2; the link S1>S2 is cut (fix: `mend 1>2`)", "the link S3>S2 is cut (fix: `mend 3>2`)",
       ]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2), isPossible: false,
@@ -75,10 +75,10 @@ extension WhyNotEndTests {
     // If a node ignores a vote request, the answer must not blame the network.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
-      subject: .elect(2), present: ["S1: ignores vote requests while it is the leader"], absent: ["would grant"]),
+      subject: .elect(2), present: ["S1 ignores vote requests while it is the leader"], absent: ["would grant"]),
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
-      subject: .elect(2), isPossible: false, present: ["S3: ignores vote requests until S1's lease expires"]),
+      subject: .elect(2), isPossible: false, present: ["S3 ignores vote requests until S1's lease expires"]),
     // The answer still gives the reason for a vote that was refused earlier.
     Case(
       lines:
@@ -115,7 +115,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 1; deliver S1>S2 MsgHeartbeat; deliver S2>S1 MsgHeartbeatResp",
-      subject: .commit(index: 2, content: nil), present: ["S2: has not written ‘a’ at index 2 to disk yet"]),
+      subject: .commit(index: 2, content: nil), present: ["S2 has not written ‘a’ at index 2 to disk yet"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp #14 S1>S3"],
       absent: ["S1>S2", "MsgHeartbeat"]),
@@ -135,7 +135,7 @@ extension WhyNotEndTests {
   private static let leaderless = [
     Case(
       lines: "campaign 1; settle; crash 1; crash 3", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["Votes after `campaign 2`: S2 (1 of the 2 needed)", "S1: is down", "S3: is down"]),
+      present: ["Votes after `campaign 2`: S2 (1 of the 2 needed)", "S1 is down", "S3 is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; cut 2 3", subject: .lag(3), isPossible: false,
       present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),

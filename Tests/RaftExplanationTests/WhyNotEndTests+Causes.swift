@@ -9,10 +9,10 @@ extension WhyNotEndTests {
       subject: .elect(2), present: ["S2 is elected. S2 then lacks ‘x’ at index 2"]),
     Case(
       lines: settled + "propose 1 a; deliver all; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["S2: has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
+      present: ["S2 has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
     Case(
       cluster: "nodes=5 fast", lines: settled + "propose 2 x; deliver all MsgFastProp; drop 3>1 MsgFastVote",
-      subject: .commit(index: 2, content: nil), present: ["S3: has stored a value in slot 2, but its vote has not reached S1"]),
+      subject: .commit(index: 2, content: nil), present: ["S3 has stored a value in slot 2, but its vote has not reached S1"]),
     Case(
       lines: settled + "crash 1", subject: .lag(2), isPossible: false,
       present: ["S2 cannot catch up, because there is no current leader. S1, which led term 1, is down."], absent: ["has not caught up"]),
@@ -23,7 +23,7 @@ extension WhyNotEndTests {
       lines: settled + "crash 3; propose 1 a; settle; compact 1; drop all; restart 3", subject: .lag(3), present: ["S3 needs a snapshot"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: settled + "crash 2; crash 3; propose 1 x; deliver 1>4; deliver 4>1",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["S4: has acknowledged index 2, but is a learner"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["S4 has acknowledged index 2, but is a learner"]),
     Case(
       lines: settled + "propose 1 x; deliver all; deliver 2>1; crash 1; drop all", subject: .commit(index: 2, content: nil),
       present: ["No running node knows of that commit yet"]),
@@ -34,20 +34,20 @@ extension WhyNotEndTests {
     Case(
       lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["To make progress, run `propose 1 new`, then"]),
-    Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2: would not use the fast track"]),
+    Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2 would not use the fast track"]),
     Case(
       cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: none"]),
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
-      present: ["S3: has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),
+      present: ["S3 has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),
     // The deposed leader still has the fast track open.
     Case(
       cluster: "nodes=3 fast", lines: settled + "campaign 2; deliver 2>3", subject: .fastTrack,
       present: ["The fast track cannot open without a current leader. S1 is a stale leader"], absent: ["closed"]),
     // A voter that crashes right after persisting its vote never sends the response.
-    Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3: is set to crash"], absent: ["S3: would grant"]),
+    Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3 is set to crash"], absent: ["S3 would grant"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,
-      present: ["S3: has moved past term 1 and is in term 2"]),
+      present: ["S3 has moved past term 1 and is in term 2"]),
   ]
 }

@@ -12,7 +12,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil),
       present: ["Its own vote will go to the value that it chooses", "‘x’ commits at index 2 on the fast track"],
-      absent: ["cannot commit", "S1: voted"]),
+      absent: ["cannot commit", "S1 voted"]),
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       present: [
@@ -22,16 +22,16 @@ extension WhyNotEndTests {
       absent: ["overwritten", "lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 2; crash 3", subject: .fastTrack,
-      present: ["would not commit on the fast track", "S2: is down", "S3: is down"]),
+      present: ["would not commit on the fast track", "S2 is down", "S3 is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
       present: ["has moved past term 1 and is in term 2", "`campaign 2` (3 times)"], absent: ["MsgVote 6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
-      present: ["would not commit on the fast track", "S3: cannot cast a fast vote", "the link S1>S3 blocks MsgApp"]),
+      present: ["would not commit on the fast track", "S3 cannot cast a fast vote", "the link S1>S3 blocks MsgApp"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; propose 1 b", subject: .commit(index: 2, content: nil),
-      present: ["S2: is missing entry 2, because the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
+      present: ["S2 is missing entry 2, because the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
     Case(
       lines:
         "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1; drop all; campaign 2; deliver 2>3 MsgVote; "

@@ -38,21 +38,21 @@ extension WhyNotEndTests {
       present: ["S2: MsgAppResp #15 S2>S1", "S3: MsgAppResp #16 S3>S1"], absent: ["is down"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      present: ["S2: MsgAppResp #15 S2>S1", "S3: is down"]),
+      present: ["S2: MsgAppResp #15 S2>S1", "S3 is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; deliver all; crash 3", subject: .elect(2),
-      present: ["S3: MsgVoteResp #15 S3>S2 (vote granted) is in flight"], absent: ["S3: is down"]),
+      present: ["S3: MsgVoteResp #15 S3>S2 (vote granted) is in flight"], absent: ["S3 is down"]),
     Case(
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
       present: ["MsgHeartbeatResp #15 S2>S1 is in flight"],
-      absent: ["S2: is down"]),
+      absent: ["S2 is down"]),
     // A stalled disk is reported even if it has nothing to write yet.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .lag(3), isPossible: false,
       present: ["has a stalled disk (fix: `stall 3 off`)"], absent: [") is in flight"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .commit(index: 2, content: nil),
-      present: ["S3: has a stalled disk"]),
+      present: ["S3 has a stalled disk"]),
     // A fast vote that was already cast counts, but a future vote counts only if it can reach the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,

@@ -76,7 +76,7 @@ import Testing
       present: ["S2 answers that ‘k’ has no value"], absent: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      present: ["S2: has moved past term 1 and is in term 2"]),
+      present: ["S2 has moved past term 1 and is in term 2"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["after 1 tick"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Time has to pass"]),
     // Delivering one message can trigger another that helps to reach the goal.

@@ -29,12 +29,13 @@ struct RaceMode: Component {
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
     KeyHintSpec(.slower, .faster, label: "speed", help: "Play slower or faster."),
     KeyHintSpec(.export, label: "export", help: "Export the race as a web page, an image or text."),
-    KeyHintSpec(.race, label: "back", help: "Return to the run.", place: .help), KeyHintSpec(.help, label: "help"),
+    KeyHintSpec(.race, label: "back", help: "Leave the race and return to your run.", place: .help), KeyHintSpec(.help, label: "help"),
   ]
   static let bindings = [
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss."),
     KeyBinding(onTop: [.character("n")], .nextNetwork, "In a race: rerun with different network latencies."),
-    KeyBinding(onTop: [.character("f")], .eagerAppend, "In a race: switch eager append on or off."),
+    KeyBinding(
+      onTop: [.character("f")], .eagerAppend, "In a race: switch eager append (the leader appends without waiting for votes) on or off."),
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."

@@ -22,7 +22,8 @@ extension Replica {
   mutating func requireSamePayload(_ known: Entry, _ other: Entry) {
     guard known.content == other.content, !known.content.isNone, !digest.matches(known, other) else { return }
     if broken.contains(.payloadsNotCompared) { return }
-    halt("content ID \(known.content) is used for two payloads, at index \(known.index) and at index \(other.index)")
+    let place: String = known.index == other.index ? "index \(known.index)" : "indexes \(known.index) and \(other.index)"
+    halt("content ID \(known.content) is used for two payloads, at \(place)")
   }
 
   /// Halts the node if a new leader-approved entry has the same content ID as the entry already held at its index, but a different payload.

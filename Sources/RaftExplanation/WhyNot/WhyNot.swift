@@ -78,6 +78,8 @@ public struct WhyNot: Hashable, Sendable {
   public struct Obstacle: Hashable, Sendable {
     public var node: NodeID
     public var text: String
+    /// Whether ``text`` starts with a verb whose subject is the node.
+    var startsWithVerb: Bool
   }
 
   public var subject: Subject
@@ -119,7 +121,10 @@ extension WhyNot {
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
-    obstacles = findings.rows.sorted { $0.key < $1.key }.map { Obstacle(node: $0.key, text: wording.row($0.value, of: $0.key)) }
+    obstacles = findings.rows.sorted { $0.key < $1.key }.map { node, claims in
+      let row: (text: String, startsWithVerb: Bool) = wording.row(claims, of: node)
+      return Obstacle(node: node, text: row.text, startsWithVerb: row.startsWithVerb)
+    }
     let outlook: [Claim] = findings.status == .pending ? search.claims(about: findings.goal) : []
     noSolutionText =
       outlook.isEmpty || !search.ways.isEmpty ? "The search found no steps that would help." : wording.sentences(outlook) + "."
@@ -164,7 +169,8 @@ extension WhyNot {
 
   /// The whole answer as plain text.
   public var lines: [String] {
-    var lines: [String] = [headline] + needs.map { "  \($0.text)" } + obstacles.map { "  \(nodeName($0.node)): \($0.text)" }
+    var lines: [String] = [headline] + needs.map { "  \($0.text)" }
+    lines += obstacles.map { "  \(nodeName($0.node))\($0.startsWithVerb ? "" : ":") \($0.text)" }
     if !hasHappened && !isImpossible { lines += ways.isEmpty ? [noSolutionText] : [waysTitle] + wayTexts.map { "  \($0)" } }
     if !isComplete { lines.append("The search did not try every delivery order, so there may be other solutions.") }
     if let rule { lines.append(rule.citation) }

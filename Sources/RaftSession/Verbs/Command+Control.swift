@@ -6,7 +6,7 @@ extension Command {
   static let control: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
 
   package static let campaign = InputVerb(
-    "campaign", .node, help: "the node starts an election", codes: 18, input: Input.campaign
+    "campaign", .node, help: "starts an election at the node", codes: 18, input: Input.campaign
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
   package static let transfer = InputVerb(
@@ -22,7 +22,7 @@ extension Command {
     })
 
   package static let forgetLeader = InputVerb(
-    "forget-leader", .node, help: "the node forgets its leader", codes: 20, input: Input.forgetLeader
+    "forget-leader", .node, help: "makes the node forget its leader", codes: 20, input: Input.forgetLeader
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
   package static let tick = InputVerb(

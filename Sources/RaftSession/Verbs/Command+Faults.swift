@@ -6,19 +6,19 @@ extension Command {
   static let faults: [any Verb] = [crash, restart, persist, stall, lie, backup, wipe, rollback, apply, clock, configure]
 
   package static let crash = InputVerb(
-    "crash", .node(.upOrAll), .crashPoint, help: "the node crashes and keeps only what is on its disk", codes: 13, input: Input.crash
+    "crash", .node(.upOrAll), .crashPoint, help: "crashes the node, which keeps only what is on its disk", codes: 13, input: Input.crash
   ) { if case .crash(let node, let point) = $0 { (node, point) } else { nil } }
 
   package static let restart = InputVerb(
-    "restart", .node(.downOrAll), help: "the node restarts from its disk", codes: 14, input: Input.restart
+    "restart", .node(.downOrAll), help: "restarts the node from its disk", codes: 14, input: Input.restart
   ) { if case .restart(let node) = $0 { node } else { nil } }
 
   package static let persist = InputVerb(
-    "persist", .node(.writing), help: "the node's oldest pending write completes", codes: 31, input: Input.persist
+    "persist", .node(.writing), help: "completes the node's oldest pending write", codes: 31, input: Input.persist
   ) { if case .persist(let node) = $0 { node } else { nil } }
 
   package static let stall = InputVerb(
-    "stall", .node, .onOff, help: "the node's slow disk stops or resumes writing", codes: 47, 48,
+    "stall", .node, .onOff, help: "stalls or resumes the node's slow disk", codes: 47, 48,
     input: Input.stallDisk,
     condition: { run, _, _ throws(CommandFailure) in
       if !run.settings.hasSlowDisks { throw CommandFailure(.impossible, "stall needs slow-disks in the cluster line") }
@@ -27,7 +27,7 @@ extension Command {
     held: { if case .stallDisk(let node, let isStalled) = $0 { (node, isStalled) } else { nil } })
 
   package static let lie = InputVerb(
-    "lie", .node, help: "the node's disk acknowledges writes without storing them, so the next crash loses them", codes: 49,
+    "lie", .node, help: "makes the node's disk acknowledge writes without storing them, so the next crash loses them", codes: 49,
     input: Input.lyingDisk
   ) { if case .lyingDisk(let node) = $0 { node } else { nil } }
 

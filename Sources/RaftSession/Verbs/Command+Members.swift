@@ -6,11 +6,11 @@ extension Command {
   static let members: [any Verb] = [snapshot, compact, add, remove, learner, joint, leave]
 
   package static let snapshot = InputVerb(
-    "snapshot", .node, help: "the node takes a snapshot of what it has applied", codes: 23, input: Input.snapshot
+    "snapshot", .node, help: "takes a snapshot of the node's state machine", codes: 23, input: Input.snapshot
   ) { if case .snapshot(let node) = $0 { node } else { nil } }
 
   package static let compact = InputVerb(
-    "compact", .node, .toIndex, help: "the node compacts its log", codes: 24, input: Input.compact
+    "compact", .node, .toIndex, help: "compacts the node's log", codes: 24, input: Input.compact
   ) { if case .compact(let node, let index) = $0 { (node, index) } else { nil } }
 
   package static let add = member(.add, help: "asks the leader to add the node as a voter")

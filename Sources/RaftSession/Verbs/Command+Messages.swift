@@ -12,15 +12,15 @@ extension Command {
       if cluster.network.linkStatus(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
       let isUp = cluster.node(item.message.to)?.isAlive == true
       return isUp ? nil : "message \(item.number) cannot arrive: \(nodeName(item.message.to)) is down"
-    }, help: "the message arrives", codes: 5, isForOneRun: true, isSpontaneous: true, input: Input.deliver
+    }, help: "delivers the message", codes: 5, isForOneRun: true, isSpontaneous: true, input: Input.deliver
   ) { if case .deliver(let number) = $0 { number } else { nil } }
 
   package static let drop = InputVerb(
-    "drop", .messages(), help: "the message is lost", codes: 6, isForOneRun: true, input: Input.drop
+    "drop", .messages(), help: "drops the message", codes: 6, isForOneRun: true, input: Input.drop
   ) { if case .drop(let number) = $0 { number } else { nil } }
 
   package static let duplicate = InputVerb(
-    "duplicate", .messages(), help: "the message will arrive twice", codes: 7, isForOneRun: true, input: Input.duplicate
+    "duplicate", .messages(), help: "duplicates the message", codes: 7, isForOneRun: true, input: Input.duplicate
   ) { if case .duplicate(let number) = $0 { number } else { nil } }
 
   package static let hold = InputVerb(
@@ -39,6 +39,6 @@ extension Command {
   ) { if case .reorder(let number, let place) = $0 { (number, place) } else { nil } }
 
   package static let delay = InputVerb(
-    "delay", .message, .delay, help: "the message arrives later", codes: 30, isForOneRun: true, input: Input.delay
+    "delay", .message, .delay, help: "delays the message", codes: 30, isForOneRun: true, input: Input.delay
   ) { if case .delay(let number, let microseconds) = $0 { (number, microseconds) } else { nil } }
 }

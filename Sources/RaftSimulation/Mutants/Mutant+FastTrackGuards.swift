@@ -33,7 +33,8 @@ extension Mutant {
       rule: "R11", .slotsWrittenAfterEntries, nodes: 3, "demoted entries reach the disk later than the entries that replaced them",
       "a crash between the two writes loses a vote that was part of a fast quorum"),
     Mutant(
-      rule: "R7", .formerSlotContentWins, nodes: 4, "a truncated entry does not replace the value that is already in its slot",
+      rule: "R7", .formerSlotContentWins, nodes: 4,
+      "when a conflict moves an entry from the log to an occupied slot, the slot keeps its old value",
       "a former leader reports its vote instead of the value that it decided"),
     Mutant(
       rule: "R15", .fastFrontierClampedByOwnLog, nodes: 3, verdict: .safeWhereSearched,

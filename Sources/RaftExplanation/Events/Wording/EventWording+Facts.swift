@@ -9,7 +9,7 @@ extension EventWording {
     func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
     func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
-      external("a change to the node's machine", node, text, kind, rule)
+      external("an injected fault or its repair", node, text, kind, rule)
     }
     func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
@@ -53,7 +53,7 @@ extension EventWording {
 
     case .delivered(let item): return delivered(item)
     case .dropped(let item):
-      return lost(item, "\(name(item)) is dropped. It carried: \(explainer.text(of: item.message))", "A network may lose any message.")
+      return lost(item, "\(name(item)) is dropped (content: \(explainer.text(of: item.message)))", "A network may lose any message.")
     case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
@@ -61,7 +61,7 @@ extension EventWording {
         item, "\(name(item)) is lost on a blocked link", "The link is cut, or blocks this kind of message.")
     case .duplicated(let item):
       return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as #\(item.number)")
-    case .held(let item): return network("\(name(item)) is held back. It carries: \(explainer.text(of: item.message))")
+    case .held(let item): return network("\(name(item)) is held back (content: \(explainer.text(of: item.message)))")
     case .released(let item): return network("\(name(item)) is released", .heal)
     case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
     case .delayed(let item, let time):
@@ -115,7 +115,7 @@ extension EventWording {
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
     case .diskCopySaved(let node, true):
       return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
-    case .diskCopySaved(let node, false): return host(node, "backs up its disk", .neutral)
+    case .diskCopySaved(let node, false): return admin(node, "backs up its disk", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
       return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)

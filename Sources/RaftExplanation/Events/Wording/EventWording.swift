@@ -131,8 +131,8 @@ struct EventWording {
       [
         "A replay of the same commands with all rules enabled has no violation\(isComplete ? "" : ", though it has to skip some commands")",
         divergence.map { "The two runs diverge at event \($0.event)" },
-        divergence?.here.map { "This run has the line “\($0)”\(divergence?.there == nil ? ", and the replay does not" : "")" },
-        divergence?.there.map { "The replay has the line “\($0)”\(divergence?.here == nil ? ", and this run does not" : " instead")" },
+        divergence?.here.map { "This run logs “\($0)”\(divergence?.there == nil ? ", and the replay does not" : "")" },
+        divergence?.there.map { "The replay logs “\($0)”\(divergence?.here == nil ? ", and this run does not" : " instead")" },
       ].compactMap { $0 }.joined(separator: ". ")
     }
   }

@@ -24,9 +24,10 @@ struct Wording {
 
   /// Renders the claims about one node as a single row. Preconditions such as "after `campaign 2`" are omitted, because the quorum count
   /// above the rows already states them.
-  func row(_ claims: [Claim], of node: NodeID) -> String {
+  func row(_ claims: [Claim], of node: NodeID) -> (text: String, startsWithVerb: Bool) {
     let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
-    return phrases(inner).map { $0.node == node ? $0.text : Self.clause($0) }.joined(separator: "; ")
+    let phrases: [Phrase] = phrases(inner)
+    return (phrases.map { $0.node == node ? $0.text : Self.clause($0) }.joined(separator: "; "), phrases.first?.node == node)
   }
 
   /// Returns one phrase per claim. If a link is cut in both directions, the two claims are merged into one phrase.
