@@ -113,7 +113,7 @@ extension Race {
   public init(replaying run: Run, options: RaceOptions? = nil) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
-    // How much later than in the original run the inputs are being applied. This grows if the race's network is slower.
+    // The delay of the replayed inputs relative to the original run. It grows if the replay has a slower network.
     var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)

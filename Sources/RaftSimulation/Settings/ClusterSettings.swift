@@ -43,7 +43,8 @@ public struct ClusterSettings: Hashable, Sendable {
   /// as a new etcd cluster does. This rules out initial learners. If false, the initial configuration is preloaded in storage and the log
   /// starts empty.
   public var bootstrap = false
-  /// Whether writes are queued until an input completes them, while the protocol keeps running (etcd/raft's asynchronous storage writes).
+  /// Whether disk writes stay pending until they are explicitly completed, while the protocol keeps running (etcd/raft's asynchronous
+  /// storage writes).
   public var hasSlowDisks = false
   /// Whether leaders serve reads under their lease instead of confirming with a quorum. Requires ``checkQuorum``.
   public var readsByLease = false

@@ -13,7 +13,7 @@ public struct TraceReport {
     var (lines, coverage): ([String], [String]) = ([], [])
     for (number, run) in runs.enumerated() {
       lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
-      // List the checks that ran only when the list changes, because the runs in a file usually report the same kinds of event.
+      // Print the list of checks only when it changes, because the runs in a file usually report the same kinds of event.
       if Self.coverageLines(of: run) != coverage { lines += Self.coverageLines(of: run) }
       coverage = Self.coverageLines(of: run)
       lines.append("")

@@ -8,7 +8,7 @@ public struct OnwardBounds: Hashable, Sendable {
   public var proposalsMax = 1
   /// The maximum number of crashes, each followed by a restart.
   public var crashesMax = 1
-  /// The maximum number of restarts of nodes that are already down.
+  /// The maximum number of restarts of nodes that are down when the search begins.
   public var restartsMax = 0
   /// The maximum number of heartbeat rounds. Each round is one tick of a leader's clock.
   public var heartbeatsMax = 0
@@ -42,7 +42,7 @@ extension OnwardBounds {
     case proposals
     /// The maximum number of crashes, each followed by a restart.
     case crashes
-    /// The maximum number of restarts of nodes that are already down.
+    /// The maximum number of restarts of nodes that are down when the search begins.
     case restarts
     /// The maximum number of heartbeat rounds.
     case heartbeats

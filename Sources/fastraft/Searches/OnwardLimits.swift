@@ -23,7 +23,8 @@ struct OnwardLimits: ParsableArguments {
     name: .long, help: ArgumentHelp("The maximum number of node crashes in a schedule. Each crashed node restarts.", valueName: "count"))
   var crashes = OnwardBounds().crashesMax
 
-  @Option(name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are already down.", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are down when the search begins.", valueName: "count"))
   var restarts = OnwardBounds().restartsMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of heartbeat rounds in a schedule.", valueName: "count"))

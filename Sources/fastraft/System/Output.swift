@@ -32,7 +32,7 @@ enum Output {
     _ = SystemFile.write(glyphs.plain(line) + "\n", to: STDERR_FILENO)
   }
 
-  /// Whether output is limited to ASCII. Looks for `--ascii` in the raw arguments, because some errors are printed before they are parsed.
+  /// Whether output is limited to ASCII. Looks for `--ascii` in the raw arguments, because some errors are printed before parsing.
   private static var hasASCIIOnly: Bool {
     let options = CommandLine.arguments.prefix { $0 != "--" }
     return options.contains("--ascii") || !localeSupportsUnicode

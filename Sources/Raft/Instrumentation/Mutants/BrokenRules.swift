@@ -31,7 +31,7 @@ package struct BrokenRules: Hashable, Sendable {
     }
   }
 
-  /// Whether no rule is disabled and all ties are broken in the default way.
+  /// Whether all rules are enabled. The tie-breaking policy does not count as a rule.
   @inline(__always)
   package var isEmpty: Bool { !Self.hooksAreCompiledIn || first | second | third | ties == 0 }
 

@@ -74,7 +74,8 @@ extension EventWording {
       hints > 0
       ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
-    let report: String = hints > 0 ? " It reports everything it has after index \(last.index), because those entries may be committed." : ""
+    let report: String =
+      hints > 0 ? " \(name)'s reply includes all its entries after index \(last.index), because they may be committed." : ""
     let voterEnd: String = last == own ? "and so \(last.index == 0 ? "is" : "does") \(name)'s" : "and \(name)'s \(logEnd(own))"
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)

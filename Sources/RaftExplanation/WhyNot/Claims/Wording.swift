@@ -11,7 +11,7 @@ struct Wording {
   /// Provides the cluster's settings and the names of its values.
   let explainer: Explainer
 
-  private static let inOrder: String = "if messages arrived in order"
+  private static let inOrder: String = "if all messages were delivered in order"
 
   /// Renders claims as sentences, without the final period.
   func sentences(_ claims: [Claim]) -> String {

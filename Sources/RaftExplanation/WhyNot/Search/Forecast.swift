@@ -75,7 +75,7 @@ struct FastProbe {
   let proposer: NodeID
   let forecast: Forecast
   let commitsFast: Bool
-  /// The voters whose vote for the trial value reaches the leader, and the leader itself.
+  /// The nodes that the leader counts for the proposal: itself, and every voter whose fast vote arrives.
   let voters: [NodeID]
 
   /// Tries a proposal from each running node in turn, and stops after the first that commits on the fast track.
