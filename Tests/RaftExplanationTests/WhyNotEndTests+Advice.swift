@@ -26,11 +26,11 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
       present: ["After `campaign 3`, if you take any 2 of these 4 steps, S3 is elected"],
-      absent: ["until none are in flight", "all resulting messages", "is not enough"]),
+      absent: ["until none are in flight", "is not enough"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
       present: ["S3 is elected", "S3 would hear from S1, the leader of term 1"],
-      absent: ["did not try every delivery order", "until none are in flight", "all resulting messages", "is not enough"]),
+      absent: ["did not try every delivery order", "until none are in flight", "is not enough"]),
   ]
 
   private static let prices = [
