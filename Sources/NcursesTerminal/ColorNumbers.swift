@@ -31,8 +31,8 @@ package struct ColorNumbers: Hashable, Sendable {
     return wanted
   }
 
-  /// Returns the number of a foreground colour. Eight-colour terminals have no grey. They show grey text as dimmed default text on the
-  /// default background, as dimmed white on black, and as black on any other background.
+  /// Returns the number of a foreground colour. Eight-colour terminals have no grey, so the substitute depends on the background: the
+  /// dimmed default colour on the default background, dimmed white on a black background, and black on any other.
   package func foreground(_ color: ResolvedColor, on background: Answer) -> Answer {
     guard case .ansi(.brightBlack) = color, count < 16 else { return Answer(number: number(color)) }
     switch background.number {
@@ -42,7 +42,7 @@ package struct ColorNumbers: Hashable, Sendable {
     }
   }
 
-  /// Returns the number of a background colour. Eight-colour terminals have no grey, so it becomes the default background.
+  /// Returns the colour number for a background. On eight-colour terminals, which have no grey, the default background replaces grey.
   package func background(_ color: ResolvedColor) -> Answer {
     if case .ansi(.brightBlack) = color, count < 16 { return Answer(number: -1) }
     return Answer(number: number(color))

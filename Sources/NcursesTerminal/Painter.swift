@@ -12,8 +12,8 @@ struct Painter {
     var affectsOnlyGlyph: Bool
   }
 
-  /// The maximum number of consecutive spaces that keep the colour of the preceding text. A space looks the same in any foreground colour,
-  /// so this saves the escape sequence that would reset the colour.
+  /// The maximum number of consecutive spaces that are painted in the colour of the preceding text. A space looks the same in any
+  /// foreground colour, so keeping the colour avoids an escape sequence to reset it.
   private static let gapLength: Int = 9
 
   /// A new theme takes effect with the next frame.

@@ -1,8 +1,8 @@
 import CNcurses
 import TerminalUI
 
-/// Reads terminal input. ncurses is used only for output, because it recognizes only the sequences in terminfo and would split any others
-/// into stray keystrokes.
+/// Reads terminal input without using ncurses' key decoding. ncurses recognizes only the escape sequences listed in terminfo, and would
+/// split any other sequence into stray keystrokes.
 struct TerminalInput {
   private var decoder: InputDecoder
   private var piece = [UInt8](repeating: 0, count: 64 * 1024)

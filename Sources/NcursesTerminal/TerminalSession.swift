@@ -79,7 +79,7 @@ public final class TerminalSession {
     painter.paint(buffer, screen: size)
   }
 
-  /// Forces a full repaint on the next frame, for when another process has written to the terminal.
+  /// Forces a full repaint on the next frame. Use this when another process has written to the terminal.
   public func redraw() {
     painter.forget()
     terminal_redraw()

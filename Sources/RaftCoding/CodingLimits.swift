@@ -2,7 +2,7 @@
 public struct CodingLimits: Hashable, Sendable {
   /// The maximum size in bytes of an entry's payload, a snapshot's data or a message context.
   public var payloadBytesMax = 1 << 30
-  /// The maximum number of entries, or of slot writes, in one value.
+  /// The maximum number of entries in one decoded value. The same limit applies to the number of changes to self-approved entries.
   public var entriesMax = 1 << 20
   /// The maximum number of nodes in each list of a configuration.
   public var membersMax = 1 << 16

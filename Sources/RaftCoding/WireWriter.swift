@@ -75,7 +75,7 @@ struct WireSize {
   @inline(__always)
   mutating func field(_ number: UInt64, _ value: [UInt8]) { if !value.isEmpty { message(number, count: value.count) } }
 
-  /// Counts a length-delimited field, even if it is empty.
+  /// Adds the encoded size of a length-delimited field, even if the field is empty.
   @inline(__always)
   mutating func message(_ number: UInt64, count bytes: Int) {
     count += Self.length(number << 3) + Self.length(UInt64(bytes)) + bytes

@@ -13,8 +13,8 @@ public enum WhyQuestion: Hashable, Sendable {
   public static let usage =
     "why [EVENT[.PART]] | why not commit [INDEX] | why not elect [NODE] | why not read [NUMBER] | why not lag [NODE] | why not fast"
 
-  /// Parses the arguments. An omitted number defaults to the event at the cursor, the lowest uncommitted index, a node that is not the
-  /// leader, the oldest read, or the node that lags most.
+  /// Parses the arguments of `why`, which by default asks about the event at the cursor. For `why not`, the defaults are the lowest
+  /// uncommitted index (`commit`), a node other than the leader (`elect`), the oldest read (`read`) and the node that lags most (`lag`).
   ///
   /// - Throws: ``CommandFailure`` if the words are not a valid question.
   public init(words: [String], in run: Run) throws(CommandFailure) {

@@ -6,7 +6,7 @@ public struct Asciicast: Hashable, Sendable {
     public enum Kind: Hashable, Sendable {
       /// Text for the terminal, including escape sequences.
       case output(String)
-      /// A labelled position that players can jump to.
+      /// A labelled position that an asciicast player can jump to.
       case marker(String)
     }
 
@@ -30,7 +30,7 @@ public struct Asciicast: Hashable, Sendable {
     self.title = title
   }
 
-  /// Appends an event. Its time is raised to that of the previous event if it is earlier.
+  /// Appends an event. If its timestamp is earlier than the previous event's, the previous event's timestamp is used instead.
   public mutating func add(_ event: Event) {
     events.append(Event(atMilliseconds: max(event.atMilliseconds, events.last?.atMilliseconds ?? 0), event.kind))
   }

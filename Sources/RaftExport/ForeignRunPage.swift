@@ -61,7 +61,7 @@ enum ForeignRunPage {
     return times
   }
 
-  /// Builds the time diagram of a trace. The diagram is empty if `times` is nil, because it is drawn to scale.
+  /// Builds the time diagram of a trace. The diagram is drawn to scale and needs timestamps, so it is empty if `times` is nil.
   static func diagram(of run: TraceRun, first: Int, last: Int, times: [UInt64]?) -> TimeDiagram {
     let view: ClusterView = run.view(at: last, indexes: 1...1, messagesFrom: times == nil ? last + 1 : first)
     let source: DiagramSource = DiagramSource(foreign: view, firstEvent: first, times: times ?? [])

@@ -72,8 +72,8 @@ public struct TraceExport {
   private mutating func addInput(_ fact: Fact) {
     switch fact {
     case .delivered(let item):
-      // Before a snapshot is delivered, record that the receiver has no snapshot so far. The receiver may ignore the message, and the trace
-      // reader would otherwise have to allow for the snapshot having been installed.
+      // Before delivering a snapshot, record that the receiver does not have one yet. Without this record, the trace reader would have to
+      // assume that the snapshot might have been installed, even if the receiver ignored the message.
       if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
         write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
       }

@@ -56,7 +56,7 @@ final class LogDirectory: @unchecked Sendable {
     try Self.sync(directory: path, calls)
   }
 
-  /// Raises the format version in the first line, in place.
+  /// Upgrades the log file's format version by overwriting the version number in the file's first line.
   func upgrade(to version: Int) throws(SystemError) {
     if version <= self.version { return }
     abandonSuccessor()
@@ -121,7 +121,7 @@ final class LogDirectory: @unchecked Sendable {
     (version, previous.byteCount, previous.snapshotIndex) = (3, byteCount, index)
   }
 
-  /// Saves the snapshot for which the log was split into two files, and deletes the older file.
+  /// Finishes splitting the log into two files: saves the snapshot that prompted the split, and deletes the older file.
   func completeSplit(with snapshot: Snapshot) throws(SystemError) {
     abandonSuccessor()
     try append(.snapshot(snapshot), mustSync: true)

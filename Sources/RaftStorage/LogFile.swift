@@ -10,9 +10,10 @@ import Dispatch
 
 /// An append-only file. An append either succeeds or leaves the file unchanged.
 final class LogFile {
-  /// Limits the unsynced data in a large file, because a sync of the log may have to wait for other files' data to be flushed too.
+  /// `appendPaced` syncs a large file once this many bytes are unsynced. Otherwise that data could delay a sync of the log, which may have
+  /// to wait for other files to be flushed too.
   private static let unsyncedByteCountMax: Int = 4 << 20
-  /// How much of the end of the file stays in the page cache, because the next append writes to the last page.
+  /// The number of bytes at the end of the file to keep in the page cache. They are kept because the next append writes to the last page.
   private static let cachedTailByteCount: Int = 64 << 10
   private static let discardStepByteCount: Int = 8 << 20
   private static let discardQueue: DispatchQueue = DispatchQueue(label: "raft.storage.discard")
@@ -44,7 +45,7 @@ final class LogFile {
   /// Gradually frees the blocks of an unlinked file in the background. Freeing a gigabyte at once can stall every sync on the file system
   /// for a second.
   ///
-  /// A crash may leave the file truncated, so nothing durable may still refer to it.
+  /// Call this only when no durable state refers to the file any more, because a crash may leave the file truncated.
   func discard() {
     var status: stat = stat()
     guard byteCount > Self.discardStepByteCount, fstat(descriptor, &status) == 0, status.st_nlink == 0 else { return }

@@ -9,10 +9,10 @@ import RaftCoding
 /// [payload]                    see LogRecord
 /// ```
 ///
-/// Version 2 adds metadata records, and version 3 split records. The initial records of a file are called its *image*, and are synced before
-/// the file is renamed into place. Their `synced` field is 0, whereas it is always nonzero in records appended later.
+/// Version 2 adds `metadata` records, and version 3 adds `split` records. The initial records of a file are called its *image*, and are
+/// synced before the file is renamed into place. The `synced` field is 0 in these records and always nonzero in records appended later.
 ///
-/// The checksum also covers the record's offset, so a payload that itself contains log records is never mistaken for real ones.
+/// The checksum also covers the record's offset, so log records embedded in a payload are never mistaken for real records.
 enum LogFormat {
   static let opening = "fastraft log "
   static let headerByteCount: Int = 20

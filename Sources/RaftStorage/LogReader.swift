@@ -6,7 +6,7 @@ struct LogReader {
   private let bytes: [UInt8]
   private let file: String
   private let firstRecordOffset: Int
-  /// Whether all records so far are among the file's initial records, its image. See ``LogFormat``.
+  /// Whether every record read so far belongs to the file's image (its initial records). See ``LogFormat``.
   private var isInImage: Bool = true
   let version: Int
   /// The end of the last record that was read.
@@ -53,7 +53,7 @@ struct LogReader {
   private func isTornTail(_ file: UnsafeRawBufferPointer) -> Bool {
     if isInImage && LogFormat.isDamagedImageRecord(file, at: offset) { return false }
     if offset == firstRecordOffset && !mayBeFirstAppend(file) { return false }
-    // After a power failure, unsynced records may survive beyond a page that was never written. That page reads as zeros.
+    // A power failure can leave a hole: a page that was never written and reads as zeros. Unsynced records after the hole may survive.
     let isHole: Bool = file[offset...].prefix(LogFormat.headerByteCount).allSatisfy { $0 == 0 }
     for place in offset..<file.count {
       guard let synced: Int = LogFormat.read(file, at: place)?.synced else { continue }
@@ -62,8 +62,8 @@ struct LogReader {
     return true
   }
 
-  /// Whether the log's first record, which is invalid, could be an interrupted append to an empty log. In that case its `synced` field is
-  /// missing, zero or equal to `offset`. The first record needs this extra check because truncating it would empty the log.
+  /// Whether an invalid first record could be the result of an interrupted append to an empty log. Such a record's `synced` field is
+  /// missing, zero or equal to `offset`. Only the first record needs this extra check, because truncating it would empty the log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
     let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))

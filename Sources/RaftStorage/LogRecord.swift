@@ -8,11 +8,11 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
-  /// Marks the start and the end of the initial records in the second file of a split log. `previousByteCount` is 0 in the start marker,
-  /// and is the length of ``PreviousLog`` in the end marker.
+  /// A marker in the second file of a split log. One marker precedes the file's initial records, and another follows them.
+  /// `previousByteCount` is 0 in the first marker, and is the length of ``PreviousLog`` in the second.
   ///
-  /// The records between the markers lack the snapshot's data. Until a snapshot record is appended, recovery therefore skips them and reads
-  /// the previous file instead.
+  /// The initial records don't include the snapshot's data. Until a snapshot record is appended, recovery therefore skips the initial
+  /// records and reads the previous file instead.
   case split(previousByteCount: Int)
 
   /// The first byte of an encoded ``split(previousByteCount:)``.
@@ -27,7 +27,7 @@ enum LogRecord {
     return limits
   }()
 
-  /// The payload, with room in front of it for the record's header.
+  /// Returns the encoded payload, preceded by `count` zero bytes that reserve space for the record's header.
   func encoded(afterZeros count: Int) -> [UInt8] {
     switch self {
     case .write(let write): write.encoded(afterZeros: count)

@@ -8,8 +8,8 @@ import Raft
   import Glibc
 #endif
 
-/// The file `log.previous`. When the log is split into two files for a snapshot, this is the older one. It is kept until the snapshot is
-/// durable.
+/// The file `log.previous`. Taking a snapshot can split the log into two files, and this is the older of the two. It is kept until the
+/// snapshot is durable.
 struct PreviousLog {
   let path: String
   /// The length of `log.previous`, or nil if recovery does not need that file.
@@ -37,7 +37,7 @@ struct PreviousLog {
     guard file.byteCount == byteCount else { throw damage("the file has \(file.byteCount) bytes instead of \(byteCount)") }
     var reader: LogReader = try LogReader(file.read(at: 0, count: byteCount), file: path, node: node)
     let records: [LogRecord] = try reader.remainingRecords()
-    // The whole file was synced before the split, so it cannot have a torn tail.
+    // This file was fully synced before the log was split into two files, so it cannot end in a torn write.
     guard reader.offset == byteCount else { throw LogFileError.damaged(file: path, offset: reader.offset, reason: "its checksum is wrong") }
     guard LogRecord.pendingSplit(in: records) == nil else { throw damage("the file is not the first part of the log") }
     return records

@@ -6,8 +6,8 @@ import RaftCoding
 package struct SnapshotFile: Hashable, Sendable {
   static let suffix: String = ".frsnap"
   static let temporarySuffix: String = ".tmp"
-  /// The prefix that distinguishes a reference from inline snapshot data. It is unambiguous, because a server's inline snapshot starts with
-  /// the length of its header, and no header is this large.
+  /// The prefix that distinguishes a file reference from inline snapshot data. A server's inline snapshot cannot start with this prefix,
+  /// because it starts with the length of its header, and that length is never 0xFFFFFFFF.
   private static let referencePrefix: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFF] + Array("snapshot file 1 ".utf8)
 
   package let index: LogIndex
@@ -41,7 +41,9 @@ package struct SnapshotFile: Hashable, Sendable {
     try LogFile("\(directory)/\(name)", isNew: false, calls: .system).read(at: offset, count: min(count, byteCount - offset))
   }
 
-  /// - Throws: ``LogFileError/damaged(file:offset:reason:)`` if the file is missing or has changed; ``SystemError``.
+  /// Checks the file's size and checksum.
+  ///
+  /// - Throws: ``LogFileError/damaged(file:offset:reason:)`` if the file is missing or has changed, or ``SystemError`` if it can't be read.
   package func verify(in directory: String) throws {
     func damage(_ reason: String) -> LogFileError { .damaged(file: "\(directory)/\(name)", offset: 0, reason: reason) }
     let file: LogFile

@@ -37,7 +37,8 @@ final class SuccessorLog: @unchecked Sendable {
     LogFile.remove(path)
   }
 
-  /// Writes the initial records from `image`, and then most of the records appended to the log since. Runs on the background thread.
+  /// Writes the initial records from `image`, then copies most of the records that were appended to the current log in the meantime.
+  /// ``finish(adding:)`` copies the rest. Runs on the background thread.
   func write(image: () throws -> [LogRecord]) throws {
     defer { if !state.withLock({ $0.isReady }) { abandon() } }
     let file: LogFile = try LogFile(path, isNew: true, calls: calls)
@@ -59,8 +60,8 @@ final class SuccessorLog: @unchecked Sendable {
   func finish(adding last: LogRecord? = nil) throws(SystemError) -> LogFile? {
     guard state.withLock({ $0.isReady }), let file else { return nil }
     if let last { follow(last) }
-    // When the log is split, the last `split` record already marks the end of the file's initial records (its image), so no extra marker is
-    // needed.
+    // The file's initial records (its image) normally need an end marker. When the log is split, the last `split` record serves as that
+    // marker.
     try copyBacklog(to: file, endsImage: !isSplit)
     return file
   }
@@ -77,12 +78,12 @@ final class SuccessorLog: @unchecked Sendable {
 }
 
 extension LogFile {
-  /// Appends records as part of the file's image, before the file is renamed into place. See ``LogFormat``.
+  /// Appends records to the file's image (the initial records, which are written before the file is renamed into place). See ``LogFormat``.
   func append(image records: [LogRecord]) throws(SystemError) {
     for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }
 
-  /// Marks the end of the image (the file's initial records) by appending an empty write. Without this marker, a first append whose header
-  /// was zeroed by a power failure would look like a damaged image record. The caller must sync the file before renaming it.
+  /// Marks the end of the image (the file's initial records) by appending an empty write. A power failure can zero the header of the first
+  /// record after the image. Without the marker, that would look like a damaged image. The caller must sync the file before renaming it.
   func endImage() throws(SystemError) { try append(LogFormat.record(.write(StorageWrite()), at: byteCount, synced: byteCount)) }
 }

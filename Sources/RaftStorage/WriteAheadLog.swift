@@ -22,8 +22,8 @@ public struct WriteAheadLog: DurableStorage {
 
   /// How many bytes of an incomplete last record were removed when the log was opened.
   public let truncatedByteCount: Int
-  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log, so they are copied, rolled back and lost together
-  /// with it.
+  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. The metadata is stored in the log, so if the log is copied, rolled back or
+  /// lost, the metadata is too.
   public private(set) var metadata: [UInt8] = []
 
   /// Opens a node's log. Creates the directory, its parents and an empty log if they are missing.
@@ -89,7 +89,8 @@ public struct WriteAheadLog: DurableStorage {
     try memory.write(write)
   }
 
-  /// Replaces ``metadata``. The first call upgrades the file to log format 2, which releases that know only format 1 refuse to open.
+  /// Replaces ``metadata``. The first call upgrades the file to log format 2. After that, releases that support only format 1 refuse to
+  /// open the file.
   ///
   /// - Throws: ``Raft/StorageError``; the metadata is unchanged.
   public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
@@ -149,7 +150,8 @@ public struct WriteAheadLog: DurableStorage {
   /// Continues the log in a new file that starts at the snapshot prepared by ``prepareToSplit(at:trailingEntries:)``.
   ///
   /// ``keep(_:leadingEntries:)`` can then delete the old file instead of copying the entries that arrive while a large snapshot is written.
-  /// The log's contents do not change, and the snapshot may be abandoned. The first split upgrades the file to log format 3.
+  /// Splitting does not change the log's contents, so the caller may still abandon the snapshot. The first split upgrades the file to log
+  /// format 3.
   ///
   /// - Throws: ``Raft/StorageError``.
   public mutating func split(at index: LogIndex) throws(StorageError) {

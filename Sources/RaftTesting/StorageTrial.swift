@@ -5,7 +5,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
   private let seed: UInt64
   private var random: TrialRandom
   private var storage: Subject.Store
-  /// The expected contents at the last sync and after each later write. The last element is the current state.
+  /// The expected storage contents: one element for the last sync, then one for each write since. The last element is the current state.
   private var models = [MemoryStorage()]
   /// All earlier states, used to distinguish lost writes from torn ones.
   private var history: [MemoryStorage] = []

@@ -47,7 +47,7 @@ public struct ThemeLibrary: Sendable {
 
   /// Parses a theme and merges it with the theme that it inherits from.
   ///
-  /// - Parameter file: The file name to use in errors. It also names the theme if the file doesn't.
+  /// - Parameter file: The file name to use in errors. Its base name is also the theme's default name.
   package static func load(_ text: String, file: String) throws(UserFileError) -> LoadedTheme {
     let own: ThemeDocument = try ThemeDocument(parsing: text, file: file, name: baseName(of: file))
     let base: String = own.inherits ?? "mono"

@@ -1,8 +1,8 @@
 import RaftSession
 import RaftSimulation
 
-/// Adds the built-in scenarios to ArgumentParser's completion scripts. `fastraft NAME` opens one, but the generator doesn't complete the
-/// arguments of a default subcommand.
+/// Adds the names of the built-in scenarios to ArgumentParser's completion scripts. `fastraft NAME` opens a scenario through the default
+/// subcommand, and ArgumentParser doesn't generate completions for the arguments of a default subcommand.
 enum CompletionScript {
   /// Edits a shell completion script so that it also offers scenario names and files wherever it offers subcommands. Text that is not a
   /// completion script is returned unchanged.

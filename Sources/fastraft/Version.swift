@@ -11,7 +11,7 @@ enum Version {
     return "fastraft \(programVersion) (\(origin.joined(separator: ", ")))"
   }
 
-  /// The compiler version. Swift can only compare against it (`#if compiler`), not read it directly.
+  /// The compiler version. Swift code can't read the version directly; it can only test it with `#if compiler`.
   private static var compiler: String {
     #if compiler(>=6.5)
       "6.5 or later"

@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. It runs in a child process that
-/// prints each seed, so that a crash can be traced and shrunk to a minimal list of actions.
+/// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. The test runs in a child process
+/// that prints each seed, so that a crash can be reproduced from its seed and reduced to a minimal list of actions.
 @Suite("Random input causes no crash, hang or dialog that cannot be closed")
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")

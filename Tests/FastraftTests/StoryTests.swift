@@ -141,7 +141,8 @@ struct StoryTests {
   @Test("Clicks, with --mouse")
   func mouse() throws {
     let screen = try LiveScreen(width: 80, height: 24, "--mouse")
-    // tmux uses X10 mouse reports: three bytes for the button and the 1-based column and row, each plus 32.
+    // tmux uses X10 mouse reports, which have one byte each for the button, the column and the row. Coordinates are 1-based, and 32 is
+    // added to each byte.
     let lines = try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S3 ") })
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))

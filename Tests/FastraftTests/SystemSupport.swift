@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// System features that some tests need, with the reasons to give when they are skipped.
+/// System features that some tests need, and the reason to report when a test is skipped because a feature is missing.
 enum SystemSupport {
   /// Whether /proc shows the system call that a process is blocked in.
   static let canInspectSyscalls = FileManager.default.fileExists(atPath: "/proc/self/syscall")

@@ -123,7 +123,7 @@ extension TerminalHarness {
   /// Lists the terminal state that the program failed to restore: modes, alternate screen, cursor, mouse, keypad, attributes or earlier
   /// contents. Empty if everything was restored. The program must have exited.
   func unrestoredState() throws -> [String] {
-    // Retry, because the restoring sequences may still be on their way to the terminal.
+    // Retry, because the escape sequences that restore the terminal may not have reached it yet.
     var unrestoredState = try look()
     for _ in 0..<4 where !unrestoredState.isEmpty { unrestoredState = try look() }
     return unrestoredState
@@ -220,7 +220,8 @@ extension TerminalHarness {
     let _: Bool = try poll("“\(text)” to go") { try self.screen().contains(text) ? nil : true }
   }
 
-  /// Interrupts the shell until it shows a bare prompt. This clears a running command, an unclosed quote or stopped output.
+  /// Sends Ctrl-Q and Ctrl-C until the shell shows an empty prompt. This resumes paused output and cancels any running command or
+  /// unfinished input, such as an unclosed quote.
   func clearShell() throws {
     let _: Bool = try poll("the shell's prompt") {
       try self.press("C-q")

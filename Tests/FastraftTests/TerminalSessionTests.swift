@@ -41,7 +41,7 @@ struct TerminalSessionTests {
     try terminal.send("\u{1B}[M +(")
     try terminal.wait(for: "press")
     #expect(try terminal.screen().contains("x: 10, y: 7"))
-    // For a drag, the button byte is another 32 higher. Mouse motion without a button is not reported.
+    // A drag adds another 32 to the button byte. Mouse motion is not reported unless a button is held down.
     try terminal.send("\u{1B}[M@,(")
     try terminal.wait(for: "drag")
     #expect(try terminal.screen().contains("x: 11, y: 7"))

@@ -68,7 +68,7 @@ import Testing
     var runner = ScenarioRunner(scenario: try Scenario.parse(run.journalText(), file: "saved"), file: "saved")
     _ = runner.runToEnd()
     #expect(runner.run.stateDigest() == run.stateDigest())
-    // Test share tokens on a short run, because the recorded steps would not fit in a token.
+    // Test share tokens on a new, short run, because the run above has too many recorded steps to fit in a token.
     var short = Run(settings: run.settings)
     short.apply(.cut(Link.both(3, 250) + Link.both(3, 10)))
     #expect(try ShareToken.open(ShareToken(short).text).run.cluster.network.cutLinks == short.cluster.network.cutLinks)

@@ -85,7 +85,7 @@ struct AnswerWitness {
     return nil
   }
 
-  /// Checks that no proposal commits on the fast track if the answer says that none would.
+  /// If the answer claims that a proposal would not commit on the fast track, checks the claim by proposing at each running node.
   private static func falseMissingFastQuorum(_ answer: WhyNot, _ run: Run) -> String? {
     guard answer.subject == .fastTrack, answer.headline.contains("would not commit on the fast track") else { return nil }
     for node in run.cluster.nodes where node.isAlive {

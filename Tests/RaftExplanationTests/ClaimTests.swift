@@ -99,7 +99,7 @@ import Testing
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
     guard !answer.hasHappened, !answer.isImpossible, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
     guard let remedy = answer.remedy else {
-      // No fix is suggested for a pending read whose node has a crash scheduled, because cancelling the crash restarts the node.
+      // A pending read has no remedy if its node is scheduled to crash, because cancelling the crash restarts the node.
       if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,
         answer.claims.contains(.fault(fault: .armedCrash(node)))
       {

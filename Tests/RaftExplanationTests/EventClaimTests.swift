@@ -109,7 +109,7 @@ import Testing
     }
   }
 
-  /// These scenarios reach the faults and refusals that random runs do not.
+  /// These scenarios cover faults and refusals that do not occur in random runs.
   @Test("Every claim holds in the scenarios of the other tests") func scenarios() throws {
     let scenarios: [(cluster: String, lines: String)] =
       (EventContextTests.cases + EventContextTests.circumstances + EventContextTests.moments).map { ($0.cluster, $0.lines) }

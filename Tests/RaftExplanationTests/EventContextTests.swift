@@ -35,7 +35,7 @@ import Testing
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
       absent: ["already knew"]),
-    // A pre-candidate ignores MsgTimeoutNow, and no snapshot is involved.
+    // A pre-candidate ignores MsgTimeoutNow because it is already campaigning, not because of a snapshot.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
       line: "ignores the request: it is already campaigning"),
@@ -54,7 +54,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
       present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
-    // Retransmissions, discarded self-approved entries and data loss that happen without a user command.
+    // Effects that the user did not request: retransmissions, discarded self-approved entries and data loss.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
       present: ["does not know yet what is committed at index 2"]),

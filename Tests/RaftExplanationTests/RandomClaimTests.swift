@@ -35,7 +35,8 @@ struct RandomRun {
     run.apply(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
   }
 
-  /// Returns a fault that is specific to this cluster configuration, or one that ``RandomInputs`` does not inject.
+  /// Returns an input that is specific to this kind of cluster, or a fault that ``RandomInputs`` does not inject. Returns nil if neither
+  /// is due at this event.
   private func disturbance(_ event: Int, _ seed: UInt64) -> Input? {
     let turn = event / 7 + Int(seed)
     let (node, other) = (NodeID(1 + turn % 3), NodeID(1 + (turn + 1 + event % 2) % 3))

@@ -23,7 +23,7 @@ struct StateWitness {
     let record: EventRecord
 
     var voterCount: Int { before.tracker.config.voters.incoming.voters.count }
-    /// The node's term after it has processed the message's term.
+    /// The node's term, or the incoming message's term if that is higher.
     var term: Term { max(before.term, message.map { $0.from == noNode ? 0 : $0.term } ?? 0) }
 
     /// The voters known to have `content` at `index`, including this node and the sender of a vote that has just arrived.
@@ -173,8 +173,8 @@ extension StateWitness {
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
-      // A rejection may have told the proposer that higher indexes are already taken. The proposer clamps that hint to the end of the
-      // fast-track window (L5).
+      // A rejection may have told the proposer that indexes up to `proposer.taken` are already in use. The proposer caps that index at the
+      // end of the fast-track window (L5).
       let taken = min(before.proposer.taken, before.log.lastIndex + before.config.fastWindow)
       return hold(
         "aimed", (index == max(held, taken) + 1, "it holds or has in flight all up to \(held), and heard that \(taken) is taken (L6)"))
@@ -190,8 +190,8 @@ extension StateWitness {
     }
   }
 
-  /// Whether `count` lists the right voters, quorum size and agreeing voters for each half of a joint configuration. If `isSame` is false,
-  /// `count` may list only some of the voters that agree.
+  /// Whether `count` has the correct voters, quorum size and agreeing voters for each half of a joint configuration. If `isSame` is false,
+  /// `count` is allowed to omit some of the agreeing voters.
   private func halves(
     _ count: QuorumCount, of before: Replica, isSame: Bool = true, _ agrees: (NodeID) -> Bool?
   ) -> Bool {

@@ -12,7 +12,8 @@ extension TextWitness {
       ?? hold("causes", (!why.causes.contains { $0.event == why.event }, "the event is its own cause"))
   }
 
-  /// Checks text such as `puts ‘x’ at index 2: 2 of 3 voters have voted`. At least that many nodes must have the index on disk.
+  /// Checks text such as `puts ‘x’ at index 2: 2 of 3 voters have voted`. The stated number of votes must not exceed the number of nodes
+  /// that have an entry for that index on disk.
   private mutating func decision(_ why: Why, _ before: Cluster, _ after: Cluster) -> String? {
     guard let match = why.headline.firstMatch(of: Patterns.once(/^puts .* at index (\d+): (\d+) of \d+ voters? ha/)) else { return nil }
     let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)

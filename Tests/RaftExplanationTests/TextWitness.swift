@@ -2,7 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// Parses the numbers out of the rendered English and recounts them from the cluster's state, which catches mistakes in the wording.
+/// Catches mistakes in generated explanations by parsing the numbers in the text and comparing them with the cluster's state.
 struct TextWitness {
   /// How many sentences of each kind were checked.
   private(set) var counts: [String: Int] = [:]

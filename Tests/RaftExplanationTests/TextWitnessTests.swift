@@ -89,7 +89,8 @@ import Testing
     }
   }
 
-  /// Checks that the suggested solutions commit the next index. If none is suggested, checks that no short schedule commits it.
+  /// Checks that the suggested solutions commit the next index. If there are no suggestions, checks that no short schedule can commit
+  /// that index.
   private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
     let index = run.cluster.commits.lastIndex + 1
     let answer = run.whyNot(.commit(index: index, content: nil))
@@ -109,14 +110,15 @@ import Testing
 
 /// A brute-force search over short schedules.
 enum Schedules {
-  /// Searches for at most `steps` pending deliveries and writes, including replies, that commit the index.
+  /// Searches for a schedule of at most `steps` inputs that commits the index. Each input completes a pending disk write, delivers a
+  /// message that is already in flight, or delivers a response sent during the search.
   static func committing(_ index: LogIndex, from cluster: Cluster, steps: Int) -> [Input]? {
     committing(index, from: cluster, steps: steps, last: cluster.network.sentCount, behind: 0)
   }
 
   /// - Parameters:
-  ///   - last: The last message that was in flight when the search began. Of the later messages, only responses are delivered.
-  ///   - number: The last message delivered so far. Only later messages are tried, so that each set is visited once.
+  ///   - last: The last message sent before the search began. A later message is delivered only if it is a response.
+  ///   - number: The last message delivered so far. Only later messages are tried, so that each set of messages is tried in only one order.
   private static func committing(
     _ index: LogIndex, from cluster: Cluster, steps: Int, last: MessageNumber, behind number: MessageNumber
   ) -> [Input]? {

@@ -1,5 +1,5 @@
-/// Test cases for advice on electing a node. It must prefer whatever loses the fewest entries: a leadership transfer, delivering entries
-/// first, another campaign, or waiting for leases to expire.
+/// Test cases for advice on electing a node. The advice must prefer the option that loses the fewest entries. The options are transferring
+/// leadership, delivering entries first, campaigning again, and waiting for leases to expire.
 extension WhyNotEndTests {
   static let adviceCases = elections + prices + waysBack + others + leaderless + fastTracks
 
@@ -10,7 +10,7 @@ extension WhyNotEndTests {
       present: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
     Case(
       cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), present: ["After `transfer 4`"]),
-    // A vote binds a node for only one term, so campaigning again can succeed.
+    // A node that has already voted can vote again in a later term, so a second campaign can succeed.
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3),
       present: ["After `campaign 3` twice", "S3 is elected"]),

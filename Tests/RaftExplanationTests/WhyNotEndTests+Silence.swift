@@ -1,5 +1,5 @@
-/// Test cases for nodes that do not respond. A reply in flight counts even if its sender has crashed, and a faulty link is reported along
-/// with the command that fixes it.
+/// Test cases for nodes that do not respond. The answer must take a reply in flight into account even if its sender has crashed, and must
+/// report a faulty link along with the command that fixes the link.
 extension WhyNotEndTests {
   static let silenceCases = filters + senders + windows + waits + idleQuestions
 
@@ -17,7 +17,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
       subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["MsgAppResp #15 S2>S1 (an acknowledgement of index 2) cannot be delivered"]),
-    // A read waits for a round of heartbeats, so the answer names the links that block them.
+    // A read waits for a round of heartbeats, so the explanation names the links that block the heartbeats.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
       present: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], absent: ["no heartbeat"]),

@@ -115,7 +115,7 @@ import Testing
 
   @Test("Every answer holds in random runs") func random() {
     var witness = AnswerWitness()
-    // With seed 196, a voter is about to learn who the leader is.
+    // Seed 196 covers the case in which a voter is about to learn which node is the leader.
     for seed in [196] + Seeds.range(usual: 4) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)

@@ -69,7 +69,7 @@ import Testing
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down (fix: `restart 1`)")
     #expect(answer.obstacles.filter { $0.text.contains("would refuse") }.map(\.node) == [2, 3, 4])
     let other = run.whyNot(.elect(4))
-    // S2, S3 and S5 would vote for S4. Together with its own vote, any two of them elect it.
+    // S2, S3 and S5 would vote for S4. S4 needs any two of these votes in addition to its own.
     #expect(other.ways.count == 3)
     #expect(other.ways.allSatisfy { $0.steps.count == 2 && $0.outcome == "S4 is elected" })
   }
@@ -190,8 +190,8 @@ import Testing
     return nil
   }
 
-  /// Delivers subsets of the in-flight messages of any kind, along with their immediate replies. Any subset that commits `index` must
-  /// contain one of the answer's suggested solutions.
+  /// Delivers subsets of the in-flight messages, whatever their kind, and the immediate replies to the leader. Checks that every subset
+  /// that commits `index` contains one of the solutions in `answer`.
   private func checkAnyDeliveries(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let deliverable = start.cluster.network.messages.filter { start.cluster.network.status(of: $0) == .inFlight }

@@ -35,7 +35,7 @@ import Testing
     #expect(why.arithmetic == ["4 ≥ 4", "2·2 > 3"])
     #expect(why.rule == .r5)
     #expect(why.citation?.hasPrefix("Rule R5 (fast commit): ") == true)
-    // Each cause is a real event: a vote that S1 counted, its decision, and the sending of the last vote.
+    // Each cause is a real event: S1 counting a vote, S1 choosing the value, or a voter sending the last vote.
     let texts = why.causes.map(\.text)
     for voter in ["S3", "S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at index 2")) }
     #expect(texts.contains("S1 chose the value for index 2"))

@@ -62,8 +62,8 @@ import Testing
       while let open = line[from...].firstIndex(of: "{"), let bar = line[open...].firstIndex(of: "|") {
         met += 1
         from = line.index(after: bar)
-        // Each corrupted claim requires rerunning the whole lesson, so corrupt only every third claim. That is enough to detect a kind of
-        // claim that is never checked.
+        // Each corrupted claim requires rerunning the whole lesson, so corrupt only every third claim. That is enough to reveal whether the
+        // check ignores some kind of claim entirely.
         guard met % 3 == 1 else { continue }
         var wrong = lines
         wrong[position] = line.replacingText(line.index(after: open)..<bar, with: "seventeen")

@@ -183,7 +183,8 @@ import Testing
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 33_000
     #expect(row.verdict == "The fast track wins by 7 ms.")
-    // If both tracks take two message delays, jitter alone can explain a difference of up to twice the jitter, so the race is a tie.
+    // If both tracks take two message delays, each of the two messages can add jitter.
+    // A difference of up to twice the jitter is then a tie.
     row.classic.delaysToCommit = 2
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 17_000

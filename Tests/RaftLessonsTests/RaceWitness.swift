@@ -3,10 +3,10 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// Checks the results shown for one cluster in a comparison of the classic and fast tracks. It uses only the nodes' recorded commits and
-/// the messages that carried each proposal, not the comparison's own results or the simulation's commit history.
+/// Checks the results shown for one of the two clusters in a race between the classic and fast tracks. It recomputes them from the nodes'
+/// recorded commits and the messages that carried each proposal, without using the race's results or the simulation's commit history.
 struct RaceWitness {
-  /// A proposal's outcome according to the cores.
+  /// A proposal's outcome, derived from the commits that the nodes themselves recorded.
   struct Fate {
     var proposedByEvent: Int
     var proposedAt: UInt64
@@ -82,7 +82,7 @@ struct RaceWitness {
     }
   }
 
-  /// Records that a core committed everything up to an index.
+  /// Records that `node` has committed all entries up to and including index `reach`.
   private mutating func learn(
     _ reach: LogIndex, _ track: CommitTrack, at node: NodeID, _ path: Path, _ record: EventRecord, _ cluster: Cluster
   ) {

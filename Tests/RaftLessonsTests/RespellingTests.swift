@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import TextFormats
 
-/// Rewrites a scenario or lesson as someone else might type and save it.
+/// Rewrites a scenario or lesson with the variations in formatting and file encoding that different users and editors produce.
 private struct Respeller {
   private let randomness: Randomness
   private var ordinal: UInt64 = 0

@@ -20,7 +20,7 @@ import Testing
     #expect(row[.classic].fastCount == 0)
     #expect(row[.fast].delaysAtLeader?.median == 2)
     #expect(row[.fast].delaysAtProposer?.median == 3)
-    // The first proposal goes through the leader, because the proposer does not yet know whether there is contention.
+    // With each of the two seeds, the first proposal goes through the leader, because the proposer has not yet ruled out contention.
     #expect(row[.fast].fastCount == 10)
     // The fast track needs more messages, because every node receives the proposal and votes.
     #expect(row[.fast].messagesPerEntry > row[.classic].messagesPerEntry)

@@ -32,7 +32,7 @@ import Testing
     let recorder = FlightRecorder(options: options)
     node.record(to: recorder)
     try node.propose([1])
-    // Attach when the node's next recorded input will be a `Ready` with an entry to write.
+    // Attach the stream at this point, so that the next recorded input is a `Ready` with an entry to write.
     let stream = RecordingStream(byteCountMax: 1 << 20) {}
     recorder.add(stream)
     for value in UInt8(2)...3 {

@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Old share tokens and saved sessions must replay identically, so a protocol change needs a setting that enables it. The version is raised
-/// only when the digest itself changes. After that, or after editing a scenario, regenerate the checksums with
-/// `FASTRAFT_RECORD=1 swift test --filter BehaviourVersionTests`.
+/// Old share tokens and saved sessions must replay identically, so every protocol change must be gated by a setting. Increment
+/// `ShareToken.behaviourVersion` only when the same state would get a different digest. After incrementing it or editing a scenario,
+/// regenerate the checksums with `FASTRAFT_RECORD=1 swift test --filter BehaviourVersionTests`.
 @Suite("The same inputs keep giving the same states") struct BehaviourVersionTests {
   private static let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts/behaviour.txt")
 

@@ -25,7 +25,7 @@ import Testing
     #expect(opened.stateDigest() == run.stateDigest())
   }
 
-  /// Between them, these two tokens cover every kind of input in behaviour version 1.
+  /// Together, this token and `slowDisks` cover every kind of input in behaviour version 1.
   private static let everyInput = Shared(
     scenario: #"""
       # Every input

@@ -95,7 +95,8 @@ private struct RandomSession {
 
   private mutating func node() -> Int { 1 + draw(5) }
 
-  /// Returns a random sequence of commands that succeed only when run in order, and so would rarely occur by chance.
+  /// Returns one of several command sequences at random. The commands in a sequence succeed only in that order, which would rarely occur if
+  /// commands were chosen one at a time.
   private mutating func sequence() -> [String] {
     let node = node()
     switch draw(4) {

@@ -5,7 +5,7 @@ import Testing
 @Suite("Scenarios that break a rule") struct BreakItTests {
   private static let names = BuiltInScenario.all.filter { $0.group == .breakIt }.map(\.name)
 
-  /// Returns whether the scenario belongs to the mutant, which may have several: `break-m26`, `break-m26-fast`.
+  /// Returns whether `name` is one of the mutant's scenarios. A mutant can have several, such as `break-m26` and `break-m26-fast`.
   private static func isNamed(_ name: String, after mutant: Mutant) -> Bool {
     let first = mutant.scenarioName
     return name == first || (name.hasPrefix(first + "-") && !Mutant.all.contains { $0.scenarioName == name })
@@ -43,8 +43,8 @@ import Testing
     // those.
     let orders = scenario.steps.filter { $0.command.claim == nil }
     let impossible = orders.filter { (try? run.perform($0.command)) == nil }
-    // The scenarios of mutant M26 are exempt. Restoring rule R18 delays the first vote request, so later commands refer to messages that
-    // were never sent. See `VoteRequestTests`.
+    // At most a third of the commands may fail, except in the scenarios of mutant M26. In those, restoring rule R18 delays the first vote
+    // request, so later commands refer to messages that were never sent. See `VoteRequestTests`.
     #expect(name.hasPrefix("break-m26") || impossible.count * 3 <= orders.count, "\(impossible.map(\.text))")
     #expect(run.cluster.violations.isEmpty)
     let committed = run.cluster.commits.records.map { ($0.index, $0.tag) }

@@ -124,8 +124,8 @@ import Testing
     #expect(broken(by: [vote(held, 3), vote(entry(1, 1, "n", 9), 3)]) == [])
     #expect(broken(by: [vote(entry(2, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [vote(entry(3, 1, "b", 2), 3)]) == ["durable-promises"])
-    // An entry from the leader of term 1 may overwrite a self-approved entry in the same write if the node voted for that self-approved
-    // entry in term 1, but not if it voted in term 3.
+    // The node votes for `b` at index 1, but its disk holds an entry from the leader of term 1 there. This is legal for a vote in term 1,
+    // because that leader's entry may overwrite `b` in the same write. It is not legal for a vote in term 3.
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 1)]) == [])
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [.promised(Message(kind: .voteResponse, to: 4, from: 2, term: 2), disk: disk)]) == [])

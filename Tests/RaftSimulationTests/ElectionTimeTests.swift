@@ -55,8 +55,8 @@ import Testing
       print(
         "four different logs, \(fast ? "fast" : "classic"): median \(waits[waits.count / 2]), p99 \(waits[waits.count * 99 / 100]), "
           + "most \(waits.last ?? 0), mean \(mean) ticks; longer than 120: \(share)")
-      // An election round takes 11.4 ticks and fails just over 50% of the time, which determines the mean. If 70% of the rounds failed, the
-      // mean would be 38 ticks.
+      // The expected mean follows from the length of an election round (11.4 ticks) and its failure rate (just over 50%). If 70% of the
+      // rounds failed, the mean would be 38 ticks.
       #expect(mean > 17 && mean < 33)
       #expect(waits.last ?? 0 < bound)
     }
@@ -70,13 +70,14 @@ import Testing
   }
 
   @Test("The liveness bound causes at most one false alarm in 10¹¹ elections") func bound() {
-    // Derive the probability that an election round elects no leader. Each of four nodes picks one of ten timeouts, and only two nodes are
-    // electable. Two simultaneous candidates compete for the other two votes. Counting every such tie as a failure overestimates the rate.
+    // Derive the probability that an election round elects no leader. Each of four nodes picks one of ten timeouts, and only two nodes can
+    // win. A round succeeds if one of those two times out before all other nodes. If two nodes time out together, they compete for the
+    // other two votes and one may still win. This calculation counts every such tie as a failure, so it overestimates the failure rate.
     var alone = 0.0
     for timeout in 0..<10 { alone += 4 * 0.1 * Double((9 - timeout) * (9 - timeout) * (9 - timeout)) / 1000 }
     let failure = 1 - alone / 2
     #expect(failure > 0.53 && failure < 0.61)
-    // The number of rounds that fit within the bound at 11.5 ticks each, less 10% to allow for slow rounds.
+    // The number of 11.5-tick election rounds that fit within the time limit, reduced by 10% to allow for slow rounds.
     let rounds = Double(Settling.timeoutsWithoutProgressMax * 10) / 11.5 * 0.9
     #expect(pow(failure, rounds) < 1e-11)
   }

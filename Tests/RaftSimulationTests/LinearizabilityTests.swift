@@ -111,8 +111,8 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  /// Mutant M23 (rule R16): S2 recovers k = a and k = b, which have already been acknowledged to S5's client. The batch reaches S3 and S4
-  /// in parts, so an entry of S2's term commits before the whole batch does.
+  /// A scenario for mutant M23 (rule R16). S2 recovers the writes k = a and k = b, which have already been acknowledged to S5's client. The
+  /// recovered entries reach S3 and S4 in separate messages, so S2 commits an entry of its own term before it has committed all of them.
   private func readAfterRecovery(_ settings: String) -> String {
     """
     cluster nodes=5 seed=3 fast message=0 \(settings)
@@ -160,8 +160,8 @@ import Testing
     #expect(sound.cluster.violations.isEmpty)
   }
 
-  /// Partitions the leader S1 `offset` ticks after a quorum check. Ten ticks later S3's lease has expired, so S2 is elected and commits a
-  /// write before S1 steps down at its next check. No clock skew is involved.
+  /// Isolates S1, the leader, `offset` ticks after a quorum check. Ten ticks later S3's lease has expired, so S2 is elected and commits a
+  /// write before S1 steps down at its next quorum check. No clock skew is involved.
   private func readByOldLease(ticksAfterCheck offset: Int) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 5))
     var settings = run.settings
@@ -189,8 +189,8 @@ import Testing
       #expect(Linearizability.verdict(of: run.cluster.clientHistory.operations + [read]) == .violated)
       staleCount += 1
     }
-    // A leader checks its quorum once per election timeout, so it keeps leading for one to two timeouts after losing contact, while a
-    // follower's lease expires after one.
+    // Stale reads are possible because a leader checks its quorum only once per election timeout. It keeps leading for one to two
+    // timeouts after losing contact, but a follower's lease expires after one timeout.
     #expect(staleCount > 0)
   }
 }

@@ -52,7 +52,8 @@ import Testing
     }
   }
 
-  /// Returns the mutant that keeps the fast track open despite `closure`. `notLeader` has none, because only a leader tallies votes.
+  /// Returns the mutant that keeps the fast track open when it should close for the given reason. There is no mutant for `notLeader`,
+  /// because only a leader tallies votes.
   private func mutantDisabling(_ closure: FastTrackClosedReason) -> BrokenRule? {
     switch closure {
     case .notLeader: nil

@@ -61,7 +61,7 @@ import Testing
     var mended = run
     try mended.perform(line: "mend 2>1")
     try mended.perform(line: "deliver \(cutOff.number)")
-    // Otherwise it is lost at the next tick, and the event records the loss.
+    // If the link stays cut, the message is lost at the next tick, and the event records the loss.
     let record = run.apply(.tick(nil))
     #expect(record.facts.contains { if case .lost(let item, .cutOff) = $0 { item.number == cutOff.number } else { false } })
     #expect(run.cluster.network.message(cutOff.number) == nil)

@@ -79,7 +79,8 @@ import Testing
 
   @Test("The operator ends a joint configuration that the leader failed to leave during a transfer") func missedEnd() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3, fastPath: false))
-    // S3 is down, so the transfer is still in progress when S1 applies the change, and times out later.
+    // S3 is down, so the leadership transfer to S3 is still in progress when S1 applies the configuration change. The transfer then times
+    // out.
     for line in [
       "campaign 1", "settle", "crash 3", "joint learner 4 implicit", "transfer 3", "deliver all", "deliver all", "tick 10", "restart 3",
     ] {

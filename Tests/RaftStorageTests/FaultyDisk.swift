@@ -26,7 +26,7 @@ final class FaultyDisk: Sendable {
 
   func failSyncs(_ fails: Bool) { state.withLock { $0.failsToSync = fails } }
 
-  /// Simulates a crash after the given number of further bytes.
+  /// Simulates a crash once `count` more bytes have been written.
   func kill(after count: Int) { state.withLock { $0.bytesLeft = count } }
 
   /// Clears all injected faults, as if the process had restarted.

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Checks the message with which each type reports a broken invariant, including the offending values. The invalid states are built by hand
-/// or by a mutant.
+/// Checks the error message that each type produces for a broken invariant, including the offending values. The tests build the invalid
+/// states directly or with a mutant.
 @Suite("Invariant checks", .enabled(if: BrokenRules.underTest.isEmpty)) struct InvariantTests {
   private func violation(_ check: () throws(BrokenInvariant) -> Void) -> String? {
     do throws(BrokenInvariant) { try check() } catch { return error.description }

@@ -9,7 +9,7 @@ struct PaperRaftTests {
     .commitsOldTermByCount: .commitOwnTerm, .commitsBeyondLastNewEntry: .commitMatchedEntries,
   ]
 
-  /// One seed in four logs every event. With the other seeds, the logged events and their order are chosen at random.
+  /// For a quarter of the seeds, every event is logged. For the rest, the logged events and their order are chosen at random.
   @Test("A correct implementation gets no false positives, whatever its logging style", arguments: 0..<4)
   func correct(part: UInt64) throws {
     var (committing, accused) = (0, 0)

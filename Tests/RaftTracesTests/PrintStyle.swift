@@ -1,6 +1,6 @@
 import RaftTraces
 
-/// A logging style. Programs can print the same run as many different traces.
+/// The style in which a program logs its events. The same run produces different traces in different styles.
 struct PrintStyle {
   enum Order: CaseIterable {
     /// Prints the received message, then the state changes, then the applied entries and sent messages.

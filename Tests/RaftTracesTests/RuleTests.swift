@@ -13,7 +13,7 @@ struct RuleTests {
       ["2 one-leader"]
     ),
     ("0 state term:1 vote:1; 0 state term:1 vote:2", ["2 one-vote"]),
-    // The node restarts with its whole log, so only the later violation is reported.
+    // The node loses no entries when it restarts, so the only violation is that two nodes later apply different values at index 1.
     (
       "0 log from:1 entries:[{term:1},{term:1}]; 0 send id:1 to:1 success:true; 0 restart; 0 log from:1 entries:[{term:1},{term:1}]; "
         + "0 log from:1 entries:[{term:2}]; 0 send id:2 to:2 success:true; 1 apply index:1 value:1; 2 apply index:1 value:2",

@@ -13,7 +13,7 @@ import Testing
     "random/interaction/interaction-7700236.txt": "its term fell from 2 to 0",
   ]
 
-  /// Returns the halt reason of the first node that behaves differently with invariant checks enabled.
+  /// Runs a transcript with and without invariant checks. Returns the first halt reason that differs, as reported with the checks on.
   private func haltReason(_ path: String, in directory: URL) throws -> String? {
     let file = try TranscriptFile(parsing: String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8), name: path)
     guard file.kind == .interaction else { return nil }

@@ -4,16 +4,16 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// Combines random and exhaustive testing. A random schedule reaches deep states but tries only one continuation, while a search tries them
-/// all but stays shallow. These tests run a short exhaustive search from the end of each random schedule, with its faults, members and
-/// settings. `FASTRAFT_SEEDS` sets the number of seeds, and `FASTRAFT_FIRST_SEED` the first one.
+/// Combines random and exhaustive testing. A random schedule reaches deep states but follows only one path, while an exhaustive search
+/// follows every path but stays shallow. These tests run a short search from the final state of each random schedule, keeping the
+/// schedule's faults, members and settings. `FASTRAFT_SEEDS` sets the number of seeds, and `FASTRAFT_FIRST_SEED` sets the first seed.
 @Suite("Exhaustive searches from states of random schedules")
 struct RandomStateSearchTests {
   private func number(_ name: String, usual: UInt64) -> UInt64 {
     ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) ?? usual
   }
 
-  /// Returns the run after `eventCount` events of a seed's schedule, or nil if it already has a violation.
+  /// Runs the first `eventCount` events of the random schedule for `seed`. Returns nil if those events already cause a violation.
   private func run(seed: UInt64, eventCount: Int, mutants: [Mutant] = []) -> Run? {
     var schedule = RandomSchedule(seed: seed, mutants: mutants)
     schedule.run(eventCount: eventCount)

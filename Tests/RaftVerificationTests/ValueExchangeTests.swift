@@ -40,7 +40,7 @@ struct ValueExchangeTests {
 
   @Test("swapping x and y leads to searches of the same size")
   func namesDoNotMatter() {
-    // Two votes out of four decide nothing, so no tie-break has distinguished the values yet.
+    // Two votes out of four are not enough to decide an index, so no tie has been broken yet and the two values are still interchangeable.
     let bounds = ExplorationBounds(nodeCount: 4, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0, stepsMax: 4)
     let holders: [ScheduleStep] = [
       ScheduleStep(.propose(2, index: 2, value: 0)), ScheduleStep(.propose(3, index: 2, value: 1)),

@@ -40,8 +40,8 @@ struct FolderArrows {
     arrows = found.mapValues { $0.sorted() }
   }
 
-  /// Returns the folder that a file counts towards. The top level of a module counts as a folder. In the core, `FastTrack` counts as part
-  /// of `Replica`, which it extends. Each part of `Instrumentation` counts separately, because the parts belong to different layers.
+  /// Returns the folder that a file is assigned to. The top level of a module counts as a folder. In the core, `FastTrack` extends
+  /// `Replica` and is treated as part of it. The subfolders of `Instrumentation` stay separate, because they belong to different layers.
   private static func folder(of path: String) -> String {
     if path.hasPrefix("Instrumentation/") { return path.split(separator: "/").prefix(2).joined(separator: "/") }
     let folder = path.contains("/") ? String(path.prefix { $0 != "/" }) : "."

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-/// The tests cannot run on every platform, so they check that all platform-specific code is listed here and has an alternative for the
-/// other platforms.
+/// Checks that all platform-specific code is listed here and has an alternative for other platforms. This check is needed because the test
+/// suite cannot be run on every platform.
 @Suite("Platform-specific code")
 struct PortabilityTests {
   /// The files with platform-specific code, and what differs in each.

@@ -1,5 +1,5 @@
-/// Finds the public declarations in a source file, and those without a documentation comment. Initializers are exempt. It relies on the
-/// formatter indenting members by two spaces.
+/// Finds the public declarations in a source file and reports which of them lack a documentation comment. Initializers don't need one.
+/// The scan assumes that the formatter indents members by two spaces.
 struct PublicDeclarations {
   struct Declaration: Equatable {
     /// The line number, starting at 1.

@@ -6,7 +6,7 @@ func threeNodesAgree() throws -> [[String]] {
   var nodes = try peers.map { peer in
     var config = Config(id: peer.id)
     config.seed = peer.id.value  // each node draws its own election timeouts
-    config.enableFastPath = true  // the same on all; without it, this is etcd/raft
+    config.enableFastPath = true  // must be the same on every node; if false, the node behaves like etcd/raft
     var node = try RawNode(config: config, storage: MemoryStorage())
     try node.bootstrap(peers: peers)
     return node

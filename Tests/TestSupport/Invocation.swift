@@ -1,7 +1,8 @@
 import Foundation
 import Platform
 
-/// Runs a program to completion. Its output goes to files, because a tmux server would keep a pipe open.
+/// Runs a program to completion. Output is captured in files rather than pipes, because a tmux server started by the program would keep a
+/// pipe open after the program exits.
 package struct Invocation {
   package struct Result {
     /// The exit status as a shell reports it: 128 plus the signal number if a signal killed the program.
@@ -15,7 +16,7 @@ package struct Invocation {
   package var program: String
   package var arguments: [String]
   package var environment: [String: String]
-  /// The working directory, or nil for that of the tests.
+  /// The working directory, or nil to use the working directory of the test process.
   package var directory: URL?
   /// Standard input.
   package var input: String

@@ -2,7 +2,8 @@
 //
 // Usage: screen-monkey FIRST-SEED SEEDS ACTIONS [TRANSCRIPTS-DIRECTORY [ACTION,ACTION,…]]
 //
-// Each seed is printed before it runs, so that a crash can be traced to it. Given a list of actions, it performs and prints only those.
+// The tool prints each seed before running it, so that a crash can be traced to its seed. If a list of action numbers is given, the tool
+// performs and prints only those actions.
 
 import Foundation
 

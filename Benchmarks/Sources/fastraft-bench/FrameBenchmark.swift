@@ -33,8 +33,8 @@ struct FrameBenchmark: ParsableCommand {
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 4000.0)
 
-  /// The maximum ratio of the large cluster's frame time to the small one's. The large cluster has almost twice as many nodes to draw, but
-  /// its longer log must not add to the time.
+  /// The maximum ratio of the large cluster's frame time to the small cluster's. The ratio allows for drawing almost twice as many nodes,
+  /// but the large cluster's longer log must not increase the frame time.
   private static let ratioMax = 3.0
   /// The time allowed for recomputing a past state. This matches the limit in `JournalBenchmark`.
   private static let replayMillisecondsMax = 50.0
@@ -113,8 +113,8 @@ struct FrameBenchmark: ParsableCommand {
     return run
   }
 
-  /// Checks the frame time limits for a large cluster. Scrolling must be smooth. Jumping to another event must be as fast as any other key
-  /// press, plus the time that the journal needs to recompute the state.
+  /// Checks the frame time limits for a large cluster. Scrolling must be smooth. A jump to another event has the same time limit as any
+  /// other key press, plus an allowance for recomputing the state from the journal.
   private func checkLongRunLimits(_ results: [FrameResult]) -> Bool {
     let scrolling = sum("scrolling", of: results, FrameScript.scrollingNames)
     let jumps = sum("jumps", of: results, FrameScript.jumpNames)

@@ -7,11 +7,11 @@ struct FrameResult {
   private(set) var processor = Samples()
   /// The part of the CPU time spent drawing and painting, in milliseconds. The rest is key handling.
   private(set) var painting = Samples()
-  /// The wall-clock time from the key press to the painted frame, which other processes can inflate.
+  /// The wall-clock time from the key press to the painted frame. Load from other processes can inflate this time.
   private(set) var clock = Samples()
   /// The bytes written to the terminal for each key.
   private(set) var bytes = Samples()
-  /// The bytes written for each key that steps forward by one event.
+  /// The bytes written to the terminal for each press of `l`, the key that steps forward by one event.
   private(set) var stepBytes = Samples()
 
   init(name: String) { self.name = name }

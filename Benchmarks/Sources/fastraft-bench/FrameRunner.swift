@@ -16,8 +16,8 @@ enum FrameRunner {
   private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {
     var application = ClusterScreen(run: run)
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))
-    // The scripts share one copy-on-write run, so the first new event copies it. The real program has no such cost, so trigger the copy
-    // before measuring.
+    // The scripts share one copy-on-write `Run`, so adding the first event copies the whole run. The real program doesn't pay this cost, so
+    // trigger the copy before measuring.
     application.handle(.character("."))
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))
     _ = terminal.takeByteCount()

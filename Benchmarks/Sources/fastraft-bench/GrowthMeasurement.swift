@@ -6,8 +6,8 @@ enum GrowthMeasurement {
 
   /// Returns the CPU time of one call of each job, in milliseconds. There must be one job for each of the ``scales``.
   ///
-  /// Small jobs are repeated so that every sample covers the same amount of input, and the scales are interleaved. Otherwise only the small
-  /// jobs could finish without being preempted by other processes. The result is the best of two rounds.
+  /// Small jobs are repeated so that every sample covers the same amount of input, and the scales are interleaved. Otherwise, preemption by
+  /// other processes would skew the comparison, because only small jobs are short enough to avoid it. The result is the best of two rounds.
   static func milliseconds(of jobs: [() throws -> Void]) throws -> [Double] {
     var best: [Double] = Array(repeating: .infinity, count: scales.count)
     for _ in 0..<2 {

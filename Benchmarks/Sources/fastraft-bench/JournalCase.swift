@@ -36,7 +36,7 @@ struct JournalCase {
   /// restarts a node occasionally. The rest of the time, it plays the next scheduled event.
   mutating func play(jumpCount: Int) throws {
     let randomness = Randomness(seed: 5)
-    // Choose the seek targets while the run is generated, because it may end up with more events than requested.
+    // Sample the seek targets while generating the run, because the final number of events may exceed `eventCount`.
     let permille = UInt64(min(1000, max(1, jumpCount * 1000 / eventCount)))
     digests = [(0, run.stateDigest())]
     var clock = 0.0

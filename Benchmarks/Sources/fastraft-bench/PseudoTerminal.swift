@@ -55,8 +55,8 @@ final class PseudoTerminal: @unchecked Sendable {
     Foundation.close(outputBefore)
   }
 
-  /// Reads the terminal's output until the last writer closes it, counting the zero-byte markers separately. ncurses only sends zero bytes
-  /// to terminals that need padding, so its output cannot be mistaken for a marker.
+  /// Reads the terminal's output until the last writer closes it. NUL bytes serve as markers and are counted separately. ncurses sends NUL
+  /// bytes only to terminals that need padding, so its output cannot be mistaken for a marker.
   private func readAll() {
     var chunk = [UInt8](repeating: 0, count: 65536)
     while true {

@@ -24,7 +24,7 @@ struct KeyValueStore: StateMachine {
   }
 }
 
-/// `key-value-server 1 7000 data/1` is node 1 of three, with peers on port 7001 and clients on port 7101.
+/// `key-value-server 1 7000 data/1` runs node 1 of a three-node cluster. It listens for peers on port 7001 and for clients on port 7101.
 @main struct KeyValueServer {
   static func main() async throws {
     let arguments = CommandLine.arguments

@@ -106,7 +106,7 @@ import Testing
         try await servers.start(node)
         try await servers.leader()
       }
-      // Without the other follower, the write needs this node's acknowledgement.
+      // Kill the other follower, so that the write cannot commit without this node's acknowledgement.
       await servers.kill(other)
       try await servers.retryUntilOK(leader, "keys/key", put: "value")
       try await servers.stop(leader)

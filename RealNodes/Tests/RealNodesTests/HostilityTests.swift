@@ -81,8 +81,8 @@ import Testing
         if round % 3 > 0 { peer.sendFrame(greeting) }
         if round % 3 == 2 {
           var bytes = append
-          // The term is left intact: any peer accepted as a member can start a new term, and this node would need time to become leader
-          // again.
+          // Don't corrupt the term. Any peer that is accepted as a member can start a new term, so a corrupted term could make this node
+          // step down, and the node would need time to become leader again.
           for _ in 0..<3 { bytes[Int.random(in: 12..<bytes.count, using: &random)] = .random(in: 0...255, using: &random) }
           peer.sendFrame(bytes)
         } else {

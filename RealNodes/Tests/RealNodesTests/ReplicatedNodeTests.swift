@@ -6,7 +6,7 @@ import Testing
 @Suite("A replicated node", .serialized, .timeLimit(.minutes(2))) struct ReplicatedNodeTests {
   private func command(_ number: Int) -> [UInt8] { Array("command \(number)".utf8) }
 
-  // With seed 0, each server picks a random seed. Any other seed is shared by all three servers, whose request IDs must still differ.
+  // With seed 0, each server picks a random seed. With seed 7, all three servers share a seed but must still generate distinct request IDs.
   @Test("answers each command once, and applies commands in the same order on every node", arguments: [0, 7] as [UInt64])
   func order(seed: UInt64) async throws {
     let servers = try ServerNodes { $0.raft.seed = seed }
@@ -31,7 +31,8 @@ import Testing
     for id: NodeID in 4...5 { try await servers.start(id, members: nil) }
     try await first.changeMembership([4, 5].map { .add($0, at: servers.address(of: $0)) })
     #expect(await first.members == ConfState(voters: [1, 2, 3, 4, 5]))
-    // Wait for the new nodes to catch up first. A node that received its own command inside a snapshot would not see the result.
+    // Let the new nodes catch up before proposing. Otherwise node 5 could receive its own command as part of a snapshot, and would never
+    // see the command's result.
     _ = try await servers.states(count: 80)
     #expect(try await servers.nodes[5]?.propose(command(81)) == 81)
     let states = try await servers.states(count: 81)

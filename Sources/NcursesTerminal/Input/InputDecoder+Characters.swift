@@ -40,7 +40,8 @@ extension InputDecoder {
     for letter in letters where letter >= 0xA0 { takeScalar(UInt32(letter)) }
   }
 
-  /// Handles a scalar that is either a key or the start of a sequence: Escape, or a C1 control (short for Escape plus a character).
+  /// Handles a scalar, which is either a key or the start of an escape sequence. A sequence starts with Escape or with a C1 control code,
+  /// which is equivalent to Escape followed by a character.
   private mutating func takeScalar(_ value: UInt32) {
     switch value {
     case 0x1B: begin(.escape(before: 0))

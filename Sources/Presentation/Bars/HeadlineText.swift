@@ -21,7 +21,7 @@ struct HeadlineText {
     sentences.append(StyledText(advice, .dim))
     func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()
-    // Drop whole sentences from the end rather than truncate one. Always keep the first sentence that explains a safety violation.
+    // Drop whole sentences from the end rather than truncate one. If the headline reports a safety violation, keep the first sentence.
     while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
       sentences.removeLast()
       lines = wrapped()
@@ -35,7 +35,7 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat. Use the event list's last line, because the list omits both.
+    // In a live cluster the last event is nearly always a tick or a heartbeat. The event list omits those events, so use its last line.
     headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
     advice = context.run.isLive ? "" : Self.advice(context)
   }

@@ -9,8 +9,8 @@ struct StatusLine {
   let eventCount: Int
   /// The playback state, such as `paused` or `playing 5/s`, or the state of a live cluster.
   let mode: String
-  /// Whether the screen shows a live cluster. If so, `mode` warns that keys act on real nodes, so it is one of the last items to be omitted
-  /// when the line is too long.
+  /// Whether the screen shows a live cluster. In that case `mode` warns that key presses affect real nodes, so `mode` is one of the last
+  /// items to be dropped when the line is too long.
   let isLive: Bool
   /// The repeat count that the user has typed so far, such as the 7 in `7l`, which steps forward seven times.
   let count: Int?

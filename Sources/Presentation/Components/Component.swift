@@ -22,8 +22,8 @@ protocol Component: Sendable {
   var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// Which of the render context's frequently changing values, such as the selected node, this component reads. A change to any of the
-  /// others doesn't cause a redraw.
+  /// The frequently changing values in the render context that this component reads, such as the selected node. Changes to the other
+  /// frequently changing values don't redraw the component.
   static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -76,11 +76,11 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// The actions that close a read-only dialog, which is its default response to a key. Nil for the help key and for unbound keys, because
-  /// the screen handles those.
+  /// A read-only dialog's default response to this key, which is to close. Nil for the help key and for unbound keys, because the screen
+  /// handles those keys.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
-  /// The repeat count that results from appending this key's digit to `count`, or nil if the key can't be part of a repeat count.
+  /// The new repeat count after this key's digit is appended to `count`, or nil if the key can't be part of a repeat count.
   var longerCount: Int? {
     guard let digit, digit > 0 || count != nil else { return nil }
     return min((count ?? 0) * 10 + digit, 1_000_000)

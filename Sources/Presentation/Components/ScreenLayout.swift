@@ -30,7 +30,7 @@ struct ScreenLayout: Hashable, Sendable {
   var timeline: Rect = .empty
   var notice: Rect = .empty
   var hints: Rect = .empty
-  /// The area between the logs pane and the notice line, which the welcome panel and explanation dialogs cover.
+  /// The area between the logs pane and the notice line. The welcome panel and explanation dialogs are drawn over this area.
   var lower: Rect = .empty
 
   subscript(pane: Pane) -> Rect {

@@ -17,7 +17,7 @@ package struct KeyBinding: Sendable {
   package var group: Group
   /// A short label for the footer.
   var hint: String
-  /// A sentence for the help.
+  /// A one-sentence description for the help screen.
   package var help: String
   /// The panes in which the key works: nil for all panes, or empty if it works only in overlays.
   package var panes: [Pane]?

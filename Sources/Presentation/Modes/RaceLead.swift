@@ -28,8 +28,8 @@ struct RaceLead {
     }
   }
 
-  /// Returns the lead for the most recent proposal. If several proposals were made at the same time, uses the one with the largest margin.
-  /// Returns nil until both clusters have committed all of them.
+  /// Returns the winning track's lead on the most recent proposal. If several proposals were made at that time, uses the one with the
+  /// largest margin. Returns nil until both clusters have committed all of those proposals.
   static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
     let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }
     guard last.allSatisfy({ $0.marginMilliseconds != nil }) else { return nil }

@@ -126,8 +126,8 @@ struct RecoveryOverlay: Component {
     return lines
   }
 
-  /// Returns lines that explain why the new leader's no-op is at index `end`. They also list the entries at or after `end` that nodes
-  /// reported too late for the leader's recovery.
+  /// Returns lines that explain why the new leader's no-op is at index `end`. The lines also list any reports for `end` or a later index
+  /// that arrived too late to be used in recovery.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
     let who = late.isEmpty ? "no voter reported an entry" : "no voter reported an entry in time"

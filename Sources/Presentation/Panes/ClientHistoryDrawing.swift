@@ -82,7 +82,7 @@ struct ClientHistoryDrawing: Sendable {
     return columns.first.map { $0.lowerBound..<(columns.map(\.upperBound).max() ?? 0) }
   }
 
-  /// Returns the column at which an operation's bar ends, for the last operation invoked at or before `time`.
+  /// Finds the last operation invoked at or before `time`, and returns the column at which its bar ends.
   func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
   /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.

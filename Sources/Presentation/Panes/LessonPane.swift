@@ -45,7 +45,7 @@ struct LessonPane: Component, Hashable {
     BuiltInLesson.number(ofTitle: title).flatMap { BuiltInLesson.all.indices.contains($0) ? BuiltInLesson.all[$0] : nil }
   }
 
-  /// If the current page reveals the answer to the previous page's question, that question and the option that the user chose.
+  /// The previous page's question and the option that the user chose. Nil unless the current page reveals the answer to that question.
   var revealed: (question: LessonQuestion, chosen: Int?)? {
     guard let stop, stop.isReveal, position > 0, let question = stops[position - 1].question else { return nil }
     return (question, answers[position - 1])

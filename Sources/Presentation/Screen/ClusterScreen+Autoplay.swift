@@ -105,8 +105,8 @@ extension ClusterScreen {
     return isBrief ? .brief : .event
   }
 
-  /// Whether autoplay should pause only briefly at the current event. The pause is brief until the first event that is marked on the
-  /// timeline (normally the initial election), for dropped messages, and for events with nothing worth reading.
+  /// Whether autoplay should pause only briefly at the current event. This applies to dropped messages, to events with nothing worth
+  /// reading, and to all events up to the first milestone on the timeline (normally the initial election).
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }

@@ -117,8 +117,8 @@ extension ClusterScreen {
     open(HelpOverlay(subject: .component(place: type(of: top).place, top.keyHints)))
   }
 
-  /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, moves the focus there but doesn't
-  /// perform the action, so that the user can first see which message it would affect.
+  /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, focuses that pane instead. The key's
+  /// action is not performed, so that the user can first see which message the action would affect.
   private mutating func reportUnboundKey(_ key: KeyEvent) {
     guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
@@ -162,9 +162,9 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Sends an action to the focused pane and, if it is not handled, to the logs pane. Returns whether either pane handled it. For a key
-  /// press, the focused pane is skipped, because `handleInPane` has already sent it the key. The lesson pane receives only scroll actions,
-  /// so that a click elsewhere doesn't advance the lesson.
+  /// Sends an action to the focused pane, falling back to the logs pane. Returns whether either pane handled the action. For a key press,
+  /// the focused pane is skipped, because `handleInPane` has already sent the key to that pane. The lesson pane receives only scroll
+  /// actions, so that a click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil

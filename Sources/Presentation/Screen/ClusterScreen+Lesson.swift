@@ -54,7 +54,7 @@ extension ClusterScreen {
     showNextEvent(milliseconds: playhead.interval * 7 / 10)
   }
 
-  /// Plays the lesson's next event, or turns the page once the next page's event has been reached.
+  /// Plays the lesson's next event. If all events leading up to the next page have been played, turns to that page instead.
   mutating func advancePlayhead() {
     guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
       lesson.playhead = nil

@@ -69,9 +69,9 @@ extension ClusterScreen {
   /// The text appended to a notice when the user's action forks a simulated branch from a live cluster.
   var liveBranching: String { "   simulated only; press \(keyName(of: .end)) to return to the live cluster" }
 
-  /// Sends fault commands to the nodes of a live cluster, provided that they accept faults and the screen is showing their latest state.
+  /// Sends fault commands to a live cluster, if the cluster accepts fault injection and the screen is showing its latest state.
   ///
-  /// - Returns: Whether the request was handled here, and so must not be simulated.
+  /// - Returns: Whether the request was handled here. If so, the caller must not simulate it.
   mutating func sendFaults(_ meant: (Run) throws -> [FaultCommand]?) -> Bool {
     guard run.isAtLiveHead, let live, live.acceptsFaults, !live.isHeld else { return false }
     do {
@@ -111,7 +111,7 @@ extension ClusterScreen {
 
   /// Pauses or resumes the view of a live cluster.
   ///
-  /// - Returns: Whether the cursor is at the latest event of a live cluster.
+  /// - Returns: False if nothing was toggled, because the cursor is not at the latest event of a live cluster.
   mutating func toggleLivePause() -> Bool {
     guard run.isAtLiveHead, let isHeld = live?.isHeld else { return false }
     live?.isHeld = !isHeld

@@ -4,7 +4,7 @@ import RaftSimulation
 extension ClusterScreen {
   /// Runs `step`, and animates the resulting message delivery if the cluster pane or the messages pane is visible.
   mutating func showing(milliseconds: Int = Motion.defaultMilliseconds, _ step: (inout Run) -> EventRecord) -> EventRecord {
-    // Keep a copy of the run from before the step, which is drawn until the animation ends.
+    // Copy the run before applying the step. The screen draws this copy until the animation ends.
     let before = isAnimationEnabled && playback.hasAnimatedPane && stack.isEmpty ? run : nil
     let record = step(&run)
     playback.motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }

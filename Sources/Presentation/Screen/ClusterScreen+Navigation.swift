@@ -5,7 +5,7 @@ import TerminalUI
 
 extension ClusterScreen {
   mutating func goForward(milestones count: Int) {
-    // Stop as soon as no milestone is found, because each further attempt would be just as slow and would also find none.
+    // Stop after the first search that finds no milestone. Repeating that search would take just as long and fail again.
     for _ in 0..<min(count, 100) where !goToNextMilestone() { break }
   }
 
@@ -13,8 +13,8 @@ extension ClusterScreen {
     for _ in 0..<min(count, 10_000) { goToPreviousMilestone() }
   }
 
-  /// Goes to `event`, or to the end of the run if `event` is nil. If the cursor is already at the end of a branch that was forked from a
-  /// live cluster, returns to the live cluster.
+  /// Goes to `event`, or to the end of the run if `event` is nil. If `event` is nil and the cursor is already at the end of a branch forked
+  /// from a live cluster, switches back to the live cluster instead.
   mutating func goToEnd(or event: Int?) {
     if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
@@ -137,9 +137,10 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Returns the first event that matches the search text, or the last one if searching backwards. `counts` holds the zero-based positions
-  /// of the events to search, whereas event numbers start at 1. Events are read in batches, because old ones have to be recomputed from a
-  /// checkpoint.
+  /// Returns the number of the first event that matches the search text, or of the last one if searching backwards. Events are read in
+  /// batches, because old events have to be recomputed from a checkpoint.
+  ///
+  /// - Parameter counts: The events to search, as zero-based positions. Position 0 is event number 1.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

@@ -39,7 +39,7 @@ extension ClusterScreen {
 
   private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
 
-  /// The comparison of the fast track with classic Raft that is open in race mode. If none is open, this creates one from the run's
+  /// The currently open race, which compares the fast track with classic Raft. If no race is open, this creates one from the run's
   /// proposals and runs it to completion.
   var race: RaceMode { openRace ?? RaceMode(settled: context()) }
 

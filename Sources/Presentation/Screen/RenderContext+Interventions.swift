@@ -36,7 +36,7 @@ extension RenderContext {
     return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
   }
 
-  /// Applies `input` if the selected node is up or down as `isAlive` requires. Otherwise, shows `problem`.
+  /// Applies `input` if the selected node is in the required state (running if `isAlive`, down if not). Otherwise, shows `problem`.
   private func atSelected(_ input: Input, whileAlive isAlive: Bool, _ problem: String) -> [ScreenAction] {
     (selectedRow?.isAlive ?? !isAlive) == isAlive ? [.apply(input)] : [.problem("S\(selectedNode) \(problem)")]
   }

@@ -197,7 +197,7 @@ package enum Components {
     RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
   ]
 
-  /// The type names, so that tests can check that they cover every component.
+  /// The type names of all components. Tests use this set to check that every component is tested.
   package static var names: Set<String> { Set(all.map { "\($0)" }) }
 }
 

@@ -1,4 +1,4 @@
-/// A key binding of the main screen together with its handler, so that no binding can be left unhandled.
+/// Pairs a key binding of the main screen with its handler, which ensures that every binding has a handler.
 struct ScreenKey: Sendable {
   let binding: KeyBinding
   let perform: @Sendable (inout ClusterScreen, KeyPress) -> Void
@@ -15,7 +15,7 @@ extension KeyBinding {
   /// Attaches a handler that ignores the repeat count.
   func once(_ perform: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenKey { performing { screen, _ in perform(&screen) } }
 
-  /// Attaches a handler that reads the render context and returns actions, as a component does.
+  /// Attaches a handler that reads the render context and returns the actions for the screen to perform.
   func requesting(_ screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]) -> ScreenKey {
     performing { screen, press in
       // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
@@ -24,7 +24,7 @@ extension KeyBinding {
     }
   }
 
-  /// Attaches a handler that moves through time, which pauses playback. The handler receives the repeat count.
+  /// Attaches a handler that moves along the timeline. Playback is paused before the handler runs. The handler receives the repeat count.
   func navigating(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
     performing { screen, press in
       screen.playback.play.isPlaying = false

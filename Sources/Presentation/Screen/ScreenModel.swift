@@ -15,7 +15,7 @@ public protocol ScreenModel {
   mutating func takeEffects() -> [ScreenEffect]
   /// Exports the screen, or a part of it, as a picture or a recording. Returns nil if the model doesn't support that.
   mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String?
-  /// Records that the executable has applied a theme.
+  /// Notifies the model that the screen loop has switched to the named theme.
   mutating func adopted(theme: String)
   /// Reports that an effect succeeded.
   mutating func report(_ information: String)

@@ -22,12 +22,12 @@ struct Autoplay: Hashable, Sendable {
 
   /// The kind of step on the screen, which determines the length of the pause.
   enum StepKind: Hashable, Sendable {
-    /// An event that shows nothing new.
+    /// A minor event, such as a dropped message, that needs only a short pause.
     case brief
     case event
     /// An event that is marked on the timeline.
     case milestone
-    /// A page of a lesson, whose pause depends on its number of words and on whether it asks a question.
+    /// A lesson page. The length of the pause depends on the page's word count and on whether the page asks a question.
     case text(words: Int, isQuestion: Bool)
   }
 
@@ -46,7 +46,7 @@ struct Autoplay: Hashable, Sendable {
     return max(Int((remaining - Double(seconds - 1) * 1000).rounded(.up)), 1)
   }
 
-  /// Starts the pause for the current step.
+  /// Starts the delay before the next step. Its length depends on the kind of the current step and on the playback speed.
   mutating func wait(_ stay: StepKind, eventsPerSecond: Double) {
     let usual =
       switch stay {

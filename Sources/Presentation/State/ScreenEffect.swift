@@ -11,8 +11,8 @@ public enum ScreenEffect: Hashable, Sendable {
   case save(path: String, text: String)
   /// Overwrite a file, after the user has confirmed it.
   case replace(path: String, text: String)
-  /// Export the screen or a part of it to a file. Only the executable knows the terminal's size and the theme, so it passes them to
-  /// ``ScreenModel/picture(_:of:size:glyphs:theme:)``.
+  /// Export the screen or a part of it to a file. Only the executable knows the terminal size and the theme, so the executable calls
+  /// ``ScreenModel/picture(_:of:size:glyphs:theme:)`` with those values.
   case picture(path: String, PictureFormat, of: ScreenPart?)
   /// Save the lesson progress.
   case saveProgress(String)

@@ -17,7 +17,7 @@ extension TraceScreen {
 
   /// Exports the screen or one of its parts. The asciicast format records the events that lead up to the current one.
   ///
-  /// - Parameter first: The first event to record, or the first event whose messages are drawn.
+  /// - Parameter first: For an asciicast, the first event to record. For a picture of one part, the first event whose messages are drawn.
   public func picture(_ format: PictureFormat, of part: ScreenPart?, from first: Int?, size: Size, glyphs: GlyphSet, theme: Theme) -> String
   {
     var screen: TraceScreen = self

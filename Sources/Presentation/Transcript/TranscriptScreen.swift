@@ -8,7 +8,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
   /// The help's scroll position, or nil if the help is closed.
   var helpLine: Int?
   let keyMap: KeyMap
-  /// The clickable hints of the last frame.
+  /// The clickable areas of the key hints in the most recently drawn frame.
   var hits: [HitArea] = []
   private var count: Int?
   private var effects: [ScreenEffect] = []

@@ -58,7 +58,7 @@ extension RawNode {
         : MessageAttachments(snapshot: snapshot))
   }
 
-  /// Builds the acknowledgement of applied entries. It needs no term, because applying is never undone.
+  /// Builds the response that acknowledges applied entries. The response needs no term, because an applied entry is never rolled back.
   @inline(__always)
   mutating func applyResponse(to entries: [Entry]) -> Message {
     Message(kind: .storageApplyResponse, to: replica.id, from: .localApplyThread, entries: entries, fastPath: replica.fastPath)

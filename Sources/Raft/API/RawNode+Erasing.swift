@@ -10,7 +10,7 @@ extension RawNode where Store == MemoryStorage {
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
-    // Raise the fast commit index to at least the classic commit index, because all lower values behave the same.
+    // Raise the fast commit index to the classic commit index if it is lower, because the node behaves the same for any lower value.
     replica.log.fast = replica.log.frontier
     // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
     // leader's entries.
@@ -39,8 +39,8 @@ extension RawNode where Store == MemoryStorage {
     }
   }
 
-  /// Clears the state of an election that can no longer be won. A candidate in such an election behaves like a follower, and it no longer
-  /// matters which other candidate received this node's vote.
+  /// Clears the state of an election that can no longer be won. A candidate in such an election is equivalent to a follower, and a vote for
+  /// another node is equivalent to no vote.
   ///
   /// - Parameter isDurable: Whether the disk always matches the in-memory state.
   package mutating func eraseElection(isDurable: Bool) {
@@ -57,7 +57,7 @@ extension RawNode where Store == MemoryStorage {
 
 extension Leadership {
   fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog) {
-    // The timers are irrelevant, because the search delivers all the ticks needed for a timeout at once.
+    // The timer values are irrelevant, because the search triggers a timeout by delivering all the required ticks at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()
     // State-space searches don't limit the size of the uncommitted entries, so the running total is irrelevant.

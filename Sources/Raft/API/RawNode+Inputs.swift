@@ -27,8 +27,8 @@ extension RawNode {
 }
 
 extension RawNode where Store == MemoryStorage {
-  /// Replays an input from a node's recording. Unlike `take(_:)`, this also replays the compactions and snapshots that the recorded node
-  /// found in its storage. The caller must persist the returned `Ready`.
+  /// Replays an input from a node's recording. Unlike `take(_:)`, this method also updates the storage to reflect the compactions and
+  /// snapshots that the recorded node observed. The caller must persist the returned `Ready`.
   ///
   /// - Throws: ``BrokenInvariant`` if the input is impossible in the current state. The node is left unchanged.
   package mutating func follow(_ input: NodeInput) throws(BrokenInvariant) -> Ready? {

@@ -24,7 +24,7 @@ public struct RawNode<Store: Storage>: Sendable {
   /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
   /// (``HardState/incarnation``).
   ///
-  /// - Throws: ``ConfigError`` if the configuration is invalid, or ``RaftError`` if storage is unreadable or inconsistent with it.
+  /// - Throws: ``ConfigError`` if `config` is invalid, or ``RaftError`` if `storage` is unreadable or is inconsistent with `config`.
   public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
     try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: [])
   }
@@ -100,7 +100,8 @@ extension RawNode {
       replica.enterFirstTerm()
       replica.log.append(entries)
       replica.log.committed = LogIndex(entries.count)
-      // Apply the changes now so that the application can campaign immediately. It will apply them again later, which is idempotent.
+      // Apply the changes now so that the application can campaign immediately. The application will apply them again later, which is
+      // safe because they are idempotent.
       for peer in peers {
         _ = try replica.applyConfChange(ConfChangeV2(changes: [ConfChangeSingle(kind: .addNode, node: peer.id)]))
       }

@@ -1,6 +1,6 @@
 /// A batch of work for the application (etcd/raft's `Ready`). The application must do all of it, in this order: persist ``storageWrite``
 /// atomically, send ``messages``, apply ``snapshot`` and ``committedEntries``, and call ``RawNode/advance()``. With asynchronous storage
-/// writes, it only sends the messages, including those for the local threads.
+/// writes, the application only sends the messages, including those addressed to the local storage threads.
 public struct Ready: Hashable, Sendable {
   /// The volatile state, if it changed.
   public var softState: SoftState?
@@ -12,7 +12,8 @@ public struct Ready: Hashable, Sendable {
   public var committedEntries: [Entry] = []
   /// Messages to send. Unless storage writes are asynchronous, send them only after ``storageWrite`` is durable.
   public var messages: [Message] = []
-  /// Whether the write must be synced to disk. This is always true for a snapshot, because the node acknowledges it.
+  /// Whether the write must be synced to disk. A write that contains a snapshot must always be synced, because the node acknowledges the
+  /// snapshot to the leader.
   public var mustSync: Bool { mustSyncBesideSnapshot || snapshot != nil }
   /// The value of etcd/raft's `MustSync`. It ignores snapshots, because etcd/raft applications sync those separately.
   package var mustSyncBesideSnapshot = false

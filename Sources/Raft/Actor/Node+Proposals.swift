@@ -64,7 +64,8 @@ extension Node {
 
   private var isMember: Bool { raw.replica.tracker.progress.position(of: raw.replica.id) != nil }
 
-  /// Whether a proposal can complete without waiting: either there is a leader, or the node has halted and will reject it.
+  /// Whether a proposal can be handled without waiting. This is true if the node knows a leader and has not been removed, or if the node
+  /// has halted and will reject the proposal.
   private var answersProposals: Bool { (raw.replica.leader != noNode && !isRemoved) || raw.haltReason != nil }
 
   /// Submits a proposal as soon as there is a leader.
@@ -91,7 +92,8 @@ extension Node {
     }
   }
 
-  /// Submits a proposal and starts tracking it without suspending in between, so that the `Ready` with its outcome cannot be missed.
+  /// Submits a proposal and starts tracking it. There is no suspension point between the two steps, so the tracker cannot miss the `Ready`
+  /// that contains the proposal's outcome.
   private func make(_ propose: Proposing, _ payload: [UInt8]?) throws(RaftError) -> Proposed {
     let receipts = try propose(&raw)
     guard let payload else { return Proposed(receipts: receipts) }
@@ -119,7 +121,7 @@ extension Node {
     }
   }
 
-  /// Lets a removed node propose again once it learns of a different leader, since it may have been added back.
+  /// Clears `isRemoved` when this node learns of a new leader. The node may have been added back, so it is allowed to propose again.
   private func noteLeader() {
     let leader = raw.replica.leader
     if leader != knownLeader && leader != noNode { isRemoved = false }

@@ -44,9 +44,9 @@ public struct Config: Hashable, Sendable {
   /// never generate such messages. This is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
   /// may vote twice in one term. Use this setting only for comparison with etcd/raft. It cannot be combined with the fast track.
   public var takesTermlessMessages = false
-  /// Whether the leader sends its latest snapshot to a member that joined after the snapshot was taken, as etcd/raft does. The member is
-  /// not in the snapshot's configuration and rejects it, so the leader retries forever. When false, the application is asked for a newer
-  /// snapshot (``Ready/snapshotRequest``). Set this to true only for comparison with etcd/raft.
+  /// Whether the leader sends its latest snapshot to a member that joined after the snapshot was taken, as etcd/raft does. Such a member
+  /// rejects the snapshot because the snapshot's configuration doesn't include it, so the leader retries forever. When false, the leader
+  /// asks the application for a newer snapshot (``Ready/snapshotRequest``). Set this to true only for comparison with etcd/raft.
   public var sendsOutgrownSnapshots = false
   /// Whether the leader of a single-voter configuration answers every read immediately, as etcd/raft does. Such a read can be stale if a
   /// crash rolled back the commit index, or if the leader was removed and the remaining voter is another node. Use this setting only for
@@ -70,10 +70,10 @@ public struct Config: Hashable, Sendable {
   /// Fast track: the maximum backoff in ticks before a proposal that lost its index is retried (rule L1). Must be greater than 0. The
   /// backoff is random, with an upper bound that starts at 2 ticks and doubles on each attempt up to this limit.
   public var fastBackOffTicksMax: Int = 16
-  /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, proposals go through the leader until one
-  /// commits without contention, and a proposal that lost its index to another value is resent to the leader only. If false, every proposal
-  /// uses the fast track and is retried after a backoff (``fastBackOffTicksMax``) if it loses. Set this to false only for tests and
-  /// demonstrations. See <doc:TheFastTrack>.
+  /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, the node sends its proposals through the
+  /// leader until enough consecutive proposals commit without contention. If another value wins a proposal's index, the proposal is resent
+  /// to the leader only. If false, the node uses the fast track despite contention, and retries a losing proposal after a backoff
+  /// (``fastBackOffTicksMax``). Set this to false only for tests and demonstrations. See <doc:TheFastTrack>.
   public var yieldsUnderContention = true
   /// Fast track: whether the leader appends and replicates a proposal as soon as it arrives, instead of waiting for a classic quorum of
   /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never

@@ -14,7 +14,7 @@
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Forwarded: Hashable, Sendable {
-    /// The number of other nodes' entries that had been appended (`foreignEntryCount`) when the proposal was made.
+    /// The value of `foreignEntryCount` (the number of appended entries that came from other nodes) when the proposal was made.
     var foreignEntryCountBefore: UInt64
     /// The proposal's log index, or 0 until it is appended.
     var index: LogIndex = 0
@@ -62,8 +62,8 @@ package struct ContentionDetector: Hashable, Sendable {
     }
   }
 
-  /// Stops tracking the forwarded proposals at or below `index`, which are now committed, and updates the count of consecutive uncontended
-  /// proposals for each one.
+  /// Stops tracking the forwarded proposals at or below `index`, which are now committed. Each of them either extends or resets the streak
+  /// of uncontended proposals.
   mutating func commit(through index: LogIndex) {
     while placedCount > 0 && forwarded[0].index <= index {
       updateQuietCount(since: forwarded[0].foreignEntryCountBefore)

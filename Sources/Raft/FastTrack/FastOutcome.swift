@@ -2,7 +2,7 @@
 public enum FastOutcome: Hashable, Sendable {
   /// The proposal was committed at the index. With ``Config/avoidsStalls``, the entry may not be in this node's log yet.
   case committed(content: ContentID, index: LogIndex)
-  /// Another value was committed at the proposal's index, so it was proposed again at a new index.
+  /// Another value was committed at the proposal's index, so this node retried the proposal at a new index.
   case reproposed(content: ContentID, from: LogIndex, to: LogIndex)
   /// The proposal's index is covered by a snapshot, so its outcome is unknown. The node does not retry it.
   case unknown(content: ContentID, index: LogIndex)

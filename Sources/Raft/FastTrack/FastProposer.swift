@@ -10,7 +10,7 @@ package struct FastProposer: Hashable, Sendable {
     var ticks = 0
     /// The previous target index, at which another value was committed. Set only while the proposal is backing off.
     var lostAt: LogIndex?
-    /// The number of other nodes' entries that had been appended (`ContentionDetector.foreignEntryCount`) when the proposal was made.
+    /// The value of `ContentionDetector.foreignEntryCount` when the proposal was made. It counts appended entries from other nodes.
     var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false

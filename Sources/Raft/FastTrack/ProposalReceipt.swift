@@ -2,11 +2,11 @@
 public enum ProposalReceipt: Hashable, Sendable {
   /// The proposal was sent on the fast track. A ``FastOutcome`` with this content ID will report the result.
   case fast(ContentID)
-  /// This node is the leader and appended the proposal. It succeeded if the entry committed at the index has the same content ID or,
-  /// without the fast track, the same term.
+  /// This node is the leader and appended the proposal. The proposal succeeds if the entry that commits at `index` has this content ID.
+  /// With the fast track disabled, compare the term instead.
   case appended(index: LogIndex, term: Term, content: ContentID)
-  /// The proposal was forwarded to the leader. This node doesn't learn its index or content ID, so it can only be recognized by its
-  /// payload.
+  /// The proposal was forwarded to the leader. This node doesn't learn the proposal's index or content ID, so the resulting entry can be
+  /// recognized only by its payload.
   case forwarded(leader: NodeID)
   /// This node is the leader and rejected the configuration change, appending an empty entry instead.
   case replaced(ConfChangeRefusal)

@@ -1,6 +1,6 @@
 extension Replica {
-  /// Handles a `fastVote` message, which is a vote for the leader to count, the leader's request for a payload, or the rejection of this
-  /// node's proposal.
+  /// Handles a `fastVote` message. The message can be one of three things: a vote for the leader to count, a payload request from the
+  /// leader, or a rejection of this node's proposal.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
     if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
@@ -97,7 +97,7 @@ extension Replica {
   }
 
   /// Rule R4: once a classic quorum has voted, the leader appends the value with the most votes. The choice doesn't affect safety, since a
-  /// leader may choose any value. Only a fast commit depends on the vote counts for its safety.
+  /// leader may choose any value. The vote counts matter for safety only when the leader commits the value on the fast track.
   ///
   /// - Returns: Whether an index was decided.
   private mutating func decideByQuorum(_ leadership: inout Leadership) -> Bool {
@@ -108,8 +108,11 @@ extension Replica {
     return decide(at: index, cause: .quorum(quorum), needsValue: true, &leadership)
   }
 
-  /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or has none for it but holds
-  /// one for a later index. Messages normally arrive in order, so in the second case any proposal for the next index was probably lost.
+  /// Decides the next index without waiting for votes, in either of two cases:
+  ///
+  /// - The leader holds a proposal for the next index (rule E1).
+  /// - The leader holds proposals only for later indexes. Messages normally arrive in order, so any proposal for the next index was
+  ///   probably lost.
   ///
   /// Both cases are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that
   /// value.
@@ -200,7 +203,7 @@ extension Replica {
     guard index <= log.lastIndex else { return false }
     let voters = fastVoters
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
-    // Return before reading the entry if too few nodes have voted for a fast quorum, even counting the leader. This is the common case.
+    // Avoid reading the entry if the votes, plus one for the leader, fall short of a fast quorum. This is the common case.
     guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) + 1 >= quorum || !broken.isSound else { return false }
     guard let entry = reader.entry(at: index, in: &log), !entry.content.isNone else { return false }
     guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
@@ -246,13 +249,14 @@ extension Replica {
     return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
   }
 
-  /// Advances the per-index decision timers, and decides all overdue indexes without a quorum (rule L3). The timers pause while a
-  /// leadership transfer or the uncommitted size limit prevents deciding.
+  /// Advances the per-index decision timers, and decides every overdue index even if it has no quorum of votes (rule L3). The timers pause
+  /// while a leadership transfer or the uncommitted size limit prevents the leader from deciding.
   ///
-  /// A proposal beyond the fast window also starts a timer. This happens if the proposer chose its index under a previous leader with a
-  /// longer log. The proposal cannot move to another index (rule L1), so unless other nodes propose, only the leader can extend the log far
-  /// enough to reach it. Each time the proposal is retransmitted, the leader therefore decides every index in its window, filling unused
-  /// indexes with empty entries. This is safe because a leader may choose any value at any time (rule R4).
+  /// A proposal beyond the fast window also starts a timer. Such a proposal arises if the proposer chose the index under a previous leader
+  /// with a longer log. The proposal cannot move to another index (rule L1), so the log must grow until the window includes that index.
+  /// Unless other nodes propose, only the leader can extend the log. Each time the proposal is retransmitted, the leader therefore decides
+  /// every index in its window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any time
+  /// (rule R4).
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }
     let last = log.lastIndex
@@ -262,7 +266,8 @@ extension Replica {
     if broken.contains(.undecidedForEver) { return }
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1
-      // This index may already have a quorum of votes, and have waited only for an earlier index. If so, decide it by those votes.
+      // This index may already have a quorum of votes but have been blocked by an earlier undecided index. If so,
+      // use those votes to decide it.
       if closedReason(&leadership) == nil && decideByQuorum(&leadership) { continue }
       if decide(at: index, cause: .overdue(ticks: leadership.fast.undecided.ticks(at: index)), &leadership) { continue }
       leadership.fast.undecided.undoTick()

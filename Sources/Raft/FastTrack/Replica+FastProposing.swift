@@ -1,9 +1,10 @@
 extension Replica {
   /// Proposes entries on the fast track if possible, and otherwise through the leader (rules L1, L2, L6).
   ///
-  /// The leader gains nothing from the fast track, because its append is already a broadcast.
+  /// The leader doesn't use the fast track for its own proposals, because it already broadcasts them in its append messages.
   ///
-  /// - Returns: The receipt of the first entry. The other entries have the following indexes or content IDs.
+  /// - Returns: The receipt of the first entry. If the receipt has an index or a content ID, the other entries are numbered
+  ///   consecutively from there.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
@@ -22,7 +23,7 @@ extension Replica {
     return receiptForAppended(count)
   }
 
-  /// Returns the receipt of the first of the `count` entries that the leader just appended.
+  /// Returns a receipt for the first entry in the batch of `count` entries that the leader just appended.
   func receiptForAppended(_ count: Int) -> ProposalReceipt {
     let first = log.lastIndex + 1 - LogIndex(count)
     return .appended(index: first, term: term, content: log.entry(at: first)?.content ?? .none)
@@ -41,8 +42,8 @@ extension Replica {
     return nil
   }
 
-  /// Whether this node's log is probably behind the leader's, because the node was removed from the cluster, a rejection reported entries
-  /// beyond the end of its log, or it has missed two heartbeats.
+  /// Whether this node's log is probably behind the leader's. This is assumed if the node was removed from the cluster, has missed two
+  /// heartbeats, or has learned from a rejection that indexes beyond the end of its log are occupied.
   private mutating func mayBeLagging() -> Bool {
     tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
   }
@@ -59,11 +60,13 @@ extension Replica {
 
   /// Chooses a new index inside the fast window for a proposal that lost its previous index to another value.
   ///
-  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, because rejections suggest
-  /// untrusted free indexes, and truncated entries that were kept as self-approved can lie beyond the window (rule L5). The second
-  /// choice is the next free index when those suggestions are ignored. The last resort is the highest index in the window that this node is
-  /// not already proposing for, preferably one with no self-approved entry. Proposing there makes the leader decide all lower indexes, so
-  /// the log and the window advance even if the proposal loses again.
+  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, for two reasons (rule L5).
+  /// It depends on the free indexes that other nodes suggest in their rejections, which cannot be trusted. Also, truncated entries that
+  /// were kept as self-approved entries can lie beyond the window.
+  ///
+  /// The second choice is the next free index, ignoring the other nodes' suggestions. The last resort is the highest index in the window
+  /// that none of this node's proposals targets, preferably one with no self-approved entry. Proposing there makes the leader decide all
+  /// lower indexes, so the log and the window advance even if the proposal loses again.
   ///
   /// - Returns: Nil if this node's proposals already target every index in the window. Those proposals will advance the window.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
@@ -128,8 +131,8 @@ extension Replica {
   ///
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
-    // A retry normally requires the last log entry to be from the current term. With `avoidsStalls`, a retry sent only to the leader is
-    // exempt, because rule R2 restricts only voting and the leader accepts a proposal from any node.
+    // A retry normally requires the last log entry to be from the current term (rule R2). With `avoidsStalls`, this check is skipped if the
+    // retry is sent only to the leader: R2 restricts only voting, and the leader accepts a proposal from any node.
     let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && retriesWithLeaderOnly
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
@@ -151,16 +154,16 @@ extension Replica {
 
   private var retriesWithoutBackoff: Bool { config.yieldsUnderContention || config.avoidsStalls }
 
-  /// Rule L1: sends a proposal only to the leader, which either appends it at its target index immediately or doesn't append it at all. The
-  /// proposal still targets a single index.
+  /// Rule L1: sends a proposal only to the leader. The proposal still targets a single index: the leader either appends the entry at that
+  /// index immediately or doesn't append it at all.
   private mutating func sendToLeaderOnly(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
     message.context = FastProposer.alone
     send(message)
   }
 
-  /// Immediately retries the proposals that just lost their index, if retries are sent only to the leader. Such retries need no backoff,
-  /// because the leader orders competing proposals.
+  /// Immediately retries each proposal that just lost its index to another entry. Does nothing unless retries are sent only to the leader.
+  /// Such retries need no backoff, because the leader orders competing proposals.
   private mutating func retryLostProposals(committed: LogIndex = 0) {
     guard retriesWithLeaderOnly else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
@@ -187,12 +190,12 @@ extension Replica {
   /// Handles the rejection of a fast proposal. The rejection suggests a free index (rule L5), and may report the value committed at the
   /// proposal's index (rule E3).
   ///
-  /// A committed value never changes, so a rejection remains true however late it arrives, whichever node sent it and in whichever term.
+  /// A committed value never changes, so a rejection is valid regardless of its sender, its term or how late it arrives.
   mutating func handleFastRejection(_ message: Message) {
     if broken.contains(.refusalMovesProposal) { proposer.moveProposal(at: message.index) }
     let committed: LogIndex = config.avoidsStalls ? message.fastCommit : 0
     if message.rejectHint > 0 {
-      // The free index that the rejection suggests is untrusted, so clamp it to the fast window.
+      // The rejection suggests a free index in `rejectHint`. The hint is untrusted, so clamp it to the fast window.
       proposer.taken = max(proposer.taken, min(message.rejectHint - 1, max(log.lastIndex, committed) + config.fastWindow))
     }
     guard committed > 0, message.entries.allSatisfy({ $0.index == message.index }) else { return }
@@ -221,8 +224,8 @@ extension Replica {
 
   /// Completes a proposal whose target index has committed, or schedules a retry if another value was committed there.
   ///
-  /// - Parameter winner: The committed value, or nil if it was compacted. The proposal may then have won, so retrying could commit it
-  ///   twice.
+  /// - Parameter winner: The committed value, or nil if the entry was compacted. If nil, the outcome is reported as unknown: the proposal
+  ///   may have been committed, so a retry could commit it twice.
   private mutating func settle(_ position: Int, winner: ContentID?) {
     let entry = proposer.inFlight[position].entry
     if let winner, winner != entry.content {

@@ -72,8 +72,8 @@ extension Replica {
     return .held
   }
 
-  /// Tells the proposer which entry occupies its target index and which index is free (rule L5). The proposer moves its proposal only if
-  /// the rejection also shows that the occupying entry is committed (rule E3).
+  /// Rejects a fast proposal, reporting the entry that occupies the proposal's target index and the next free index (rule L5). The proposer
+  /// retries at another index only if the rejection also shows that the occupying entry is committed (rule E3).
   private mutating func refuse(_ entry: Entry, from proposer: NodeID, acceptsDigests: Bool, reason: SlotRefusal) {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
@@ -141,7 +141,7 @@ extension Replica {
 
 /// The result of trying to store a proposed entry as a self-approved entry.
 private enum SlotOutcome {
-  /// The node holds this proposal or an earlier one as its self-approved entry at the index, so it can vote.
+  /// The node has a self-approved entry at the index, so it can vote. The entry is either this proposal or an earlier one.
   case held
   /// The rules forbid this node to store the proposal as a self-approved entry.
   case refused

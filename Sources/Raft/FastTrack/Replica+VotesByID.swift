@@ -5,8 +5,8 @@ extension Replica {
   @inline(__always)
   var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
 
-  /// Whether this node's votes omit payloads. The leader must have announced support, because an older release would read the missing
-  /// payload as an empty one.
+  /// Whether this node's votes omit payloads. A follower omits them only if the leader has announced support for such votes, because a
+  /// leader running an older release would mistake a missing payload for an empty one.
   @inline(__always)
   var votesByID: Bool { leader == id ? config.votesByContentID : leaderAcceptsVotesByID }
 
@@ -16,10 +16,11 @@ extension Replica {
     if config.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
   }
 
-  /// Asks a voter to resend its votes with their payloads, which the leader needs in order to decide those indexes.
+  /// Asks a voter to resend its votes with their payloads. The leader can't decide an index without the payload.
   ///
-  /// A vote can reach the leader before the proposal does, so the leader delays the request until only its own vote is needed to complete a
-  /// classic quorum. It asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
+  /// A vote can reach the leader before the proposal does, so the payload may still be on its way. The leader therefore waits until the
+  /// index is one vote (its own) short of a classic quorum, and then asks once. If the payload still doesn't arrive, the leader decides the
+  /// index after a timeout (rule L3).
   ///
   /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
   mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {

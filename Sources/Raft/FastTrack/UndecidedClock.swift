@@ -1,9 +1,9 @@
 /// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a
 /// self-approved entry or a vote at that index or a higher one.
 ///
-/// The leader retains self-approved entries and votes until its log covers them, so the highest index that has either never decreases. The
-/// age of every index can therefore be derived by recording one range of indexes (a `Step`) for each tick at which that highest index
-/// increased.
+/// The leader retains self-approved entries and votes until its log covers them, so the highest waiting index never decreases. It is
+/// therefore enough to record one range of indexes (a `Step`) for each tick at which the highest waiting index increased. All indexes in a
+/// range have waited equally long.
 ///
 /// ```
 ///   lastLeader        3 ticks           1 tick
@@ -15,7 +15,7 @@ package struct UndecidedClock: Hashable, Sendable {
   package struct Step: Hashable, Sendable {
     /// The last index in the range.
     package fileprivate(set) var through: LogIndex
-    /// The number of ticks that the range has waited.
+    /// The number of ticks for which the indexes in this range have been waiting for a decision.
     package fileprivate(set) var ticks: Int
   }
 

@@ -1,7 +1,7 @@
-/// Type-erased storage. With it, the Raft state machine needs no generic parameter, so it is compiled only once and reads third-party
-/// storage as fast as the library's own storage.
+/// Type-erased storage, which lets the Raft state machine avoid a generic parameter. The state machine is therefore compiled only once, and
+/// reads third-party storage as fast as it reads the library's own.
 ///
-/// It has value semantics through copy-on-write: copies of a node share the object until one mutates it (``RawNode/storage``).
+/// Copy-on-write provides value semantics: copies of a node share this object until one of them mutates its ``RawNode/storage``.
 package class AnyStorage: @unchecked Sendable {
   /// See ``Storage/initialState()``.
   package func initialState() throws(StorageError) -> InitialState { preconditionFailure("a storage is a StorageBox") }

@@ -5,7 +5,8 @@ public struct MemoryStorage: Storage, Hashable {
   /// The stored self-approved entries, in index order.
   public var slots: [Entry] { held.elements }
   /// The configuration as of the applied index, for applications that persist their own state. A node restarted with that index as
-  /// `Config.applied` starts from this configuration, because earlier changes are not delivered again. If nil, it uses the snapshot's.
+  /// `Config.applied` starts from this configuration, because earlier configuration changes are not delivered again. If this is nil, the
+  /// node starts from the snapshot's configuration.
   public var appliedConfState: ConfState?
   /// Whether compaction beyond the classic commit index is allowed, in violation of rule R12. Only a mutant sets this.
   package var compactsBeyondCommit = false

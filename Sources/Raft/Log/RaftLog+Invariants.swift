@@ -1,6 +1,7 @@
 extension RaftLog {
   /// Checks that compacted entries are committed, that committed entries are in the log, and that every applied entry was delivered to the
-  /// application. ``Replica/checkInvariants()`` checks `applied <= committed`, because that holds only without the fast track (rule R15).
+  /// application. The invariant `applied <= committed` holds only without the fast track (rule R15), so it is left to
+  /// ``Replica/checkInvariants()``.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try unstable.checkInvariants()

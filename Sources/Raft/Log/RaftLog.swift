@@ -50,8 +50,8 @@ extension RaftLog {
   @inline(__always)
   package var firstIndex: LogIndex { unstable.firstIndex ?? storage.firstIndex() }
 
-  /// The index of the last entry, called *lastLeader* in the fast-track rules. Storage ends where the unstable log begins, so this needs no
-  /// storage read.
+  /// The index of the last entry, called *lastLeader* in the fast-track rules. It needs no storage read: even an empty unstable log knows
+  /// the index at which the stored entries end.
   @inline(__always)
   package var lastIndex: LogIndex { unstable.lastIndex }
 
@@ -64,7 +64,7 @@ extension RaftLog {
   /// The highest index committed on either track.
   package var frontier: LogIndex { max(committed, fast) }
 
-  /// The term of the entry at `index`, which may be the one just before ``firstIndex``.
+  /// Returns the term of the entry at `index`. The lowest valid index is ``firstIndex`` minus 1.
   ///
   /// - Throws: ``StorageError/compacted`` or ``StorageError/unavailable``.
   @inline(__always)
@@ -130,7 +130,8 @@ extension RaftLog {
     let size = stored.reduce(0) { $0 + $1.sizeInBytes }
     if size >= sizeMax { return stored }
     let rest = Array(unstable.slice(from: unstable.offset, to: end)).prefix(sizeInBytesMax: sizeMax - size)
-    // `prefix` always returns at least one entry, even if that entry exceeds the limit. Drop such an entry, because `stored` is not empty.
+    // `prefix` always returns at least one entry, even if that entry exceeds the limit. Drop such an entry, because `stored` already gives
+    // the caller at least one entry.
     if rest.count == 1 && size + rest[0].sizeInBytes > sizeMax { return stored }
     return stored + rest
   }

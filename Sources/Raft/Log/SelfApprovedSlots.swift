@@ -9,7 +9,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   private(set) var stableSequence: UInt64 = 0
   private var acceptedSequence: UInt64 = 0
   private var writes: [SlotWrite] = []
-  /// Whether cleared slots are remembered in `formerEntries`. Only the `formerSlotContentWins` mutant sets this.
+  /// Whether removed self-approved entries are saved in `formerEntries`. Only the `formerSlotContentWins` mutant sets this.
   var keepsFormer = false
   package private(set) var formerEntries: [Entry] = []
   /// The size of the previous batch of writes, used to reserve capacity for the next batch.
@@ -40,7 +40,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// The lowest filled index, if any.
   var firstIndex: LogIndex? { held.isEmpty ? nil : held[0].index }
 
-  /// The highest filled index, or 0.
+  /// The highest index that has a self-approved entry, or 0 if there is none.
   package var lastIndex: LogIndex { held.isEmpty ? 0 : held[held.count - 1].index }
 
   /// The entry at `index`, if the slot is filled. Complexity: logarithmic.
@@ -76,14 +76,14 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return entries
   }
 
-  /// Whether the slot at `index` holds an entry that has the given content ID but a different payload.
+  /// Whether there is a self-approved entry at `index` that has the given content ID but a different payload.
   @inline(__always)
   func conflicts(at index: LogIndex, content: ContentID, data: [UInt8]) -> Bool {
     guard let position: Int = held.position(at: index) else { return false }
     return held[position].content == content && held[position].data != data
   }
 
-  /// Fills an empty slot.
+  /// Stores a self-approved entry. There must not already be one at its index.
   mutating func insert(_ entry: consuming Entry) {
     let index: LogIndex = entry.index
     let position = held.position(of: index)

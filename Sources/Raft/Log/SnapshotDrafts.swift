@@ -24,16 +24,16 @@ public struct SnapshotDrafts: Hashable, Sendable {
   public mutating func keep(_ data: [UInt8], at index: LogIndex, members: ConfState) {
     if let last = states.last, last.index >= index { return }
     if states.count > 1 { states.removeLast() }
-    // Leave the term at 0 for `publish(in:)` to fill in. Until the entry is classically committed, a new leader may change its term
-    // (rule R15).
+    // Leave the term at 0 for `publish(in:)` to fill in. A new leader may change the term of the entry at `index` until that entry is
+    // classically committed (rule R15).
     states.append(Snapshot(data: data, confState: members, index: index, term: 0))
   }
 
-  /// Removes and returns the newest draft snapshot whose index is committed in `storage`. Write the snapshot to storage before making any
-  /// other write.
+  /// Removes and returns the newest draft snapshot whose index is committed in `storage`. The caller must write the snapshot to storage
+  /// before making any other write.
   ///
   /// - Returns: The snapshot, or nil if none is ready.
-  /// - Throws: Any error from reading storage. The drafts are kept.
+  /// - Throws: Any error from reading storage. In that case, no drafts are removed.
   public mutating func publish(in storage: some Storage) throws(StorageError) -> Snapshot? {
     if states.isEmpty { return nil }
     // Use the stored commit index, not the node's. With asynchronous writes, committed entries may not be on this disk yet.

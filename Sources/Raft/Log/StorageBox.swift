@@ -64,8 +64,8 @@ extension AnyStorage: StateEncodable {
 }
 
 extension AnyStorage {
-  /// The underlying ``MemoryStorage`` of a simulated node. Other modules should use this property, because reading `RawNode.storage` from
-  /// there would copy the whole node.
+  /// The underlying ``MemoryStorage`` of a simulated node. Other modules should use this property instead of `RawNode.storage`, which
+  /// copies the whole node when it is read from outside this module.
   ///
   /// - Precondition: The storage is a ``MemoryStorage``.
   package var memory: MemoryStorage { unsafeDowncast(self, to: StorageBox<MemoryStorage>.self).stored }

@@ -32,11 +32,11 @@ package struct Unstable: Hashable, Sendable {
     return index + 1
   }
 
-  /// The last index of the log. It is the index of the last unstable entry or, if there is none, of the pending snapshot or the last stable
-  /// entry.
+  /// The last index of the log: the index of the last unstable entry if there is one, otherwise the index of the pending snapshot,
+  /// otherwise the index of the last stable entry.
   ///
-  /// ``offset`` can be ahead of a pending snapshot if storage rejected a write that also had entries, and a later acknowledgement marked
-  /// those entries stable. The snapshot's index takes precedence then, as in etcd/raft.
+  /// ``offset`` can be ahead of the pending snapshot. This happens if storage rejected a write containing both the snapshot and entries,
+  /// and a later acknowledgement marked those entries stable. In that case the snapshot's index takes precedence, as in etcd/raft.
   @inline(__always)
   var lastIndex: LogIndex {
     if entries.isEmpty, let snapshot { return snapshot.index }
@@ -90,7 +90,7 @@ package struct Unstable: Hashable, Sendable {
     if count < entries.count {
       entries.removeFirst(count)
     } else if count == 1 {
-      // Don't keep the capacity: when entries arrive one at a time, the next append can take over the incoming array without copying.
+      // Entries are arriving one at a time, so release the buffer. The next append can then adopt the incoming array without copying.
       entries = []
     } else {
       entries.removeAll(keepingCapacity: true)

@@ -1,7 +1,7 @@
 extension ConfChangeV2 {
-  /// Encodes the change in etcd/raft's protobuf format. The transition is always written, so the empty change that leaves a joint
-  /// configuration takes two bytes. To leave a joint configuration automatically, the leader proposes an empty payload, which decodes to
-  /// the same change.
+  /// Encodes the change in etcd/raft's protobuf format. The `transition` field is always written, so an empty change, which is used to exit
+  /// a joint configuration, is encoded as two bytes. When the leader exits a joint configuration automatically, it proposes an empty
+  /// payload instead. Both forms decode to the same change.
   public func encoded() -> [UInt8] {
     var writer = ProtobufWriter()
     writer.field(1, UInt64(transition.rawValue))

@@ -1,4 +1,5 @@
-/// A configuration change that affects any number of members (etcd/raft's `ConfChangeV2`). An empty change leaves a joint configuration.
+/// A configuration change that affects any number of members (etcd/raft's `ConfChangeV2`). An empty change is a request to leave the joint
+/// configuration.
 public struct ConfChangeV2: Hashable, Sendable {
   /// How the change uses joint consensus.
   public var transition: ConfChangeTransition
@@ -7,7 +8,7 @@ public struct ConfChangeV2: Hashable, Sendable {
   /// Opaque application data.
   public var context: [UInt8]
 
-  /// Creates a change. With the default arguments, it leaves a joint configuration.
+  /// Creates a configuration change. With the default arguments, the change is a request to leave a joint configuration.
   public init(transition: ConfChangeTransition = .auto, changes: [ConfChangeSingle] = [], context: [UInt8] = []) {
     self.transition = transition
     self.changes = changes

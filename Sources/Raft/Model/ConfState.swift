@@ -11,7 +11,7 @@ public struct ConfState: Hashable, Sendable {
   /// Whether the leader automatically leaves the joint configuration as soon as it can.
   public var autoLeave: Bool
 
-  /// Creates a configuration. Only `voters` and `learners` are set unless it is joint.
+  /// Creates a configuration. The parameters other than `voters` and `learners` apply only to joint configurations.
   public init(
     voters: [NodeID] = [], learners: [NodeID] = [], votersOutgoing: [NodeID] = [], learnersNext: [NodeID] = [], autoLeave: Bool = false
   ) {

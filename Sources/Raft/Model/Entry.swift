@@ -37,8 +37,8 @@ public struct Entry: Hashable, Sendable {
 }
 
 extension Entry {
-  /// The size in bytes that counts toward size limits. It is the length of the entry in etcd/raft's protobuf encoding, which has no content
-  /// ID. An empty payload and the kind of a normal entry are omitted.
+  /// The size in bytes that counts toward size limits. It is the length of the entry in etcd/raft's protobuf encoding. That encoding has no
+  /// content ID, omits the payload if it is empty, and usually omits the kind if it is ``EntryKind/normal``.
   @inlinable
   public var sizeInBytes: UInt64 {
     var size = 2 &+ variableLengthSize(term.value) &+ variableLengthSize(index)

@@ -2,7 +2,7 @@
 public struct HardState: Hashable, Sendable {
   /// The latest term that the node has seen.
   public var term: Term
-  /// The vote in its wire and disk representation, where `noNode` means no vote.
+  /// The candidate that the node voted for, or `noNode` if it has not voted. This is the representation used on the wire and on disk.
   package var voteOrNoNode: NodeID
   /// The classic commit index. Fast commits do not advance it.
   public var commit: LogIndex

@@ -6,7 +6,8 @@ public struct Message: Hashable, Sendable {
   public var kind: MessageKind
   /// Whether this response rejects the request.
   public var reject: Bool
-  /// Whether the sender has the fast track enabled. A node with it enabled ignores protocol messages from nodes without it (rule R17).
+  /// Whether the sender has the fast track enabled. A node that has the fast track enabled ignores protocol messages in which this flag is
+  /// false (rule R17).
   public var fastPath: Bool
   /// Whether the sender understands entries that carry ``Entry/payloadDigest`` instead of a payload (rule E2). A transport must carry both
   /// this flag and the digest, or neither.
@@ -67,13 +68,14 @@ extension Message {
   /// Whether any of the rarely used fields is set.
   package var hasAttachments: Bool { attachments != nil }
 
-  /// The snapshot carried by ``MessageKind/snapshot``, a storage write or its acknowledgement.
+  /// The snapshot in a ``MessageKind/snapshot`` message, in a storage write, or in the acknowledgement of a storage write.
   public var snapshot: Snapshot? {
     get { attachments?.snapshot }
     set { attachments = attached.with(snapshot: .some(newValue)) }
   }
 
-  /// Opaque data that identifies the read request confirmed by a heartbeat, or marks an election as a leadership transfer.
+  /// Opaque data that either identifies the read request that a heartbeat confirms, or indicates that an election was started by a
+  /// leadership transfer.
   public var context: [UInt8] {
     get { attachments?.context ?? [] }
     set { attachments = attached.with(context: newValue) }
@@ -103,7 +105,8 @@ extension Message {
     set { attachments = attached.with(slotWrites: newValue) }
   }
 
-  /// The sequence number of the last change to the self-approved entries that the acknowledged write includes (rule R11).
+  /// Changes to self-approved entries are numbered in sequence. In the acknowledgement of a storage write, this is the number of the last
+  /// change that the write includes (rule R11).
   public var slotSequence: UInt64 {
     get { attachments?.slotSequence ?? 0 }
     set { attachments = attached.with(slotSequence: newValue) }
@@ -133,8 +136,8 @@ extension Message {
     StorageWrite(hardState: hardState, snapshot: snapshot, entries: entries, slotWrites: slotWrites)
   }
 
-  /// Whether a ``MessageKind/storageAppend`` must be synced to disk before sending its ``responses``, which promise durability (rule R11).
-  /// A write with no responses needs no sync.
+  /// Whether the write of a ``MessageKind/storageAppend`` must be synced to disk before its ``responses`` are sent. The responses promise
+  /// that the write is durable (rule R11), so a write with no responses needs no sync.
   public var mustSync: Bool { !responses.isEmpty }
 }
 

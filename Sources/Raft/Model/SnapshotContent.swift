@@ -1,4 +1,4 @@
-/// The out-of-line content of a snapshot, shared between its copies.
+/// A snapshot's data and configuration, stored on the heap so that copies of the snapshot share them.
 final class SnapshotContent: Hashable, Sendable {
   let data: [UInt8]
   let confState: ConfState

@@ -3,7 +3,8 @@
 package protocol StateAliases: AnyObject, Sendable {
   /// Returns the number to encode in place of a node's ID. Nodes that are treated as interchangeable get the same number.
   func alias(of node: NodeID) -> UInt64
-  /// Returns the number to encode in place of `incarnation`, which is the current or an earlier start count of the node being encoded.
+  /// Returns the number to encode in place of an incarnation (a node's start count). `incarnation` belongs to the node being encoded, and
+  /// may be its current incarnation or an earlier one.
   func alias(ofIncarnation incarnation: UInt64) -> UInt64
   func alias(of content: ContentID) -> UInt64
   /// Returns the number to encode in place of the entry's content ID and payload, so that symmetric states get the same fingerprint.

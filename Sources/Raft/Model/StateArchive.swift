@@ -11,7 +11,7 @@ package protocol StateArchive {
   mutating func serialize(_ entry: inout Entry)
   mutating func serialize(_ message: inout Message)
   mutating func serialize(_ snapshot: inout Snapshot)
-  /// Saves or restores an element count. A restored count is bounded by what the archive could contain.
+  /// Saves or restores an element count. A restored count never exceeds the number of elements that could fit in the archive.
   mutating func serialize(count: inout Int)
   /// Marks the archived data as invalid.
   mutating func refuse(_ reason: String)

@@ -1,8 +1,8 @@
 /// A type whose state can be fingerprinted.
 ///
-/// Each type declares once, next to its fields, what makes up its state. That declaration is used for the digests of simulation runs,
-/// checking that a shared run replays identically, state comparisons and state-space searches. A test mutates every stored field and checks
-/// that the encoding changes. The test lists the exempt fields, with a reason for each.
+/// Each type declares once, next to its fields, what makes up its state. That declaration is used to compute digests of simulation runs,
+/// to check that a shared run replays identically, to compare states and to search state spaces. A test mutates every stored field and
+/// checks that the encoding changes. The test lists the exempt fields, with a reason for each.
 package protocol StateEncodable {
   /// Encodes every field that can affect future behavior, in a fixed order.
   func encode(into encoder: inout StateEncoder)

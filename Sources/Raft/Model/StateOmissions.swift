@@ -11,7 +11,7 @@ package struct StateOmissions: OptionSet, Sendable {
   @usableFromInline package static let clocks = StateOmissions(rawValue: 1)
   /// The arrival times, order and IDs of messages. They are irrelevant to a search that may deliver any message next.
   @usableFromInline package static let arrivals = StateOmissions(rawValue: 2)
-  /// Counters of slot writes, restarts and requests. They only generate IDs and don't affect decisions.
+  /// The counters for restarts, requests and writes of self-approved entries. They only generate IDs and don't affect decisions.
   @usableFromInline package static let counts = StateOmissions(rawValue: 4)
   /// The terms of self-approved entries. No protocol rule depends on these terms.
   @usableFromInline package static let slotTerms = StateOmissions(rawValue: 8)

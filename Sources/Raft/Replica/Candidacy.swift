@@ -24,7 +24,7 @@ package struct Candidacy: Hashable, Sendable {
 
   init() {}
 
-  /// Starts a campaign. Only mutants carry over state from the previous one.
+  /// Starts a campaign. Votes and reports from the previous campaign are discarded, unless `broken` disables that rule.
   init(after older: RoleState, broken: BrokenRules) {
     if broken.contains(.olderGrantsKept), let kept = older.votes { votes = kept }
     if broken.contains(.olderReportsKept), case .candidate(let candidacy) = older { reports = candidacy.reports }

@@ -67,7 +67,8 @@ public enum Decision: Hashable, Sendable {
   case fastTrackClosed(reason: FastTrackClosedReason)
   /// A fast proposal was resolved or moved to a new index (rule L1).
   case proposalSettled(FastOutcome)
-  /// The node received a snapshot. `rebased` is true if it replaced the log, and false if it at most advanced the commit index.
+  /// The node received a snapshot. `rebased` is true if the snapshot replaced the log. If it is false, the node kept its log, although the
+  /// commit index may have advanced.
   case snapshotRestored(position: EntryPosition, rebased: Bool)
   /// The leader sent a snapshot to a peer that needs compacted entries.
   case snapshotSent(to: NodeID, position: EntryPosition)
@@ -167,17 +168,17 @@ public enum FastVoteRefusal: Hashable, Sendable {
 public enum DecisionCause: Hashable, Sendable {
   /// A classic quorum had voted (rule R4). The associated value is the quorum size.
   case quorum(Int)
-  /// The index timed out waiting for votes (rule L3). With zero ticks, the leader did not wait at all; see ``eager``.
+  /// The leader timed out waiting for votes at the index (rule L3). If `ticks` is 0, the leader did not wait at all; see ``eager``.
   case overdue(ticks: Int)
   /// The leader is about to append a classic entry, so it must first decide the pending indexes (rule L3).
   case classicFollows
   /// The fast track is closed, so the leader doesn't wait for votes (rule R14.2).
   case fastTrackClosed
-  /// The proposal was sent only to the leader, as a retry after losing an earlier index, so no votes will arrive (rule L1).
+  /// The proposal lost an earlier index to another value, and its retry was sent only to the leader. No votes will arrive for it (rule L1).
   case askedAlone
 
-  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or it has none for this index
-  /// but holds one for a later index (``Config/avoidsStalls``).
+  /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (``Config/appendsEagerly``),
+  /// or it holds no proposal for this index but holds one for a later index (``Config/avoidsStalls``).
   public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 

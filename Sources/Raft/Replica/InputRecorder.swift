@@ -1,8 +1,8 @@
-/// Records a node's inputs, each one right after it is processed and before any of its effects leave the node.
+/// Records a node's inputs. Each input is recorded right after it is processed and before any of its effects leave the node.
 ///
-/// Recorders are classes, but the protocol is deliberately not class-bound. Storing such an existential makes the node an address-only
-/// type, which the compiler passes by reference to non-mutating methods. Otherwise each call would copy about a kilobyte and, in debug
-/// builds, retain every array in the node.
+/// Recorders are classes, but the protocol is deliberately not class-bound. Storing an existential that is not class-bound makes the node
+/// an address-only type, so the compiler passes the node by reference to non-mutating methods. Otherwise each call would copy about a
+/// kilobyte and, in debug builds, retain every array in the node.
 package protocol InputRecorder: Sendable {
   /// Starts a new recording from a copy of the node and its storage.
   func begin(with node: RawNode<MemoryStorage>)

@@ -10,13 +10,13 @@ public struct MessagePromise: Hashable, Sendable {
     case atOnce
     /// The message may be sent once all the writes that the node requested before it have completed, in order.
     case afterWrites
-    /// The message may be sent once the node's incarnation (its start count), which is part of the message's content IDs, is durable.
+    /// The message may be sent once the node's incarnation (its start count) is durable. The message's content IDs include the incarnation.
     case afterIncarnation
   }
 
   /// When the message may be sent.
   public let order: Order
-  /// What the message guarantees, and why this ordering is sufficient.
+  /// What the message guarantees, and why sending it as ``order`` specifies is enough to uphold that guarantee.
   public let reason: String
   /// The rule or Raft thesis section that specifies the ordering.
   public let source: String

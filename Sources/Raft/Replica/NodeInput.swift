@@ -34,6 +34,6 @@ package enum NodeInput: Hashable, Sendable {
   case advance
   /// The application compacted the stored log before this index.
   case compacted(firstIndex: LogIndex)
-  /// The node read this snapshot, which the application had written, from storage.
+  /// The node read this snapshot from storage. The application had written the snapshot there.
   case snapshotRead(Snapshot)
 }

@@ -114,8 +114,8 @@ extension Replica {
     let canVote = vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote || broken.contains(.severalVotesInTerm)
     if !canVote { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
     if !candidateLast.isUpToDate(with: ownLast) && !broken.contains(.logsNotCompared) { return .logNotUpToDate }
-    // As a safety net for rule R12, reject a candidate that lacks entries this node has compacted, since the node can no longer report
-    // them.
+    // As a safety net for rule R12, reject a candidate whose log ends before this node's compaction point. The candidate lacks the
+    // compacted entries, and this node can no longer report them in its vote response.
     if fastPath && candidateLast.index + 1 < log.firstIndex && !broken.contains(.belowCompactedGranted) {
       return .belowCompacted(log.firstIndex - 1)
     }
@@ -145,9 +145,9 @@ extension Replica {
       if role == .preCandidate {
         campaign(.election)
       } else if !fastPath || votes.vote(of: id) == true || broken.contains(.ledBeforeOwnVoteDurable) {
-        // With the fast track, a candidate must wait for its own vote, because recovery includes its own entries (rule R10). With
-        // asynchronous writes that vote may arrive last. Until it does, the candidate's term and the start count (incarnation) in its
-        // content IDs are not durable.
+        // With the fast track, a candidate must wait for its own vote, because recovery also uses the candidate's entries (rule R10). With
+        // asynchronous writes, that vote may arrive last. Until it arrives, neither the candidate's term nor its incarnation (the start
+        // count used in its content IDs) is durable.
         becomeLeader()
         withLeadership { $0.broadcastAppend(&$1) }
       }
@@ -188,7 +188,7 @@ extension Replica {
       note(.info, "\(name) received \(message.kind) from \(voter) at term \(term)")
     }
     var tally = tracker.tally(votes)
-    // The tracker always uses the correct quorum size, but a mutant may lower it, so count the votes again with this node's quorum size.
+    // The tracker always uses the correct quorum size. A mutant may use a smaller one, so recount the votes with this node's quorum size.
     if !broken.isSound && count(votes.vote(of:)).isReached { tally.result = .won }
     if broken.contains(.electionByUnion) { tally.result = MajorityConfig(tracker.config.voters.voters).voteResult(of: votes.vote(of:)) }
     if broken.contains(.electionByIncomingHalf) { tally.result = tracker.config.voters.incoming.voteResult(of: votes.vote(of:)) }

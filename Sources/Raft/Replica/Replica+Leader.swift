@@ -45,8 +45,8 @@ extension Replica {
       }
       try admitAndAppend(entries, &leadership)
     } catch {
-      // The proposal failed, but the fast-track indexes that were decided first stay in the log. Replicate them now instead of waiting for
-      // a heartbeat.
+      // The proposal failed, but any fast-track entries that were decided above remain in the log. Replicate them now instead of waiting
+      // for a heartbeat.
       if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
@@ -64,7 +64,7 @@ extension Replica {
     }
   }
 
-  /// Whether a configuration change may be appended (Raft thesis, section 4.3; rule R14.1). If not, an empty entry replaces it.
+  /// Whether a configuration change may be appended (Raft thesis, section 4.3; rule R14.1). If not, an empty entry is appended instead.
   private mutating func admitConfChange(
     _ entry: Entry, at index: LogIndex, _ leadership: inout Leadership
   ) throws(RaftError) -> Bool {
@@ -123,7 +123,7 @@ extension Replica {
     entry.term = term
     entry.index = index
     entry.insertedBy = fastPath ? .leader : .unknown
-    // The leader assigns content IDs to classic proposals, so a duplicated proposal becomes two entries, as in etcd (rule L2).
+    // Each classic proposal gets a new content ID here, so a proposal that arrives twice becomes two entries, as in etcd (rule L2).
     entry.content = fastPath && !entry.kind.isConfChange ? proposer.nextContent() : .none
   }
 

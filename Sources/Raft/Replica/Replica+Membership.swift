@@ -49,8 +49,8 @@ extension Replica {
       }
       return
     }
-    // If the transfer target is no longer a voter, abort the transfer now, so that the indexes it blocked are decided before the barrier
-    // entry is appended.
+    // Abort the leadership transfer if its target is no longer a voter. Do this first, so that the leader can decide the fast-track indexes
+    // that the transfer was blocking before it appends the barrier entry.
     if !tracker.config.voters.contains(leadership.transferee) { leadership.transferee = noNode }
     if fastPath { raiseBarrier(&leadership) }
     replicateToChangedMembers(&leadership)

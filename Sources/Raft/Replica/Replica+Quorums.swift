@@ -1,5 +1,6 @@
 extension Replica {
-  /// The number of votes, within one half of a configuration, needed to decide an index (rule R4), win an election or commit classically.
+  /// The number of votes needed to decide an index (rule R4), win an election or commit on the classic track. In a joint configuration,
+  /// this applies to each half separately.
   @inline(__always)
   package func decisionQuorum(voters count: Int) -> Int { QuorumSize.classic(voters: count, broken: broken) }
 

@@ -10,13 +10,13 @@ extension Replica {
     serve(message, &leadership)
   }
 
-  /// Whether reads may be served, which requires a committed entry from the leader's term. On the fast track it must be the leader's no-op,
-  /// because recovered entries also carry its term (rule R16).
+  /// Whether reads may be served, which requires a committed entry from the leader's term. On the fast track, that entry must be the
+  /// leader's no-op, because entries recovered from earlier terms are also stamped with the leader's term (rule R16).
   private mutating func isReadable(_ fast: FastLeadership) -> Bool {
     if broken.contains(.readsBeforeFirstCommit) { return true }
     if fastPath && !broken.contains(.readsBeforeNoop) { return fast.isNoopCommitted(log.committed) }
-    // Even the leader of a single-voter cluster must first commit an entry in its term, because a crash may have rolled its commit index
-    // back below an index that it already used for a read.
+    // Even the leader of a single-voter cluster must first commit an entry in its term. After a crash, its commit index may be lower than
+    // an index at which it has already served a read.
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }
 

@@ -59,7 +59,7 @@ extension Replica {
   }
 
   private mutating func sendHeartbeat(_ position: Int, context: [UInt8]) {
-    // Clamp the classic and fast commit indexes to the follower's match index, since it may not have later entries (rule R15).
+    // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
     let fast = broken.contains(.heartbeatFastUnclamped) ? log.frontier : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
@@ -100,8 +100,8 @@ extension Replica {
     }
   }
 
-  /// Whether the leader can wait for the next append or heartbeat to announce its commit index. With message merging, it waits if the
-  /// committed entries are already fast-committed, because followers can apply them without the announcement.
+  /// Whether the leader can delay announcing its commit index until the next append or heartbeat. This is the case if message merging is
+  /// enabled and all committed entries are already fast-committed, because followers can apply such entries without the announcement.
   @inline(__always)
   private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
 

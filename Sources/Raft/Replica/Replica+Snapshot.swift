@@ -46,8 +46,8 @@ extension Replica {
     }
   }
 
-  /// Withholds a snapshot from a member that joined after it was taken, since the member would reject it on every retry. The application is
-  /// asked once for a newer snapshot, and the leader checks for one whenever the member responds.
+  /// Withholds a snapshot that was taken before the member joined, because the member would reject it on every retry. The leader asks the
+  /// application once for a newer snapshot, and checks whether that snapshot is available whenever the member responds.
   private mutating func withhold(_ snapshot: Snapshot, from position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].messageAppendFlowPaused = true
     if leadership.snapshotOutgrown == snapshot.index { return }
@@ -61,7 +61,7 @@ extension Replica {
         + "a newer one is needed")
   }
 
-  /// Sends the requested newer snapshot, if the application has stored it.
+  /// If the application has stored the newer snapshot that the leader asked for, sends it to the members that need it.
   mutating func sendAwaitedSnapshot() {
     guard let latest = try? latestSnapshot(), latest.index > snapshotOutgrown else { return }
     withLeadership { replica, leadership in
@@ -135,8 +135,8 @@ extension Replica {
     let emptyTracker = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
     let restored = try Changer(tracker: emptyTracker, lastIndex: snapshot.index).restore(snapshot.confState)
     note(.info, "log [\(log)] starts to restore snapshot [index: \(snapshot.index), term: \(snapshot.term)]")
-    // Rule R12: any entry above the snapshot may be part of a fast quorum, so keep all of those entries. The ones in the log become
-    // self-approved entries.
+    // Rule R12: keep every entry above the snapshot index, because this node's copy may have counted toward a fast quorum. Log entries
+    // above that index become self-approved entries.
     let cut = try entriesToDemote(above: snapshot.index)
     log.restore(snapshot)
     slots.removeCovered(through: snapshot.index)

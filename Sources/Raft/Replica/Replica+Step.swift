@@ -1,5 +1,6 @@
 extension Replica {
-  /// Handles a message. The term is checked first: a higher term makes the node a follower, and a lower one is rejected or ignored.
+  /// Handles a message. Its term is checked first: a higher term makes the node a follower, and a message with a lower term is rejected
+  /// or ignored.
   ///
   /// - Throws: ``RaftError`` if the message is rejected. The state is unchanged, except that a higher term may have been adopted.
   mutating func step(_ message: Message) throws(RaftError) {
@@ -73,7 +74,7 @@ extension Replica {
     switch message.kind {
     case .heartbeat where config.checkQuorum || config.preVote, .append where config.checkQuorum || config.preVote:
       // The sender is a stale leader from an older term. Reply with the current term to make it step down. This node's vote requests would
-      // not have that effect, because the leader's lease or pre-vote keeps them from raising any node's term.
+      // not make it step down: with `checkQuorum`, nodes ignore them during the leader's lease, and pre-vote requests never raise a term.
       record(
         .messageIgnored(
           kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term), and it answers with its own"))
@@ -136,7 +137,8 @@ extension Replica {
 
   private mutating func handleStorageApplyResponse(_ message: Message) {
     guard let last = message.entries.last else { return }
-    // With synchronous writes only one batch is outstanding, so release all outstanding bytes instead of summing the entry sizes again.
+    // With synchronous writes, only one batch is being applied at a time. Its size need not be computed again: passing `.max` resets the
+    // count of bytes being applied to zero.
     let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
     log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
     withLeadership { replica, leadership in
@@ -158,8 +160,8 @@ extension Replica {
     // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The leader tries again when the
     // next entry is applied.
     if fastPath && !leadership.fast.isNoopCommitted(log.committed) { return }
-    // Propose an entry with an empty payload, which decodes to the change that leaves the joint configuration and never exceeds a size
-    // limit. If a leadership transfer blocks the proposal, the leader tries again when the next entry is applied.
+    // Propose an entry with an empty payload. An empty payload never exceeds a size limit, and it decodes as a change that leaves the joint
+    // configuration. If a leadership transfer blocks the proposal, the leader tries again when the next entry is applied.
     do throws(RaftError) {
       try handleProposal([Entry(kind: .confChangeV2)], &leadership)
       note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")

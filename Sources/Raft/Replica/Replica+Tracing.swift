@@ -25,8 +25,8 @@ extension Replica {
     if !cut.isEmpty { emit(.demote, detail: .entries(cut)) }
   }
 
-  /// Runs `body`. With `TraceForm.full`, it is traced as the single event `name`. With `TraceForm.etcd`, the events inside it are traced
-  /// instead.
+  /// Runs `body`. With `TraceForm.full`, the whole call is traced as a single event, `name`. With `TraceForm.etcd`, the individual events
+  /// that `body` emits are traced instead.
   mutating func tracing(as name: TraceEventName, _ body: (inout Replica) throws(RaftError) -> TraceEventDetail) throws(RaftError) {
     let logger = traceLogger
     if traces(.full) { traceLogger = nil }

@@ -130,7 +130,7 @@ extension MessageKind {
   /// carries no term.
   fileprivate var isUsedInBootstrap: Bool { self == .snapshot || self == .appendResponse }
 
-  /// Whether a message of this kind must be ignored if its sender has the fast track off, because it could harm a node that has it on (rule
-  /// R17).
+  /// Whether a node with the fast track on must ignore this kind of message from a sender with the fast track off. Such a message could
+  /// harm the receiver (rule R17).
   var demandsSameFastPath: Bool { demandsTerm || self == .fastProposal || self == .fastVote }
 }

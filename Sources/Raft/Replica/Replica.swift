@@ -127,8 +127,8 @@ package struct Replica: Sendable {
     }
   }
 
-  /// Returns the last stored entry that is not a configuration change. The entry has a content ID only if it was written with the fast
-  /// track enabled, so it reveals the previous setting.
+  /// Returns the last stored entry that is not a configuration change. Such an entry has a content ID only if it was written with the fast
+  /// track enabled, so the entry shows how `Config.enableFastPath` was previously set.
   private func newestPlainEntry() throws(RaftError) -> Entry? {
     var index = log.lastIndex
     while index >= log.firstIndex {
@@ -301,7 +301,7 @@ extension Replica: StateEncodable {
     encoder.encode(log)
     encoder.encode(slots)
     encoder.encode(tracker.config)
-    // Encode the peers' progress only on the leader, because a node resets it when it is elected.
+    // Only a leader's progress map matters, because a node resets the map when it becomes leader.
     if role == .leader { encoder.encode(tracker.progress) }
     encoder.encode(proposer)
     encoder.encode(isLearner)

@@ -48,8 +48,8 @@ extension Replica {
     if case .leader(let leadership) = state { leadership.wrappedValue.transferee } else { noNode }
   }
 
-  /// The index of the outdated snapshot that the leader has asked the application to replace, or 0 if there is none or the node is not the
-  /// leader.
+  /// The index of the outdated snapshot that the leader has asked the application to replace. It is 0 if there is no such snapshot or if
+  /// the node is not the leader.
   package var snapshotOutgrown: LogIndex {
     if case .leader(let leadership) = state { leadership.wrappedValue.snapshotOutgrown } else { 0 }
   }

@@ -1,11 +1,11 @@
 /// The leader's request for the application to take a newer snapshot.
 ///
-/// A node that joined after the latest snapshot is not in that snapshot's configuration and would reject it on every retry. The leader
-/// therefore withholds it, makes this request once, and checks for a newer snapshot whenever the node responds.
+/// A node that joined after the latest snapshot was taken is not in that snapshot's configuration, and would always reject the snapshot.
+/// Instead of sending the snapshot, the leader makes this request once, then checks for a newer snapshot whenever the node responds.
 public struct SnapshotRequest: Hashable, Sendable {
   /// The node that needs the snapshot. The new snapshot's ``Snapshot/confState`` must include it.
   public var node: NodeID
-  /// The index of the latest snapshot, which does not include the node.
+  /// The index of the latest snapshot. That snapshot's configuration does not include ``node``.
   public var newerThan: LogIndex
 
   /// Creates a request. Normally only the leader does this.

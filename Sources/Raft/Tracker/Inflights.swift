@@ -57,7 +57,7 @@ public struct Inflights: Sendable {
 
   private func wrapped(_ position: Int) -> Int { position >= ring.count ? position - ring.count : position }
 
-  /// Enlarges the ring buffer. It is full at this point, so the messages begin at `start` and wrap around to just before it.
+  /// Enlarges the ring buffer. The buffer is full, so the messages run from `start` to the end and then wrap around to fill the rest.
   private mutating func grow() {
     let size = Swift.min(messagesMax, Swift.max(1, ring.count * 2))
     var larger: [Message] = []

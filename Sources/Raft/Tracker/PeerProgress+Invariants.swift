@@ -3,8 +3,8 @@ extension PeerProgress {
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try inflights.checkInvariants()
-    // `match < next` need not hold in the snapshot state: without the fast track, a follower that acknowledges entries beyond the leader's
-    // log is sent a snapshot. With the fast track, the leader rejects such an acknowledgement.
+    // `match < next` need not hold in the snapshot state. Without the fast track, a follower's acknowledgement can move `match` past the
+    // end of the leader's log, and the leader then sends a snapshot. With the fast track, the leader rejects such an acknowledgement.
     try invariant(match < next || state == .snapshot, "the follower matches up to index \(match), but \(next) is sent next")
     switch state {
     case .replicate:

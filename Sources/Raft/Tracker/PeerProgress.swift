@@ -132,8 +132,8 @@ extension PeerProgress {
   /// Records the commit index that was sent.
   package mutating func sentCommit(_ index: LogIndex) { sentCommit = index }
 
-  /// Whether sending `index` as the fast commit index could advance the peer's fast commit index. Peers clamp it in the same way as the
-  /// classic commit index (rule R15).
+  /// Whether sending `index` could advance the peer's fast commit index. A peer clamps both its fast and classic commit indexes to the last
+  /// index known to match the leader's log (rule R15).
   package func canBumpFast(_ index: LogIndex) -> Bool { index > sentFastCommit && sentFastCommit < next - 1 }
 
   /// Records the fast commit index that was sent.

@@ -51,7 +51,8 @@ public struct ProgressTracker: Hashable, Sendable {
 extension ProgressTracker {
   /// The highest index replicated on a quorum of voters.
   ///
-  /// Complexity: quadratic for a few voters, otherwise an insertion sort of their indexes. Neither allocates.
+  /// Complexity: quadratic in the number of voters for a small, non-joint configuration. Otherwise the voters' match indexes are sorted.
+  /// Does not allocate for up to 128 voters.
   public var committedIndex: LogIndex {
     let voters = config.voters.incoming.voters.count
     if config.voters.isJoint || voters == 0 || voters > Self.smallClusterMax { return committedIndex { $0.match } }

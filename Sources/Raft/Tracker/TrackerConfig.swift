@@ -9,7 +9,7 @@ public struct TrackerConfig: Hashable, Sendable {
   /// Outgoing voters that become learners when the cluster leaves the joint configuration. Until then they still vote.
   public var learnersNext: NodeIDSet
 
-  /// Creates a configuration. Only `voters` and `learners` are set unless it is joint.
+  /// Creates a configuration. `learnersNext` and `autoLeave` apply only to a joint configuration.
   public init(
     voters: JointConfig = JointConfig(), learners: NodeIDSet = [], learnersNext: NodeIDSet = [], autoLeave: Bool = false
   ) {

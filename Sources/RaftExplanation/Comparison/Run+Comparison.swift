@@ -54,7 +54,7 @@ extension Run {
     }
   }
 
-  /// The last event up to which the current branch has the same inputs as another.
+  /// Returns the last event before the inputs of the current branch diverge from those of `other`.
   private func lastSharedEvent(with other: Branch.ID) -> Int {
     let theirs: Run = at((other, 0))
     return (0..<eventCount).first { input(of: $0 + 1) != theirs.input(of: $0 + 1) } ?? eventCount

@@ -16,7 +16,7 @@ public struct StateComparison: Hashable, Sendable {
   /// The event at which two branches are compared.
   public enum Moment: Hashable, Sendable {
     case cursor
-    /// The last event that both branches have.
+    /// The event number at which the shorter branch ends.
     case lastOfBoth
   }
 

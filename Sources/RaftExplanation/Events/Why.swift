@@ -25,7 +25,7 @@ public struct Why: Hashable, Sendable {
   /// The earlier events that led to this one, oldest first.
   public var causes: [Cause]
   public var rule: Rule?
-  /// Everything that the line and its explanation assert.
+  /// All statements made by the event log line and its explanation.
   public var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { Statement($0, text: $1) } }
   var claims: [EventClaim]
   private var texts: [String]

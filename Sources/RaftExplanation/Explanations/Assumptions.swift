@@ -18,9 +18,9 @@ struct Assumptions: Hashable, Sendable {
 
   init(_ rules: Rule..., disks: Disks = .none) { (self.rules, self.disks) = (rules, disks) }
 
-  /// Returns the assumptions behind the general statement that explains `fact`.
+  /// Returns the conditions under which the general statement about Raft in the explanation of `fact` is true.
   ///
-  /// - Parameter term: If the fact counts the votes of an election, the term of that election.
+  /// - Parameter term: The term of the election, if `fact` is about counting votes in an election.
   static func of(_ fact: Fact, term: Term) -> Self {
     switch fact {
     case .decision(let node, let decision): of(decision, at: node, term: term)

@@ -26,7 +26,7 @@ public struct EventLine: Hashable, Sendable {
 /// The category of an event line, which determines its color.
 public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case neutral
-  /// A step on the fast track, such as storing a proposal in a slot or voting for it.
+  /// A step on the fast track, such as storing a proposal as a self-approved entry or voting for the proposal.
   case selfApproved
   /// A leader appended an entry, or a follower accepted entries from the leader.
   case leaderApproved

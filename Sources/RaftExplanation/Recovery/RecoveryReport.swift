@@ -26,7 +26,7 @@ public struct RecoveryReport: Hashable, Sendable {
   /// The kind of entry, if any, that a voter has at a log index.
   public enum Holding: Hashable, Sendable {
     case nothing
-    /// A self-approved entry, in a slot.
+    /// A self-approved entry.
     case selfApproved
     /// An entry from the leader of an older term.
     case leaderApproved
@@ -74,7 +74,7 @@ public struct RecoveryReport: Hashable, Sendable {
   /// The event in which the campaign began.
   public var event: Int
   public var outcome: Election.Outcome
-  /// Whether the cluster has the fast track. Without it, voters report no entries.
+  /// Whether the fast track is enabled. If it is disabled, voters report no entries to the candidate.
   public var isFastPath: Bool
   /// The index and term of the candidate's last leader-approved entry.
   public var logEnd: EntryPosition

@@ -50,8 +50,8 @@ struct RecoveryReporter {
     }
   }
 
-  /// Returns how many entries a voter reported with its vote. The candidate's own vote is not a message, so the candidate's entries are
-  /// counted from its state or from the election's record.
+  /// Returns how many entries a voter reported with its vote. The candidate sends no message for its own vote, so its count comes from its
+  /// current state while the election is running, and from `election.recoveries` afterwards.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }

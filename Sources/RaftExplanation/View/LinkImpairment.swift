@@ -9,7 +9,7 @@ public struct LinkImpairment: Hashable, Sendable {
 }
 
 extension LinkImpairment {
-  /// Returns nil if the link has no such fault.
+  /// Returns nil if the link has no message loss, latency override or blocked message types.
   init?(_ link: Link, in network: Network) {
     var parts: [String] = []
     let loss = network.lossPercent(on: link)

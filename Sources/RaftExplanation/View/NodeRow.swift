@@ -73,7 +73,7 @@ public enum CellView: Hashable, Sendable {
 public struct EntryView: Hashable, Sendable {
   /// Whether an entry came directly from a proposer or from a leader.
   public enum Approval: Hashable, Sendable {
-    /// The node approved the entry itself, and stores it in a slot.
+    /// The node received the entry directly from a proposer and stores it outside the log.
     case selfApproved
     /// A leader approved the entry, and it is in the log.
     case leaderApproved

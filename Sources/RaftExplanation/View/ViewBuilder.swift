@@ -59,7 +59,7 @@ struct ViewBuilder {
     }
   }
 
-  /// The leader's configuration. If there is no leader, uses the node with the highest applied index, even if it is down.
+  /// The leader's configuration or, if there is no leader, that of the node with the highest applied index, even if that node is down.
   var members: MembershipView {
     let source = leader ?? cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }
     let state = source?.raft?.replica.tracker.config.confState ?? source?.confState ?? cluster.initialConfState
@@ -140,14 +140,14 @@ extension ViewBuilder {
     let counted = raft.fastStatus.tallies
     let countedIndexes: Set<LogIndex> = Set(counted.map(\.index))
     let open = undecidedIndexes(votes, raft.replica).filter { !countedIndexes.contains($0) }
-    // Add empty tallies for indexes that so far have only votes in flight or the leader's self-approved entry.
+    // Add an empty tally for each index that has no tally yet, but has a vote in flight or a self-approved entry on the leader.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
     return (counted + waiting).sorted { $0.index < $1.index }.map { source in
       (source.index, { tally(source, votes: votes, voters: voters) })
     }
   }
 
-  /// The uncommitted indexes for which the leader has a self-approved entry or an incoming vote, sorted.
+  /// The uncommitted indexes, in ascending order, for which the leader has a self-approved entry or a vote is in flight to the leader.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
     let announced = votes.flatMap { $0.message.entries.map(\.index) } + replica.slots.entries.map(\.index)
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()

@@ -30,8 +30,8 @@ extension Cluster {
 
   func tally(at index: LogIndex, of leader: NodeID) -> FastTally? { running(leader)?.fastStatus.tallies.first { $0.index == index } }
 
-  /// The leader, or nil if so many voters are in a higher term that it can't reach a quorum. The leader itself may not know that yet, for
-  /// example if its successor is down.
+  /// The leader, or nil if it can no longer form a quorum because too many voters are in a higher term. The leader may not have learned of
+  /// the higher term yet, for example if its successor is down.
   var actingLeader: NodeID? { leader.flatMap { votersInHigherTerm(of: $0).isEmpty ? $0 : nil } }
 
   /// Returns the voters that are in a higher term than the leader, or an empty array if the remaining voters still form a quorum.
@@ -48,12 +48,14 @@ extension Cluster {
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
 
-  /// If the candidate can no longer win its term, returns the voters that can't vote for it. Otherwise returns an empty array.
+  /// Returns the voters that can't vote for candidate `id`, if it can no longer win the election in its term. Otherwise returns an empty
+  /// array.
   func opponents(of id: NodeID) -> [NodeID] {
     guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
     let count: QuorumCount = candidate.count { voter in
       if let vote = candidate.campaignVote(of: voter) { return vote }
-      // A grant that is already in flight still counts, and a vote that is not on disk can be undone by a crash.
+      // A voter can still vote for the candidate if its granted vote is already in flight. Otherwise, check only the voter's persisted
+      // state, because a crash can undo a vote that is not on disk.
       let hasGranted: Bool = network.messages.contains {
         $0.link == Link(from: voter, to: id) && $0.message.kind == .voteResponse && !$0.message.reject && $0.message.term == candidate.term
       }
@@ -81,7 +83,8 @@ extension Cluster {
     return Array(entries.drop { entry in rival(of: entry).map { $0.term == entry.term } ?? true })
   }
 
-  /// Whether a proposal has committed or still can: it is in flight, is being retried, or is stored on a node without a conflict.
+  /// Whether a proposal has committed or still can: it is in flight, or is stored on a node without a conflict. To be safe,
+  /// this also returns true while any node has a pending fast proposal, which may be this one.
   func isAlive(_ request: Request) -> Bool {
     func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
     if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }

@@ -22,7 +22,7 @@ public struct Statement: Hashable, Sendable {
     guard let payload else { return }
     let tuple: Mirror = Mirror(reflecting: payload.value)
     for (label, value) in tuple.displayStyle == .tuple ? Array(tuple.children) : [(nil, payload.value)] {
-      // An unlabeled value gets a default field name for its type, unless an earlier value already has that name.
+      // Stores the value under its label. An unlabeled value is stored under `name`, the default for its type, unless `name` is taken.
       func add(_ value: Value, or name: String) {
         if let label, !label.hasPrefix(".") { fields[label] = value } else if fields[name] == nil { fields[name] = value }
       }

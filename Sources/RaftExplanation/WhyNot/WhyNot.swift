@@ -34,7 +34,7 @@ public struct WhyNot: Hashable, Sendable {
     var write: StorageWrite?
     /// How many writes the receiver must complete before it can send its reply.
     var receiverWriteCount: Int = 0
-    /// Whether the message is already in flight. False if it is sent only once the ``WhyNot/opening`` inputs are applied.
+    /// Whether the message is already in flight. False if the message will not be sent until the ``WhyNot/opening`` inputs are applied.
     var isSent: Bool = true
   }
 

@@ -8,7 +8,7 @@ public struct TimeDiagram: Hashable, Sendable {
   public struct Lane: Hashable, Sendable {
     public var name: String
     public var x: Int
-    /// Whether the node leads after the last event.
+    /// Whether the node is a leader after the last event.
     public var isLeader: Bool
   }
 
@@ -42,7 +42,8 @@ public struct TimeDiagram: Hashable, Sendable {
     public var ink: SemanticColor
     public var text: String
     public var event: Int
-    /// For a group of messages, the length of the causal chain of messages that ends with the group, as text such as `delay 2`.
+    /// For a group of messages, the number of message delays (network hops) since the client request or timeout that started the exchange,
+    /// as text such as `delay 2`.
     public var delay: String = ""
     /// For a group of messages, the senders and receivers.
     public var route: String = ""

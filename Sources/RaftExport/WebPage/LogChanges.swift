@@ -38,8 +38,8 @@ struct LogChanges {
     }
   }
 
-  /// After a safety violation, this many of the most recent indexes always count as changed, because a violation can highlight several
-  /// entries.
+  /// The number of indexes at the end of the log that are always treated as changed after a safety violation. A violation can highlight
+  /// several entries.
   private static let violationIndexCount: LogIndex = 24
 
   private var nodes: [NodeSummary] = []
@@ -67,8 +67,8 @@ struct LogChanges {
     include(between: lastCommitted, cluster.commits.lastIndex)
     for (old, new) in zip(nodes, current) {
       compare(old, new)
-      // An entry is drawn as a conflict if it differs from the leader's log, so a new leader can change how every uncommitted index looks.
-      // After a safety violation, it can change committed indexes too.
+      // An entry is drawn as a conflict if it differs from the leader's log, so a change of leader can affect how any uncommitted index is
+      // drawn. After a safety violation, a change of leader can affect committed indexes too.
       if old.leaderTerm != new.leaderTerm { include(between: cluster.violations.isEmpty ? lastCommitted : 0, .max) }
     }
     if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }
@@ -99,7 +99,7 @@ struct LogChanges {
     changed = min(changed?.lowerBound ?? index, index)...max(changed?.upperBound ?? index, index)
   }
 
-  /// Marks the indexes between two bounds as changed, excluding the lower bound and including the higher one.
+  /// Marks the indexes between two bounds as changed. The lower bound is exclusive and the upper bound is inclusive.
   private mutating func include(between one: LogIndex, _ other: LogIndex) {
     guard one != other else { return }
     include(min(one, other) + 1)

@@ -6,7 +6,7 @@ import TextFormats
 struct LogEncoder {
   private static let valueLength: Int = 12
 
-  /// The contents of one log index on all nodes, valid from a given event until the next version.
+  /// What each node holds at one log index. A version is valid from `event` until the next version of that index.
   private struct Version {
     let event: Int
     let column: LogColumn
@@ -32,8 +32,8 @@ struct LogEncoder {
     }
   }
 
-  /// The JSON members that describe the logs. For each index from `firstIndex` on, `logs` has a list of `[event, track, delays, cells]`
-  /// versions. `cells` lists each distinct log cell once.
+  /// The JSON members that describe the logs. `logs` has one list of versions for each index, starting at `firstIndex`. A version has the
+  /// form `[event, track, delays, cells]`. The separate `cells` member lists each distinct log cell once.
   var members: [(String, String)] {
     // Abbreviate all values at once, so that each value keeps the same label throughout the run.
     let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)

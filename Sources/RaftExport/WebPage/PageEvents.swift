@@ -9,8 +9,8 @@ import TextFormats
 package struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// Above this many messages in flight, the cluster's state (its view) is encoded for only some events, because each message makes a view
-  /// slower to build. For the other events, the page shows the most recent view and says which event that view belongs to.
+  /// When more than this many messages are in flight, a view of the cluster is encoded for only some events, because each message makes the
+  /// view slower to build. For the other events, the page shows the most recent view and says which event that view belongs to.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
@@ -23,7 +23,7 @@ package struct PageEvents {
   /// heartbeats in flight, or an undecided fast-track vote.
   private var restingRows: [SequenceRow]?
 
-  /// Returns the JSON members that describe the run in the page's data.
+  /// Returns the name-value pairs that describe the run in the page's JSON data.
   ///
   /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
   package static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
@@ -84,8 +84,8 @@ package struct PageEvents {
     if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
-    // Don't cache the diagram's rows while a fast-track tally is undecided, because telling its competing values apart needs the message
-    // history.
+    // Don't cache the diagram's rows while a fast-track vote is undecided, because the message history is needed to distinguish the
+    // competing values.
     let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
     let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
@@ -94,7 +94,7 @@ package struct PageEvents {
     return encoder.changes(in: view, headline: headline)
   }
 
-  /// Drops the history that has scrolled out of view, because it would slow down every later view.
+  /// Drops the message history that is no longer visible. Keeping it would make every later view slower to build.
   private mutating func forgetMessages(before rows: [SequenceRow]) {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
     guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }

@@ -16,7 +16,9 @@ package struct WebPage: Sendable {
     ]
   }
 
-  /// - Parameter data: JSON for the script, which inserts strings into the document only as text.
+  /// Returns the page's HTML.
+  ///
+  /// - Parameter data: JSON for the page's script. The script inserts strings into the document as plain text, never as HTML.
   package func text(title: String, data: String) -> String {
     var values: [String: String] = fixedParts
     values["title"] = MarkupText.escaped(title)

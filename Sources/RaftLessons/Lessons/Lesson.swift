@@ -74,7 +74,7 @@ public struct LessonQuestion: Hashable, Sendable {
   public var query: LessonQuery
   /// The possible answers, in the order of the lesson file.
   public var options: [Option]
-  /// Whether the reader answers by selecting a node. The options are then the nodes, and the run determines the right one.
+  /// Whether the reader answers by selecting a node. If so, each node is an option, and running the lesson determines which is correct.
   public var isAnsweredByNode = false
   /// The checked statements inside ``text``. They are evaluated at the point where the question is asked.
   public var claims: [Lesson.Span] = []

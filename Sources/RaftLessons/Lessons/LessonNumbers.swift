@@ -77,12 +77,13 @@ struct LessonNumbers {
   private func problem(index: LogIndex, _ values: ArraySlice<String>) -> String? {
     if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at index \(lastIndex)" }
     guard let value = values.last, let seen = valuesSeen[index] else { return nil }
-    // An entry may be `key=value`, while the sentence names only one of the two.
+    // If an entry has the form `key=value`, the sentence may mention just the key or just the value.
     for value in values where seen.contains(where: { $0 == value || $0.hasPrefix(value + "=") || $0.hasSuffix("=" + value) }) { return nil }
     return "the text has ‘\(value)’ at index \(index), but that index has only ever held \(seen.sorted().joined(separator: ", "))"
   }
 
-  /// Reports a phrase such as `two of six` if no group of nodes (voters, live nodes, a quorum) has that size.
+  /// Checks a phrase such as `two of six`. Returns a problem if the first number exceeds the second, or if the second is neither in `known`
+  /// nor the size of a group of nodes (the voters, the live nodes or a quorum).
   private func groupProblem(at position: Int, in words: [LessonWord], _ known: Set<Int>) -> String? {
     guard words[position].text == "of", position > 0, !words[position - 1].endsClause, position + 1 < words.count,
       let part = words[position - 1].number,

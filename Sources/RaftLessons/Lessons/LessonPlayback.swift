@@ -35,7 +35,7 @@ public struct LessonPlayback: Sendable {
     run.seek(to: stops.first?.event ?? 0)
   }
 
-  /// Returns the position in ``stops`` of the last pause at or before an event of the lesson's branch.
+  /// Returns the position in ``stops`` of the last stop at or before `event`, which is an event number on the lesson's branch.
   public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
 }
 
@@ -125,7 +125,8 @@ extension LessonPlayback {
     return true
   }
 
-  /// Warns if the text outside `{TEXT|QUERY}` claims mentions a node, index, term, value or group size that doesn't match the run.
+  /// Warns if the text mentions a node, index, term, value or group size that doesn't match the run. Only text that is outside a
+  /// `{TEXT|QUERY}` claim is checked here.
   private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop, claims: [Lesson.Span] = []) {
     guard numbers != nil else { return }
     numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
@@ -134,7 +135,8 @@ extension LessonPlayback {
     proseWarnings.append(FileWarning(line: line, message: problem))
   }
 
-  /// Checks the options of the last question. The commands after it have run, so its answer is now known.
+  /// Checks that the options of the pending question are correctly marked as right or wrong. The commands that follow the question have
+  /// run, so the answer is now known.
   private mutating func checkPending() throws(ScenarioFailure) {
     guard let question = pending else { return }
     pending = nil

@@ -4,9 +4,9 @@ import RaftSimulation
 
 /// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
 ///
-/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. It never retries while an
-/// earlier attempt is still making progress, because the value could commit twice: the run's journal records only inputs, so a retry is a
-/// new request and is not deduplicated.
+/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The run's journal records
+/// only inputs, so a retry counts as a new request and is not deduplicated. To avoid committing a value twice, the client never retries
+/// while an earlier attempt is still making progress.
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {
@@ -139,7 +139,7 @@ extension RaceLane {
 extension RaceLane {
   func firstAttempt(of submission: Submission) -> ProposalMeter.Proposal { lane.proposals[submission.attempts[0]] }
 
-  /// Returns the result of the attempt that committed, or else of the latest one, timed from the first attempt.
+  /// Returns the result of the attempt that committed, or of the latest attempt if none did. Times are measured from the first attempt.
   func result(of submission: Submission) -> ProposalResult {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
     let attempt: ProposalMeter.Proposal = lane.proposals[submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]]
@@ -173,8 +173,8 @@ extension RaceLane {
     // the proposal from the race's score.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
-    // A commit has no message delay count if a tick or another request triggered it. If it also took at least a tick, assume that a message
-    // was retransmitted.
+    // `delaysToCommit` is nil if a tick or another request triggered the commit. If such a proposal also took at least one tick to commit,
+    // assume that a message was retransmitted.
     guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
   }

@@ -1,8 +1,8 @@
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
   public var isCommitted: Bool
-  /// The number of message delays until the commit, or until now if the proposal is uncommitted. Nil if the commit needed a retry, or was
-  /// triggered by a tick or another request.
+  /// The number of message delays (network hops) from the proposal to its commit, or so far if it is uncommitted. Nil if the client had to
+  /// retry, or if the commit was triggered by a tick or another request instead of by this proposal's own messages.
   public var delays: Int?
   /// The time from the proposal until its commit, or until now if it is uncommitted.
   public var microseconds: UInt64
@@ -12,7 +12,7 @@ public struct RaceProgress: Hashable, Sendable {
   public var wait: RaceWait?
 }
 
-/// A delay before a commit that is caused by an election or a retry. It depends on timers and chance, not on which track was used.
+/// The reason that a commit was delayed: an election or a retry. Such a delay depends on timers and chance, not on which track was used.
 public enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.

@@ -37,7 +37,7 @@ public struct RaceRow: Hashable, Sendable {
   /// Nil if either cluster waited for an election or a retry, or has not committed.
   public var marginMilliseconds: Int? {
     guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
-    // If both commits took the same number of message delays, allow for jitter on every one of those messages.
+    // If both commits took the same number of message delays, the tolerance for a tie is the jitter multiplied by that number.
     let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
     return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
   }
@@ -69,8 +69,8 @@ public struct RaceRow: Hashable, Sendable {
     return other - one
   }
 
-  /// The track that committed this proposal sooner, judged by message delays if both clusters have a delay count, and otherwise by time.
-  /// Nil for a tie, or if either cluster waited for an election or a retry.
+  /// The track that committed this proposal sooner. The comparison uses message delays if both clusters have a delay count, and elapsed
+  /// time otherwise. Nil for a tie, or if either cluster waited for an election or a retry.
   public var leader: CommitTrack? {
     if hasWaited { return nil }
     switch (fast.isCommitted, classic.isCommitted) {

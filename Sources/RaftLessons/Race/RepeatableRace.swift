@@ -1,7 +1,8 @@
 import RaftSession
 import RaftSimulation
 
-/// A race that remembers the user's commands, so that it can repeat them from the start or under other conditions.
+/// A race between a fast-track cluster and a classic cluster that records the user's commands. The commands can be replayed from the start,
+/// with the same or different ``RaceOptions``.
 public struct RepeatableRace: Sendable {
   private struct Step: Sendable {
     var command: Command
@@ -41,9 +42,9 @@ public struct RepeatableRace: Sendable {
     lastStepTime = race.time
   }
 
-  /// Repeats the next command if it is due, and otherwise applies the next event.
+  /// Replays the next recorded command if it is due. Otherwise, applies the next event.
   ///
-  /// - Returns: The command that was repeated.
+  /// - Returns: The command that was replayed, or nil if no command was due.
   public mutating func playForward() -> Command? {
     guard let step = pending.first, race.time >= lastStepTime + step.gap, race.isAtRest || !step.followedIdle else {
       race.playForward()
@@ -53,7 +54,7 @@ public struct RepeatableRace: Sendable {
     return step.command
   }
 
-  /// Repeats the next command, if any, and plays until both clusters are idle.
+  /// Replays the next recorded command, if any, and then runs both clusters until they are idle.
   public mutating func settle() {
     skipToNextStep()
     race.settle()
@@ -65,7 +66,7 @@ public struct RepeatableRace: Sendable {
     (pending, lastStepTime) = (steps[...], race.time)
   }
 
-  /// Repeats all commands under other conditions. A race that had finished runs to its end again.
+  /// Changes the options and replays all commands from the start. If the race had finished, the replay also runs to the end.
   public mutating func change(_ change: (inout RaceOptions) -> Void) {
     let wasFinished: Bool = isFinished
     change(&options)

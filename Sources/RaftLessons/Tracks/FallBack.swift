@@ -1,4 +1,4 @@
-/// Why a proposal did not commit on the fast track at the first index that it was proposed for.
+/// Why a proposal did not commit on the fast track at its original log index.
 public struct FallBack: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     /// The leader itself was the proposer. It doesn't use the fast track, because its append already goes to every node.
@@ -15,7 +15,7 @@ public struct FallBack: Hashable, Sendable {
     case acknowledgedFirst
     /// The leader chose the value without waiting for a quorum of votes.
     case decidedAlone
-    /// A new leader recovered the value from the entries that nodes reported when they voted for it.
+    /// A new leader recovered the value from the entries that its voters reported during the election.
     case recovered
   }
 

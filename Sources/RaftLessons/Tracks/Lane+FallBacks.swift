@@ -81,7 +81,7 @@ extension Lane {
 }
 
 extension Lane {
-  /// Explains why the classic track committed a fast proposal first.
+  /// Explains why a fast proposal was committed on the classic track before it could commit on the fast track.
   func reason(for record: CommitRecord) -> FallBack {
     let voters = cluster.running(record.committedBy)?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)

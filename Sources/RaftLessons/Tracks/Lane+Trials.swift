@@ -18,7 +18,7 @@ extension Lane where Backend == Cluster {
     meter.forgetTraffic()
   }
 
-  /// Proposes `count` values at each node simultaneously, and runs until every live node knows that they are committed.
+  /// Proposes `count` values at each of `nodes` simultaneously, and runs until every live node knows that all the values are committed.
   mutating func propose(at nodes: [NodeID], count: Int = 1) {
     for number in 0..<count {
       for node in nodes { apply(.propose(node: node, value: "v\(meter.proposals.count).\(number)")) }

@@ -9,8 +9,8 @@ public struct NetworkPlan: Hashable, Sendable {
   public let title: String
   /// The one-way latency between each pair of nodes, indexed by sender and then by receiver. Index 0 is S1.
   public let microseconds: [[UInt64]]
-  /// The maximum random latency that is added to a message's base latency. Half of this limit is for a fixed offset per link, and the other
-  /// half is for jitter per message.
+  /// The maximum random latency that is added to a message's base latency. Up to half of it is an offset that is fixed for each link, and
+  /// up to half is jitter that varies from message to message.
   public var jitterMicroseconds: UInt64
   /// The length of a tick. It is longer than the slowest round trip, as it would be in production.
   public let tickMicroseconds: UInt64

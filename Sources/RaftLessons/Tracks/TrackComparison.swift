@@ -62,7 +62,7 @@ public struct TrackComparison: Hashable, Sendable {
 
 /// The results of each ``TrackMode`` when only a classic quorum of nodes is alive.
 public struct DegradedComparison: Hashable, Sendable {
-  /// The cluster sizes to measure, each with as many nodes down as still leaves a majority.
+  /// The cluster sizes to measure, each with the largest number of nodes that can be down while a majority is still running.
   public static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
   /// The values of ``window`` to measure, that is, how many proposals are outstanding at once.
   public static let windows: [Int] = [1, 4, 64]

@@ -31,9 +31,9 @@ public struct TrackFigures: Hashable, Sendable, Codable {
   public var millisecondsEverywhere: Spread?
   /// The message delays until the leader commits.
   public var delaysAtLeader: Spread?
-  /// The message delays until the proposer learns of the commit.
+  /// The number of message delays until the proposer learns of the commit.
   public var delaysAtProposer: Spread?
-  /// The message delays until every live node has learned of the commit.
+  /// The number of message delays until every live node has learned of the commit.
   public var delaysEverywhere: Spread?
   /// Messages per proposal, excluding heartbeats.
   public var messagesPerEntry: Double
@@ -60,6 +60,6 @@ public struct TrackFigures: Hashable, Sendable, Codable {
     bytesPerEntry = Double(byteCount) / Double(max(results.count, 1))
   }
 
-  /// The share of proposals that the fast track committed first, from 0 to 1.
+  /// The fraction of proposals, from 0 to 1, that were committed on the fast track before the classic track could commit them.
   public var fastShare: Double { Double(fastCount) / Double(max(proposalCount, 1)) }
 }

@@ -4,7 +4,7 @@ import Raft
 public enum TrackWorkload: Hashable, Sendable {
   /// One follower proposes alone.
   case node(NodeID)
-  /// Each follower proposes alone in a separate cluster, and the results are combined.
+  /// A separate cluster is run for each follower, with that follower as the only proposer. The results are then combined.
   case follower
   /// The leader proposes. It appends immediately on either track.
   case leader

@@ -64,7 +64,7 @@ extension FaultCommand: LosslessStringConvertible {
 }
 
 extension FaultCommand.LinkChange {
-  /// The verb, followed by the arguments that come after the links.
+  /// The command's verb and its arguments, excluding the links. In the full command, the links come directly after the verb.
   fileprivate var words: [String] {
     switch self {
     case .cut(let isCut): [isCut ? "cut" : "mend"]
@@ -77,7 +77,7 @@ extension FaultCommand.LinkChange {
 }
 
 extension FaultCommand.Act {
-  /// The verb, followed by the arguments that come after the node.
+  /// The command's verb and arguments, without the node argument.
   fileprivate var words: [String] {
     switch self {
     case .crash, .restart, .pause, .resume, .fail, .campaign, .transfer: ["\(self)"]

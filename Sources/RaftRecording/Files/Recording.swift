@@ -26,7 +26,8 @@ package struct Recording: Sendable {
   /// The node's latest report on its choice between the fast and classic tracks. Only live streams carry these.
   private(set) var trackReport: TrackReport?
 
-  /// Whether this is or was a live stream. Observers don't need the application's state, so the data of large snapshots is discarded.
+  /// Whether the recording comes from a live stream, which may have ended. When reading a stream, the data of large snapshots is discarded,
+  /// because observers don't need the application's state.
   let isStream: Bool
   private var bytes: [UInt8]
   private var position: Int

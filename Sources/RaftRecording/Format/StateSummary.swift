@@ -14,7 +14,8 @@ package struct StateSummary: Hashable, Sendable {
 
   init(values: [UInt64]) { self.values = values }
 
-  /// Summarizes a replica without modifying it. The parameter is `inout` only to avoid a copy, which would cost more than the summary.
+  /// Summarizes a replica without modifying it. The parameter is `inout` only to avoid copying the replica, which would cost more than
+  /// building the summary.
   package init(of replica: inout Replica) {
     values = [
       replica.term.value, replica.vote.value, replica.leader.value, UInt64(replica.role.rawValue), replica.log.committed, replica.log.fast,

@@ -12,7 +12,7 @@ struct InFlightMessages: Sendable {
     case unknown
   }
 
-  /// Whether payloads are part of a message's identity. False if only some of the recordings hash their payloads.
+  /// Whether payloads are compared when matching messages. False if some recordings store payload hashes and others store the payloads.
   let comparesPayloads: Bool
   /// Whether to bound memory use, as live streams require. If so, very old sends are forgotten, and a duplicate delivery is reported as
   /// `Arrival.unknown`.

@@ -15,8 +15,8 @@ public struct MergeReport: Sendable {
     public package(set) var fileCount = 0
     /// The number of inputs replayed.
     public package(set) var inputCount: UInt64 = 0
-    /// How many times the replayed state was compared with a recorded state, including the state at the start of a file that continues the
-    /// previous one.
+    /// How many times the replayed state was compared with a recorded state. This includes one comparison at the start of each file that
+    /// continues the previous file.
     public package(set) var comparedCount = 0
     /// The timestamps of the first and last records, in microseconds since the Unix epoch.
     public package(set) var times: ClosedRange<UInt64>

@@ -8,8 +8,8 @@ import Raft
 /// node 2   ─────────── message ── ready ───╱
 /// ```
 ///
-/// A message is always received after it is sent. Events that messages don't order are ordered by timestamp. Each node is replayed to find
-/// out which messages it sent, and its replayed state is checked against the recorded state.
+/// A message is always received after it is sent. Causally unrelated events are ordered by timestamp. Each node is replayed to find out
+/// which messages it sent, and its replayed state is checked against the recorded state.
 package struct RecordingMerge: Sendable {
   /// The maximum tolerated clock skew, in microseconds. A receive waits this long for its matching send.
   private static let clockDifferenceMax: UInt64 = 5_000_000
@@ -19,8 +19,8 @@ package struct RecordingMerge: Sendable {
   private var inFlight: InFlightMessages
   private var time: UInt64 = 0
   private var counts = MergeReport()
-  /// The (sender, receiver) pairs for which a received message has matched a send while both nodes were being recorded. From then on, every
-  /// message between the pair must match a recorded send.
+  /// A (sender, receiver) pair is added to this set when a received message first matches a send in the sender's recording. From then on,
+  /// every message from that sender to that receiver must match a recorded send.
   private var connectedPairs: Set<[NodeID]> = []
   /// The live nodes that have sent no records for so long that the merge no longer waits for them.
   package var silent: Set<NodeID> = []
@@ -67,8 +67,8 @@ package struct RecordingMerge: Sendable {
     return MergedStep(node: timelines[position].id, time: time, event: next.event)
   }
 
-  /// The index in `timelines` of the node with the earliest next event. A node is skipped if that event receives a message whose send
-  /// hasn't been merged yet.
+  /// The index in `timelines` of the node with the earliest next event. A node is skipped if its next event is the receipt of a message
+  /// and the corresponding send event hasn't been merged yet.
   private var nextPosition: Int? {
     let isWaiting = timelines.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
@@ -81,18 +81,18 @@ package struct RecordingMerge: Sendable {
       }
     }
     guard isWaiting else { return (best ?? waiting)?.position }
-    // A live node with no buffered records may still send an event that precedes `best`. So don't return an event that is later than that
-    // node's last record.
+    // A live node with no buffered records may still send an event that precedes `best`. Return nil if any such node's last record is
+    // earlier than `best`.
     return best.flatMap { best in
       timelines.indices.contains { isQuiet($0) && timelines[$0].report.times.upperBound < best.time } ? nil : best.position
     }
   }
 
-  /// Returns whether a live node has no buffered records but is expected to send more soon. The parameter is an index into `timelines`,
-  /// because a timeline contains whole nodes and is expensive to copy.
+  /// Returns whether a live node has no buffered records but is expected to send more soon. Takes an index into `timelines` rather than a
+  /// timeline, because a timeline contains a node's entire state and is expensive to copy.
   private func isQuiet(_ position: Int) -> Bool { timelines[position].isDrained && !silent.contains(timelines[position].id) }
 
-  /// Returns whether the timeline's next event must wait, because it receives a message whose send hasn't been merged yet but may still
+  /// Returns whether the timeline's next event must wait. A receive event waits if the matching send hasn't been merged yet but may still
   /// appear in the sender's recording.
   private func waits(_ position: Int, _ time: UInt64) -> Bool {
     guard let (sender, key) = timelines[position].nextArrival, !inFlight.holds(key) else { return false }

@@ -8,9 +8,9 @@ import Synchronization
 /// node.record(to: recorder)
 /// ```
 ///
-/// Each input is handed to the operating system before any of its effects leave the node. If the process is killed, the recording can only
-/// be missing inputs that had no effect on other nodes. The exception is a new file that starts with more than 1 MiB of state, which is
-/// written in the background while inputs are buffered. See <doc:RecordingANode>.
+/// Each input is handed to the operating system before any of its effects leave the node, so killing the process loses only inputs that had
+/// no effect on other nodes. There is one exception. If a new file starts with more than 1 MiB of node state, that state is written in the
+/// background, and inputs are buffered in the meantime. See <doc:RecordingANode>.
 public final class FlightRecorder: Sendable {
   private let encoder: Mutex<RecordEncoder>
 

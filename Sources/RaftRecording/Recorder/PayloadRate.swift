@@ -2,18 +2,18 @@ import Raft
 
 /// A leaky bucket that detects when payloads arrive faster than ``RecorderOptions/payloadBytesPerSecondMax``.
 struct PayloadRate {
-  /// The bucket's capacity, in seconds at the maximum rate.
+  /// The bucket holds this many seconds' worth of data at the maximum rate.
   private static let burstSeconds: Double = 3
 
   private let bytesPerSecondMax: Double
   private var level: Double = 0
   private var drainedAt: UInt64 = 0
-  /// Becomes true when the bucket overflows, and false again when it is empty.
+  /// Whether the rate limit is exceeded. Set when the bucket fills up, and cleared only once the bucket has drained completely.
   private(set) var isExceeded: Bool = false
 
   init(bytesPerSecondMax: Int) { self.bytesPerSecondMax = Double(max(bytesPerSecondMax, 1)) }
 
-  /// Counts the payloads in an input. The clock, in microseconds, is read only for inputs with payloads and for ticks.
+  /// Counts the payload bytes in an input. `now` is the time in microseconds. It is evaluated only for ticks and inputs with payloads.
   mutating func count(_ input: NodeInput, at now: @autoclosure () -> UInt64) {
     let byteCount: Int
     switch input {

@@ -46,7 +46,7 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // If the encoder didn't request this state, it comes from a different or restarted node, so the existing streams can't continue.
+    // A state that the encoder didn't request comes from a different or restarted node, so the existing observer streams must end.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
@@ -101,7 +101,7 @@ struct RecordEncoder {
     append(input)
     if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateSummary(of: &replica)) }
     switch input {
-    // The application sends messages after a `Ready`, so the inputs that caused them must be written to the file first.
+    // The application sends messages after a `Ready`. Flush now, so that inputs reach the file before any message they caused is sent.
     case .ready, .tick: flush()
     default: break
     }

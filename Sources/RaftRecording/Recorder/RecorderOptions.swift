@@ -12,7 +12,7 @@ public struct RecorderOptions: Sendable {
   }
 
   /// The maximum total size of a node's files, in bytes. The oldest files are deleted first. Each file starts with the node's complete
-  /// state, including the contents of its storage, so set this to several times that size.
+  /// state, including the contents of its storage, so set this limit to several times the size of that state.
   public var bytesMax = 256 << 20
   /// The payload rate, in bytes per second, above which recording to files pauses, or nil for no limit. At high rates, recording would slow
   /// the node down and reach ``bytesMax`` within seconds. A burst of up to three seconds' worth of payloads at this rate is still recorded.

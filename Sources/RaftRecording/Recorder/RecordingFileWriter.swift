@@ -19,14 +19,14 @@ struct RecordingFileWriter {
 
   private var ring: RecordingRing?
   private var records = RecordFrames()
-  /// The size of the current file's header. A file isn't rotated until it holds at least this many bytes of inputs, because a large state
-  /// would otherwise cause a rotation on every input.
+  /// The size of the current file's header, which contains the node's state. A file isn't rotated until it holds at least this many bytes
+  /// of inputs. Otherwise a large header could exceed the file size limit on its own and cause a rotation on every input.
   private var fileHeaderByteCount = 0
   /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
   private var backlog: RecordBatch = RecordBatch()
-  /// If the node's state was too large to record, the log's first index at that time. Only compaction can shrink the state, so recording
-  /// isn't retried until the first index changes.
+  /// The log's first index when the node's state was found to be too large to record, or nil otherwise. Only compaction can shrink the
+  /// state, so recording isn't retried until the first index changes.
   private var oversizedFrom: LogIndex?
 
   init(directory: String, options: RecorderOptions) {

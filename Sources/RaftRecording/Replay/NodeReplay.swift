@@ -49,8 +49,8 @@ package struct NodeReplay: Sendable {
     return "after input \(inputCount) the state differs in a field outside the summary"
   }
 
-  /// Returns whether `other` is in the same state as the replayed node. The log is the only stored data that is compared, because the
-  /// replay learns about the rest only when the node reads it.
+  /// Returns whether `other` is in the same state as the replayed node. Of the data in storage, only the log is compared, because the
+  /// replay learns about other stored data only when the node reads that data.
   package func isSame(as other: RawNode<MemoryStorage>) -> Bool {
     var copy = node
     copy.storage = other.storage

@@ -55,7 +55,7 @@
       for message in delayedMessages.release() where failure == nil { receive(message) }
     }
 
-    /// Performs the queued writes and closes the storage. The writes ensure that the node restarts with the latest commit index.
+    /// Performs the queued writes, so that the node will restart with the latest commit index, and then closes the storage.
     func closeDisk() async {
       let remaining: [WriteQueue.Batch] = failure == nil ? writes.batches : []
       let metadata: [UInt8]? = failure == nil && hasUnsavedIdentity ? identity.encoded : nil

@@ -2,9 +2,9 @@
   import Raft
   import RaftStorage
 
-  /// The storage of a ``ReplicatedNode``: a durable log that also takes snapshots.
+  /// The storage of a ``ReplicatedNode``: a durable log that can also store snapshots.
   ///
-  /// The node reads it once, at the start, and then keeps a copy of the log in memory. It calls the storage from one background thread.
+  /// The node reads the log once at startup and then keeps a copy in memory. The node calls the storage from a single background thread.
   public protocol ServerStorage: DurableStorage {
     /// The size of the log, which triggers snapshots.
     var byteCount: Int { get }
@@ -12,10 +12,10 @@
     /// Whether writes fail until the storage is reopened.
     var isBroken: Bool { get }
 
-    /// How many bytes of an incomplete last record were removed when the storage was opened. The node logs it.
+    /// The number of bytes truncated from an incomplete last record when the storage was opened. The node logs this number.
     var truncatedByteCount: Int { get }
 
-    /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They must be stored, copied and lost together with the log.
+    /// The bytes last passed to ``saveMetadata(_:mustSync:)``. Store them with the log so that neither is copied or lost without the other.
     var metadata: [UInt8] { get }
 
     /// Replaces ``metadata``, where the node keeps its identity and those of its peers.
@@ -29,7 +29,8 @@
     func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
 
     /// Called before the data of a large snapshot is written, so that the storage can start a new log file at the snapshot's index. Returns
-    /// a closure that does the slow part of ``split(at:)``, which the node runs on another thread. The node may later abandon the snapshot.
+    /// a closure that does the slow part of ``split(at:)``. The node runs the closure on another thread. The node may later abandon
+    /// the snapshot.
     func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
 
     /// Switches to the log file that ``prepareToSplit(at:trailingEntries:)`` started. The log's contents must not change.
@@ -44,7 +45,7 @@
   }
 
   extension ServerStorage {
-    /// By default, prepares nothing, so writes wait while ``keep(_:leadingEntries:)`` runs.
+    /// The default implementation does nothing, so ``keep(_:leadingEntries:)`` does all the work and blocks writes while it runs.
     public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
 
     /// The default implementation does nothing.

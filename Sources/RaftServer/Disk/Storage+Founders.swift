@@ -2,7 +2,8 @@
   import Raft
 
   extension Storage {
-    /// Returns the hash of the cluster's founding members. If `cluster` does not contain the hash, it is read from the first log entry.
+    /// Returns the hash of the cluster's founding members. Uses the hash in `cluster` if there is one, and otherwise reads the hash from
+    /// the first log entry.
     func founders(_ cluster: ClusterInfo) throws -> String {
       guard cluster.founders.isEmpty, firstIndex() == 1, lastIndex() >= 1,
         let change: AnyConfChange = try entries(from: 1, to: 2, sizeInBytesMax: .max).first?.confChange()

@@ -15,7 +15,7 @@
     private(set) var batches: [Batch] = []
     /// The error from the last attempt to write the first batch. It is cleared when a retry succeeds.
     private(set) var rejection: StorageError?
-    /// The tick at which the first batch was handed to the disk, or nil if it is not being written.
+    /// The tick at which the write of the first batch started, or nil if no write is in progress.
     private var startedAt: Int?
     private var backoff: Backoff = Backoff(1...4)
 

@@ -19,7 +19,8 @@
     var isEmpty: Bool { connections.withLock { $0.isEmpty } }
     var isClosing: Bool { isClosed.load(ordering: .sequentiallyConsistent) }
 
-    /// Registers a connection. At the limit it evicts the one that has been idle longest, or throws if all are busy.
+    /// Registers a connection. If the connection limit has been reached, evicts the connection that has been idle longest, or throws if all
+    /// connections are busy.
     func admit(_ channel: any Channel) throws {
       let id: ObjectIdentifier = ObjectIdentifier(channel)
       let evicted: (any Channel)? = try connections.withLock { connections in

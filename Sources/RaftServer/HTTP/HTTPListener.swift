@@ -4,15 +4,15 @@
   import NIOPosix
   import ServiceLifecycle
 
-  /// A minimal HTTP/1.1 server for a node's clients. Use a web framework for routing, streamed requests or HTTP/2.
+  /// A minimal HTTP/1.1 server for a node's clients. Use a web framework if you need routing, streamed requests or HTTP/2.
   ///
   /// ```swift
   /// let listener = HTTPListener(address: "127.0.0.1:8001") { request in .init(status: 200, text: "you asked for \(request.path)") }
   /// try await listener.run()
   /// ```
   ///
-  /// Without TLS, it answers 403 unless `Host` names this machine and `Origin` is absent or matches `Host`. This keeps web pages in a
-  /// browser from sending requests to it.
+  /// Without TLS, the listener accepts a request only if the `Host` header names this machine and the `Origin` header is absent or matches
+  /// `Host`. Other requests get status 403. This blocks requests from web pages in a browser.
   public struct HTTPListener: Service {
     /// A request with its whole body.
     public struct Request: Sendable {
@@ -48,7 +48,8 @@
         headers["content-type"] = "text/plain; charset=utf-8"
       }
 
-      /// A binary response of any size. A background thread reads the source once for its length, and again as the client receives it.
+      /// A binary response of any size. A background thread first reads the source to find its length. A source larger than 1 MiB is not
+      /// buffered, so it is read a second time while the response is being sent.
       ///
       /// - Throws: any error from the first pass over the source. A later error closes the connection.
       public init(status: Int, streaming source: ByteSource) async throws {
@@ -74,7 +75,7 @@
 
     /// The settings of a listener.
     public struct Options: Sendable {
-      /// Encrypts and authenticates connections. Without it, the address must be a loopback address.
+      /// Encrypts and authenticates connections. If nil, the listener must bind to a loopback address.
       public var security: (any ConnectionSecurity)?
       /// Additional names that are accepted in the `Host` header without TLS, such as the name of a reverse proxy.
       public var allowedHosts: [String] = []

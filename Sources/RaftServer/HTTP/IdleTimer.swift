@@ -1,7 +1,7 @@
 #if RealNodes
   import NIOCore
 
-  /// Closes a channel at a deadline. Postponing the deadline must be cheap, because every request does so several times, so it does not
+  /// Closes a channel at a deadline. Every request postpones the deadline several times, so postponing must be cheap and does not
   /// schedule a new task.
   ///
   /// Confined to the channel's event loop.

@@ -10,7 +10,8 @@
 
     init(allowedHosts: [String]) { self.allowedHosts = Set((allowedHosts + ["localhost"]).map { $0.lowercased() }) }
 
-    /// Why a request is forbidden, or nil. Browsers always send `Host`, so a request without one is allowed.
+    /// Returns the reason to reject a request, or nil if it is allowed. A missing `Host` header is accepted, because this policy guards
+    /// against browsers, which always send that header.
     mutating func objection(to headers: HTTPHeaders) -> String? {
       let hosts: [String] = headers["host"]
       guard hosts == lastAllowedHosts || hosts.allSatisfy({ isAllowed($0.lowercased()) }) else {

@@ -3,7 +3,7 @@
   ///
   /// The text form is hexadecimal numbers separated by colons. Later releases may append more.
   struct Credentials: Hashable {
-    /// Identifies one run of a node, from its start until it stops, and the storage that it runs on.
+    /// Identifies a node's storage and one run of the node. A run lasts from when the node starts until it stops.
     struct Identity: Hashable {
       /// A random number, chosen when the storage is first used.
       var storageID: UInt64
@@ -23,8 +23,7 @@
       var watermark: Watermark = Watermark()
     }
 
-    /// The version (level) of the protocol that servers use for messages other than Raft's. Level 1 adds snapshot files and
-    /// ``SnapshotSignal``.
+    /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``.
     static let currentLevel: UInt64 = 1
 
     var sender: Identity

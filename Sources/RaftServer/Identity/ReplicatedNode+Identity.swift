@@ -58,7 +58,7 @@
       return credentials
     }
 
-    /// Records the identity of a peer's current run. The peer's messages are delayed until that record is durable.
+    /// Records the identity from a peer's handshake. The peer's messages are delayed until that identity is durable.
     private func accept(_ text: String, of peer: NodeID) throws {
       let credentials: Credentials = try check(text, of: peer)
       if identity.peers[peer]?.identity != credentials.sender {
@@ -101,8 +101,8 @@
       return true
     }
 
-    /// Stops the node if a message from a leader of the current or a later term proves that this node or the leader has lost acknowledged
-    /// entries.
+    /// Stops this node if `message` proves that this node or the leader has lost acknowledged entries. Only appends and heartbeats from the
+    /// current term or a later term are checked.
     func checkForDataLoss(_ message: Message) {
       guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
       if message.kind == .heartbeat {
@@ -111,8 +111,8 @@
         if acknowledged <= last { return }
         stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
       } else if message.index <= storedCommit {
-        // By the Log Matching Property, it is enough to compare one entry with the local log: the last entry in the message whose index
-        // this node knows to be committed.
+        // Of the entries in the message, compare only the last one at or below this node's commit index with the local log. By the Log
+        // Matching Property, the earlier entries match if that one does.
         let last: Entry? = message.entries.last { $0.index <= storedCommit }
         let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
         let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)

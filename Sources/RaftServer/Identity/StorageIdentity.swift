@@ -62,7 +62,8 @@
         "node \(peer) saw it reach index \(seen.index) in term \(seen.term), but its log ended at index \(found.index) in term \(found.term)"
     }
 
-    /// Records a peer's current run. Returns false if the handshake is stale, because a later run of the peer is already known.
+    /// Records the identity from a peer's handshake. Returns false if the handshake is stale, that is, if the peer is known to have
+    /// restarted since sending it.
     mutating func remember(_ identity: Credentials.Identity, of peer: NodeID, members: ConfState) -> Bool {
       if identity.runNumber < peers[peer]?.identity.runNumber ?? 0 { return false }
       peers[peer, default: Credentials.Memory(identity: identity)].identity = identity
@@ -84,7 +85,7 @@
   }
 
   extension StorageIdentity {
-    /// The stored form: a version byte, big-endian 64-bit words, and the evidence of loss as UTF-8.
+    /// The on-disk encoding: a version byte, the numeric fields as big-endian 64-bit words, and `evidenceOfLoss` as UTF-8.
     var encoded: [UInt8] {
       var words: [UInt64] = [storageID, runNumber, UInt64(stateMachineVersion), UInt64(runs.count), UInt64(peers.count)]
       for run in runs { words += [run.id, run.start.term, run.start.index] }

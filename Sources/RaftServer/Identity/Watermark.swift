@@ -11,7 +11,7 @@
   }
 
   extension Watermark {
-    /// The term and index that the sender of `message` must have had on disk, or nil if the message proves nothing.
+    /// The term and index that the sender must have persisted before it sent `message`, or nil if this kind of message implies neither.
     init?(provenBy message: Message) {
       switch message.kind {
       case .appendResponse: self.init(term: message.term.value, index: message.reject ? 0 : message.index)

@@ -37,8 +37,8 @@
       return due
     }
 
-    /// Records the leader's refusal of a change. If the change is unsafe, its caller fails immediately. Any other refusal is thrown only at
-    /// the caller's deadline, because the new learner may still catch up.
+    /// Records that the leader refused a change. If the change is unsafe, the request fails immediately. For any other refusal, the request
+    /// fails only at its deadline, because the new learner may still catch up.
     mutating func refuse(_ number: UInt64, _ refusal: MembershipRefusal) {
       guard changes[number]?.isApplied == false else { return }
       changes[number]?.refusal = refusal

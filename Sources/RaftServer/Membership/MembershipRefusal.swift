@@ -22,7 +22,8 @@
   }
 
   extension MembershipRefusal {
-    /// Wraps the refusal in a read response, which every transport can carry. The receiving server intercepts it before it reaches Raft.
+    /// Wraps the refusal in a read response, because every transport can carry that kind of message. The receiving server intercepts the
+    /// message instead of passing it to Raft.
     func message(answering request: RequestID, to origin: NodeID, from leader: NodeID) -> Message {
       Message(kind: .readIndexResponse, to: origin, from: leader, entries: [Entry(data: request.bytes + [reason.code] + description.utf8)])
     }

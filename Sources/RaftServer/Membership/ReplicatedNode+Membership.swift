@@ -2,10 +2,10 @@
   import Raft
 
   extension ReplicatedNode {
-    /// Changes the membership. Several steps are applied atomically, through a joint configuration.
+    /// Changes the membership. Multiple steps are applied atomically, through a joint configuration.
     ///
-    /// Start a new node first, with an empty directory and no list of members. The leader adds it as a learner and makes it a voter once it
-    /// has caught up. If adding the node is the only step, it is promoted even after this call has timed out.
+    /// Before adding a node, start it with an empty directory and no list of members. The leader adds the node as a learner and promotes it
+    /// to voter once it has caught up. If adding the node is the only step, the node is promoted even if this call has already timed out.
     ///
     /// - Throws: ``MembershipRefusal`` if the change would leave no reachable majority, or a new voter has not caught up in time;
     ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``.
@@ -57,7 +57,8 @@
       }
     }
 
-    /// Handles a forwarded membership change or a refusal, which must not reach Raft directly. Returns false for any other message.
+    /// Handles a forwarded membership change or the leader's refusal of one. Neither message may be passed directly to Raft. Returns false
+    /// for any other message.
     func interceptMembershipMessage(_ message: Message) -> Bool {
       if let (request, refusal) = MembershipRefusal.unwrap(message) {
         if request.session == session { changes.refuse(request.number, refusal) }

@@ -15,7 +15,7 @@
 
     var text: String { founders.isEmpty ? name : "\(name)#\(founders)" }
 
-    /// Why `other` is a different cluster, or nil if it may be the same.
+    /// Explains why `other` identifies a different cluster. Returns nil if the two IDs may identify the same cluster.
     func mismatch(with other: ClusterID) -> String? {
       if other.name != name { return "it belongs to cluster \"\(other.name)\", not \"\(name)\"" }
       if founders.isEmpty || other.founders.isEmpty || founders == other.founders { return nil }

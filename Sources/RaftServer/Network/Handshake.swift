@@ -13,7 +13,7 @@
   struct Handshake: Hashable, Sendable {
     static let byteCountMax: Int = 512
     static let timeoutSeconds: Int64 = 5
-    /// What a node that knows only version 1 replies to version 2. The wording is part of the protocol.
+    /// The reply to a version 2 handshake from a node that supports only version 1. The exact text is part of the protocol.
     static let unknownVersionReply: String = "it does not greet as a node does"
 
     var cluster: String

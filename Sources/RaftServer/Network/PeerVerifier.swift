@@ -7,7 +7,7 @@
   /// On a new connection, each side sends its own credentials and passes the other side's to ``check(_:of:)``. Once both checks have
   /// passed, each side calls ``accept(_:of:)``. Only then may it send or deliver messages.
   public protocol PeerVerifier: Sendable {
-    /// What this node presents to `peer`: at most 200 ASCII characters, without spaces.
+    /// Returns the credentials that this node sends to `peer`: at most 200 ASCII characters, without spaces.
     func credentials(for peer: NodeID) -> String
 
     /// Checks a peer's credentials, and throws if the connection must be closed. If the peer runs an older release that sends no

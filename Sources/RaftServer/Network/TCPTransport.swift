@@ -17,7 +17,8 @@
       public var security: (any ConnectionSecurity)?
       /// The maximum number of incoming connections. Each peer needs one.
       public var connectionsMax: Int = 256
-      /// The maximum size of a frame. A snapshot must fit in one only if it is sent to an older release, or is not stored as a file.
+      /// The maximum size of a frame. This also limits the size of a snapshot if the snapshot is not stored as a file, or if the recipient
+      /// runs an older release.
       public var frameByteCountMax: Int = 1 << 30
       /// The maximum number of bytes queued for one peer. One batch may exceed it.
       public var waitingByteCountMax: Int = 64 << 20
@@ -142,7 +143,7 @@
       }
     }
 
-    /// Sets a peer's address, or removes the peer if it is nil.
+    /// Sets a peer's address, or removes the peer if `address` is nil.
     public func setAddress(_ address: String?, of node: NodeID) {
       onEventLoop { [self] in
         guard let address else { return forget(node) }

@@ -3,7 +3,7 @@
 
   /// Carries messages between nodes. Messages may be lost, duplicated and reordered.
   public protocol Transport: Sendable {
-    /// The executor that the node runs on. Using the thread of the connections avoids thread hops.
+    /// The executor that the node runs on. Running the node on the thread that handles the connections avoids thread hops.
     var executor: any SerialExecutor { get }
 
     /// Starts receiving. Events are delivered on ``executor``, and never from within ``send(_:)``.
@@ -12,7 +12,7 @@
     /// Sends each message to its receiver, without blocking. A message that cannot be sent soon is dropped and reported as unreachable.
     func send(_ messages: [Message])
 
-    /// Sets a peer's address, or removes the peer if it is nil.
+    /// Sets a peer's address, or removes the peer if `address` is nil.
     func setAddress(_ address: String?, of node: NodeID)
 
     /// Sets the cluster ID, which is used to reject foreign peers.
@@ -26,7 +26,7 @@
   }
 
   extension Transport {
-    /// Does nothing by default, which suits a transport that cannot reach another cluster.
+    /// Does nothing by default. This is sufficient if the transport can never connect to a node of a different cluster.
     public func setFounders(_ founders: String) {}
 
     /// Does nothing by default. Without a verifier, a node detects the loss of its data directory only from a leader's heartbeat, and the

@@ -30,13 +30,13 @@
       if !bytes.starts(with: firstLine) { throw Unusable(description: "the backup is damaged or incomplete: its checksum is wrong") }
     }
 
-    /// Makes a backup from the storage of a stopped node, for when the quorum is lost for good.
+    /// Creates a backup from the storage of a stopped node. Use this when the cluster has permanently lost its quorum.
     ///
-    /// It includes every entry that the node holds, even those that it does not know to be committed, since they may have been acknowledged.
+    /// The backup includes all of the node's entries, even those not known to be committed, because they may have been acknowledged.
     ///
     /// - Parameters:
     ///   - storage: the node's log.
-    ///   - stateMachine: the initial state. A snapshot in storage replaces it.
+    ///   - stateMachine: the initial state, used only if the storage has no snapshot.
     /// - Throws: ``Unusable`` if the storage is empty; any error from the storage or the state machine.
     public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine) throws {
       if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
@@ -49,8 +49,8 @@
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
       for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
-      // An entry that upgrades the state machine version takes effect only if the membership is unchanged since it was proposed, so track
-      // the membership with a temporary Raft node.
+      // Track the membership with a temporary Raft node, because an upgrade of the state machine version takes effect only if the
+      // membership has not changed since the upgrade was proposed.
       let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
       var scratch: RawNode<MemoryStorage> = try RawNode(
         config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))

@@ -1,8 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// The cluster metadata that the servers replicate besides the state machine. A membership change contains an update to this metadata,
-  /// and a snapshot contains a full copy.
+  /// The cluster metadata that the servers replicate in addition to the state machine. A membership change contains an update to this
+  /// metadata, and a snapshot contains a full copy.
   struct ClusterInfo: Hashable {
     private(set) var addresses: [NodeID: String] = [:]
     /// A hash of the founding members. Empty until it is known.

@@ -24,7 +24,8 @@
     private var inFlightCount: Int = 0
     /// Why the queued proposals have not been submitted.
     var lastRefusal: String = "there is no leader"
-    /// If set, pending proposals that were sent to the leader of a term earlier than `term` will fail at `tick` with an unknown outcome.
+    /// A deadline for proposals sent to earlier leaders. At `tick`, any pending proposal that was sent in a term before `term` fails with
+    /// an unknown outcome.
     private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
@@ -37,7 +38,8 @@
       deadlines.append((deadline, number))
     }
 
-    /// Submits queued proposals in batches of `byteCountMax`, until `countMax` are in flight.
+    /// Submits queued proposals until `countMax` proposals are in flight. Each batch holds at most `byteCountMax` bytes, unless it consists
+    /// of a single larger proposal.
     mutating func submit(
       in term: Term, countMax: Int, byteCountMax: Int, _ propose: ([[UInt8]]) throws(RaftError) -> [ProposalReceipt]
     ) throws(RaftError) {
@@ -90,8 +92,8 @@
 
     mutating func cancel(_ number: UInt64) { remove(number)?.resume(throwing: CancellationError()) }
 
-    /// Called when an entry of `term` has been applied. Proposals that were sent to earlier leaders are then very likely lost, so they fail
-    /// at `tick` if they are still pending.
+    /// Called when an entry of `term` has been applied. Any pending proposal that was sent to a leader of an earlier term has then very
+    /// likely been lost, so this method schedules such proposals to fail at `tick`.
     mutating func abandon(before term: Term, at tick: Int) { abandonment = (term, tick) }
 
     mutating func expire(at tick: Int) {

@@ -1,7 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// Linearizable reads that wait for their read index to be applied. One ReadIndex request serves all reads that arrived before it.
+  /// Linearizable reads that are waiting for the applied index to reach their read index. Reads are batched: one ReadIndex request serves
+  /// all reads that arrived before the request was sent.
   struct Reads {
     typealias Waiter = CheckedContinuation<Void, any Error>
 

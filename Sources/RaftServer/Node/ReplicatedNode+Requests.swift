@@ -23,7 +23,7 @@
 
     private func cancel(_ number: UInt64) { proposals.cancel(number) }
 
-    /// A linearizable read: it sees every write that completed before the call, on any node.
+    /// Performs a linearizable read, which sees every write that completed on any node before this call.
     ///
     /// - Parameter body: runs on the node's thread. For slow work, return a copy of the state machine and do the work in the caller.
     /// - Throws: ``ServerError/readUnconfirmed`` on a timeout; ``ServerError/notRunning``; any error from `body`.

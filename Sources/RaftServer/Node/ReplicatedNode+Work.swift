@@ -97,8 +97,8 @@
     private func apply(_ entry: Entry) throws {
       if entry.term > appliedTerm {
         appliedTerm = entry.term
-        // Fail the proposals that were sent to earlier leaders, but only after one election timeout. The old leader may have forwarded them
-        // to the new one, so they can still commit.
+        // Fail the proposals that were sent to earlier leaders, but only after one election timeout. A proposal can still commit if the old
+        // leader forwarded it to the new leader.
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
       if entry.kind != .normal { return applyConfChange(entry) }

@@ -43,7 +43,7 @@
     /// Proposals from other nodes, held while writes are throttled or the leader is changing. Raft would silently drop them during a leader
     /// change.
     var heldProposals: HeldMessages = HeldMessages()
-    /// Incoming messages that wait for a disk write. See ``delayUntilWritten(_:)``.
+    /// Incoming messages that are delayed until a disk write completes. See ``delayUntilWritten(_:)``.
     var delayedMessages: HeldMessages = HeldMessages()
     var reads: Reads = Reads()
     var changes: MembershipChanges = MembershipChanges()
@@ -59,7 +59,7 @@
     /// the log, and a corrupt last record is mistaken for a torn write and truncated.
     var hasUnsavedIdentity: Bool = true
     var isSavingIdentity: Bool = false
-    /// The peers whose identity has changed since the last synced write, for example because they have restarted.
+    /// The peers whose new identity this node has not yet synced to disk. A peer's identity changes when it restarts, for example.
     var unsavedPeers: Set<NodeID> = []
     /// The server protocol version (``Credentials/level``) of each peer that has connected with version 2 of the handshake.
     var peerLevels: [NodeID: UInt64] = [:]
@@ -143,10 +143,11 @@
       metrics = NodeMetrics(node: config.raft.id)
     }
 
-    /// Runs the node until the task is cancelled, its service group shuts down, or it fails. A leader transfers leadership before it stops.
+    /// Runs the node until the task is cancelled, its service group shuts down, or the node fails. A leader transfers leadership before it
+    /// stops.
     ///
-    /// - Throws: ``DataLossError``, after which a restart does not help; or a disk failure or a halt, after which the node can be recreated
-    ///   from its storage.
+    /// - Throws: ``DataLossError``, which a restart does not fix. Also throws if the disk fails or the node halts. In those two cases, the
+    ///   node can be recreated from its storage.
     public func run() async throws {
       guard phase == .new else { throw ServerError.notRunning }
       phase = .running
@@ -166,8 +167,8 @@
       if let failure { throw failure }
     }
 
-    /// If a peer's configured address differs from its address in the log, switches to the other one of the two. Trying both lets a cluster
-    /// reconnect after its nodes have moved to new addresses.
+    /// Alternates between a peer's configured address and its address in the log, if the two differ. Trying both lets a cluster reconnect
+    /// after its nodes have moved to new addresses.
     private func tryOtherAddress(of peer: NodeID) {
       guard let configured: String = config.members[peer], let stored: String = state.cluster.addresses[peer], configured != stored else {
         return
@@ -239,8 +240,8 @@
         node.reportUnreachable(peer)
         tryOtherAddress(of: peer)
       case .snapshotSent(let peer, let succeeded):
-        // If the snapshot is a file, only a reference to it has been sent and the follower still has to download it, so don't report
-        // success yet.
+        // For a snapshot stored as a file, the message carries only a reference to the file. Don't report success yet, because the
+        // follower still has to download the file.
         if !succeeded || transfers.outgoing[peer] == nil { node.reportSnapshot(peer, succeeded: succeeded) }
       }
       scheduleWork()
@@ -269,7 +270,7 @@
       failure = error
     }
 
-    /// Schedules ``work()`` after the jobs that are already queued, so that they are batched.
+    /// Schedules ``work()`` to run after the jobs that are already queued, so that a single call handles the results of all those jobs.
     func scheduleWork() {
       if isWorkScheduled || phase == .ended { return }
       isWorkScheduled = true

@@ -7,14 +7,14 @@
     private(set) var appliedIndex: LogIndex = 0
     /// The membership as of `appliedIndex`, which is the one that a snapshot must carry.
     private(set) var members: ConfState = ConfState()
-    /// The index of the last membership change, or of a snapshot that includes it.
+    /// The index of the last membership change. If the state was restored from a snapshot since that change, this is the snapshot's index.
     private(set) var membershipIndex: LogIndex = 0
     private(set) var cluster: ClusterInfo = ClusterInfo()
 
     init(_ machine: Machine) { self.machine = machine }
 
-    /// The serialized state is the length of the ``ClusterInfo`` in four bytes, the encoded ``ClusterInfo``, and the state machine's
-    /// snapshot.
+    /// Restores the state from a snapshot. The serialized state has three parts: a four-byte length, an encoded ``ClusterInfo`` of that
+    /// length, and the state machine's snapshot.
     init(restoring snapshot: Snapshot, from store: SnapshotStore) throws {
       let reader: ByteReader = try store.reader(of: snapshot)
       guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
@@ -27,7 +27,7 @@
 
     func captureSnapshot() -> ByteSource { machine.captureSnapshot().prefixed(with: cluster.snapshotHeader) }
 
-    /// Applies the command that follows the entry's request ID.
+    /// Applies the entry's command. The entry's data consists of a request ID followed by the command.
     mutating func apply(_ entry: Entry) -> Machine.Answer {
       appliedIndex = entry.index
       return machine.apply(sharing: entry.data[RequestID.byteCount...])
@@ -36,7 +36,7 @@
     /// Skips an entry without a command.
     mutating func skip(_ index: LogIndex) { appliedIndex = index }
 
-    /// The version that an entry upgrades to, or nil if it has no effect.
+    /// Returns the state machine version that an upgrade entry switches to, or nil if the entry has no effect.
     func upgradeVersion(in data: [UInt8]) -> UInt16? {
       UpgradeEntry.version(in: data, members: members).flatMap { $0 > cluster.stateMachineVersion ? $0 : nil }
     }

@@ -1,5 +1,6 @@
 #if RealNodes
-  /// Identifies a request, and is prefixed to its payload. It consists of a random number chosen at each server start, and a counter.
+  /// Identifies a request, and is prepended to the request's payload. The ID consists of a counter and a random number that is chosen
+  /// each time the server starts.
   struct RequestID: Hashable {
     static let byteCount: Int = 16
     static let unset: RequestID = RequestID(session: 0, number: 0)

@@ -10,7 +10,8 @@
     /// This list is used to bootstrap empty storage. After that, the membership comes from the log, and an address listed here is tried
     /// only when the address in the log is unreachable.
     public var members: [NodeID: String]
-    /// The length of a tick. The election timeout is 10 to 20 ticks. A node pauses while a disk write takes longer than 100 ticks.
+    /// The length of a tick. The election timeout is 10 to 20 ticks. If a disk write takes more than 100 ticks, the node pauses until the
+    /// write completes.
     public var tick: Duration = .milliseconds(50)
     /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not
     /// rewritten constantly.
@@ -32,13 +33,13 @@
     /// ``ReplicatedNode/track``.
     public var forcesFastTrack: Bool = false
 
-    /// Creates the default settings: the fast track with its extensions, pre-vote, a leader that steps down when it loses its quorum or is
-    /// removed, and decision records for the metrics.
+    /// Creates the default settings. They enable the fast track with its extensions, pre-vote, and the recording of decisions for metrics.
+    /// They also make a leader step down when it loses its quorum or is removed.
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
       // These fast-track options are on by default because a node that uses them can still interoperate with nodes of every release. Don't
-      // add an option that breaks this.
+      // enable an option here if it would break that compatibility.
       raft.appendsEagerly = true
       raft.avoidsStalls = true
       raft.votesByContentID = true

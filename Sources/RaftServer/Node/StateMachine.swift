@@ -29,10 +29,12 @@
     /// The serialized state.
     var snapshot: [UInt8] { get }
 
-    /// Captures the current state, and returns a source of its ``snapshot`` that a background thread reads while commands are applied.
+    /// Captures the current state and returns a byte source for its ``snapshot``. A background thread reads the source while the node
+    /// continues to apply commands.
     ///
-    /// The default serializes the state at once, on the thread that sends heartbeats. That is too slow beyond a few megabytes. A machine with
-    /// value semantics can return `ByteSource { try $0(self.snapshot[...]) }`, and a very large one should write piece by piece.
+    /// The default implementation serializes the state immediately, on the thread that sends heartbeats, which is too slow for more than a
+    /// few megabytes. A state machine with value semantics can return `ByteSource { try $0(self.snapshot[...]) }` instead. A very large
+    /// state machine should write its snapshot in chunks.
     func captureSnapshot() -> ByteSource
 
     /// Restores the state from a ``snapshot`` that is read piece by piece. The default reads all of it and calls ``init(restoring:)``.

@@ -10,7 +10,7 @@
     ///
     /// - Parameters:
     ///   - address: the node's observation port.
-    ///   - security: encrypts the connection. The port must trust the same authority.
+    ///   - security: encrypts the connection. The node and the caller must trust the same certificate authority.
     ///   - take: receives the next bytes. The node buffers only a limited amount of data while this closure runs.
     /// - Throws: ``ServerError`` for an invalid address, the system's error if the connection fails, and any error from `take`.
     public static func observe(

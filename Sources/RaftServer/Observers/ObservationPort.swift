@@ -18,7 +18,7 @@
   public struct ObservationPort: Service {
     /// The settings of a port.
     public struct Options: Sendable {
-      /// Encrypts connections and requires a certificate. Without it, the address must be a loopback address.
+      /// Encrypts connections and requires a certificate. If this is nil, the port must listen on a loopback address.
       public var security: (any ConnectionSecurity)?
       /// The maximum number of concurrent observers.
       public var observersMax = 8
@@ -38,7 +38,7 @@
     ///   - address: the address to listen on.
     ///   - recorder: the node's recorder.
     ///   - options: the settings.
-    ///   - logger: logs refusals.
+    ///   - logger: logs when an observer is refused or disconnected.
     /// - Throws: ``ServerError`` for an unusable address.
     public init(
       address: String, recorder: FlightRecorder, options: Options = Options(), logger: Logger = Logger(label: "raft.observation")

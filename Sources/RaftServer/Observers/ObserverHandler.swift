@@ -14,7 +14,7 @@
     /// The part of the handshake that has not arrived yet.
     private var expected = ObserverHandshake.line[...]
     private var stream: RecordingStream?
-    /// Whether sending the node's state has started.
+    /// Whether this handler has started sending the node's state to the observer.
     private var hasBegun = false
 
     init(queue: ObserverQueue, isRefused: Bool) { (self.queue, self.isRefused) = (queue, isRefused) }

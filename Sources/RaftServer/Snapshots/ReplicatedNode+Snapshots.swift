@@ -105,8 +105,8 @@
       logger.error("could not save a snapshot, will retry: \(error)")
     }
 
-    /// How many entries up to and including `index` to retain after compaction. ``ServerConfig/trailingEntries`` describes the limits on
-    /// their number and size.
+    /// Returns how many entries to retain after compaction, counting back from `index` inclusive. See ``ServerConfig/trailingEntries`` for
+    /// the limits on the number and size of these entries.
     private func trailingEntryCount(before index: LogIndex) throws(StorageError) -> Int {
       let first: LogIndex = max(node.storage.firstIndex(), index + 1 - min(LogIndex(config.trailingEntries), index))
       if first > index { return 0 }

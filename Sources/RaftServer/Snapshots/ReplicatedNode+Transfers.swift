@@ -68,8 +68,8 @@
       }
     }
 
-    /// Aborts the snapshot uploads that `isOver` selects. The closure receives the tick of the follower's last request. Raft offers a
-    /// snapshot again to any follower that still needs one.
+    /// Aborts each snapshot upload for which `isOver` returns true. `isOver` receives the tick at which the follower last requested a
+    /// chunk. If the follower still needs a snapshot, Raft offers one again.
     func abortUploads(where isOver: (Int) -> Bool) {
       for peer in transfers.outgoing.filter({ isOver($0.value) }).keys.sorted() {
         transfers.outgoing[peer] = nil

@@ -6,14 +6,14 @@
   /// The log since the last snapshot is held in memory, so its size is limited in proportion to the state's size. Within that limit, nodes
   /// take their snapshots one after another, and a leader postpones compaction while a follower is catching up.
   struct SnapshotSchedule {
-    /// Nodes whose snapshots are due at the same time start them this many ticks apart, so that each node has time to learn that another
-    /// has started.
+    /// If several nodes are due to take a snapshot at once, their start times are staggered by this many ticks. The delay gives each node
+    /// time to learn that another node has already started.
     private static let ticksPerRank: Int = 3
     /// How many ticks a peer counts as busy after it announces that it is taking a snapshot. The peer repeats the announcement every tick.
     private static let busyTicks: Int = 4
 
-    /// Whether to take a snapshot regardless of the log's size. Set after a failed attempt, and when a new member needs a snapshot, which
-    /// Raft reports only once.
+    /// Whether to take a snapshot regardless of the log's size. Set when saving or reading a snapshot fails, and when a new member needs a
+    /// snapshot. Raft reports that need only once, so it is remembered here.
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?
@@ -43,8 +43,8 @@
     /// the member to restart its download.
     mutating func request(for member: NodeID) { if runningMembers?.names(member) != true { isRequested = true } }
 
-    /// How many bytes per tick the log may grow while a follower catches up, or nil (no limit) if the log is still small. At this rate, the
-    /// follower has up to 800 ticks before the log reaches its size limit.
+    /// Returns how many bytes the log may grow per tick while a follower catches up, or nil (no limit) if the log is still small. This rate
+    /// gives the follower up to 800 ticks to catch up before the log grows so large that a snapshot can no longer be postponed.
     func bytesPerTick(logByteCount: Int) -> Int? { logByteCount > dueByteCount ? max(dueByteCount / 400, 1 << 20) : nil }
 
     mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }

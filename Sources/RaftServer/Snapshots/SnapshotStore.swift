@@ -54,7 +54,7 @@
   }
 
   extension Snapshot {
-    /// The file that holds the state, or nil if `data` does.
+    /// The file that holds the snapshot's state, or nil if the state is stored directly in `data`.
     var file: SnapshotFile? { SnapshotFile(reference: data) }
   }
 #endif

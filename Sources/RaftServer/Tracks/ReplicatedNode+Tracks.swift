@@ -33,7 +33,7 @@
       let receipts: [ProposalReceipt] = try node.propose(batch: payloads)
       if chooser.wantsSample, let request: RequestID = RequestID(prefixOf: payloads[0]) {
         let wentFast: Bool = if case .fast = receipts[0] { true } else { false }
-        // Keep only the latest pending measurements, since the proposals of older ones may have been lost.
+        // Keep only the most recent pending samples. An older sample may never complete, because its proposal may have been lost.
         latencySamples = latencySamples.suffix(15) + [LatencySample(request: request.number, isFast: wentFast, start: .now)]
       }
       return receipts

@@ -1,15 +1,16 @@
 #if RealNodes
-  /// Chooses the track for a follower's proposals from their latency. The caller measures the latency, so this type never reads a clock.
+  /// Chooses the track for a follower's proposals based on each track's latency. The caller measures the latency, so this type never reads
+  /// a clock.
   struct TrackChooser {
     private enum Basis { case warmingUp, measured, queue, largeValue }
 
     /// A track's latency is the median of this many recent samples.
     private static let sampleCountMax: Int = 11
     private static let sampleCountMin: Int = 3
-    /// One in this many samples is taken on the track that is not preferred, to keep that track's latency up to date.
+    /// Once every `probeInterval` samples, a batch is sent on the non-preferred track to keep that track's latency estimate up to date.
     private static let probeInterval: Int = 128
-    /// With more pending proposals than this, use the classic track. Throughput then matters most, and that track needs fewer messages and
-    /// syncs.
+    /// If more than this many proposals are pending, the classic track is used. Under such load, throughput matters most, and the classic
+    /// track needs fewer messages and disk syncs.
     private static let waitingCountMax: Int = 8
     /// How many ticks to stay on the classic track after too many proposals were pending.
     private static let queueTicks: Int = 20

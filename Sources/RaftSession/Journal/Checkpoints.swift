@@ -13,7 +13,7 @@ struct Checkpoints: Sendable {
   /// When a branch has more checkpoints than this, every other one is dropped and the spacing doubles.
   private let countMax: Int
 
-  /// The number of events between the extra checkpoints that are saved just before the last seek target.
+  /// The spacing, in events, of the extra checkpoints that lead up to the target of the most recent seek.
   static let eventsApartNear = 32
   static let countNearMax = 32
 

@@ -161,7 +161,7 @@ extension Run {
 }
 
 extension Run {
-  /// How many events before its target a seek must have records for. The screen shows these events in the event log.
+  /// The number of events before a seek's target whose records must be available, because the screen shows them in the event log.
   package static let eventsShownBefore: Int = 160
 
   /// Moves the cursor to just after `event` on the current branch, where 0 is the start of the run. The state is replayed from the nearest

@@ -15,14 +15,14 @@ package struct MessageParameter: InputParameter {
     try run.messages(written, obstacle)
   }
 
-  /// Returns a selector for the message. If `run` is given, it is a pattern, which stays valid when earlier events are edited. Otherwise it
-  /// is the message number.
+  /// Returns a selector for the message. If `run` is given, the selector is a pattern that stays valid when earlier events are edited.
+  /// Otherwise, the selector is the message number.
   package func words(for held: MessageNumber, stableIn run: Run?) -> MessageSelector {
     run?.stableSelector(for: held, obstacle) ?? .number(held)
   }
 
-  /// Writes the message's position in the queue, from 1. A message that is not in the queue is written as 0 followed by its number, so
-  /// that an input that failed also fails on replay.
+  /// Writes the message's 1-based position in the queue. If the message is not in the queue, writes 0 followed by the message number, so
+  /// that an input that failed in the original run also fails on replay.
   package func encode(_ held: MessageNumber, to record: inout InputRecord) {
     let place = record.network.messages.firstIndex { $0.number == held }.map { $0 + 1 } ?? 0
     record.writer.write(number: UInt64(place))

@@ -107,8 +107,8 @@ package struct RecipientParameter: InputParameter {
 
   package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
 
-  /// Encodes the node, if one was given, and selects the verb's second opcode to indicate that a node follows. The first opcode has no
-  /// node, so journals written before this parameter was added can still be decoded.
+  /// Encodes the node, if one was given, and selects the verb's second opcode to indicate that a node ID follows. No node ID follows the
+  /// first opcode, so journals written before this parameter was added can still be decoded.
   package func encode(_ held: NodeID?, to record: inout InputRecord) {
     guard let held else { return }
     record.codePosition = 1

@@ -13,8 +13,8 @@ package protocol Parameter: Sendable {
   func text(_ written: Written) -> String
 }
 
-/// A parameter of a command that produces simulation inputs. It can also resolve its argument against the cluster's current state, and
-/// encode the result for a journal.
+/// A parameter of a command that produces simulation inputs. In addition to what any `Parameter` does, it resolves its argument against
+/// the cluster's current state and encodes the resolved value for a journal.
 package protocol InputParameter: Parameter {
   /// The type of the argument after it is resolved, as stored in an `Input`. For example, `leader` resolves to a node ID.
   associatedtype Resolved: Sendable

@@ -2,8 +2,8 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// Returns the command that produces `input` in the current state. It selects messages by pattern rather than by number, so it stays
-  /// valid when earlier events are edited.
+  /// Returns the command that produces `input` in the current state. The command selects messages by pattern rather than by number, so it
+  /// stays valid when earlier events are edited.
   package func stableCommand(for input: Input) -> Command { Command(for: input, stableIn: self) }
 
   /// A value to suggest for the next proposal: the first of `x`, `y`, `z` and so on that has not been proposed in this run.

@@ -31,10 +31,10 @@ package struct LiveHistory: Sendable {
   /// Whether the run has reached the memory limit. It then accepts no events until ``discardOldEvents(of:)`` is called.
   package var isFull: Bool { byteCount >= byteCountMax }
 
-  /// Appends an event from the live cluster to `run`, and to the run that will replace it once it is full, if that run has started.
+  /// Appends an event from the live cluster to `run`, and also to the successor run if one has started.
   ///
-  /// - Parameter staying: If true, the cursor does not advance to the new event even if it was at the end of the branch.
-  /// - Returns: The event's record, or nil if the run is full.
+  /// - Parameter staying: If true, the cursor does not advance to the new event, even if the cursor was at the end of the branch.
+  /// - Returns: The event's record, or nil if `run` is full.
   @discardableResult
   package mutating func follow(_ step: RecordedStep, in run: inout Run, staying: Bool = false) -> EventRecord? {
     let size: Int = Self.bytesPerEvent + step.payloadByteCount
@@ -52,7 +52,7 @@ package struct LiveHistory: Sendable {
     return record
   }
 
-  /// Replaces a full run with one that has only the newest events, numbered from 1, and no other branches.
+  /// If `run` has reached the memory limit, replaces it with a single-branch run that holds only the newest events, renumbered from 1.
   package mutating func discardOldEvents(of run: inout Run) {
     guard isFull, let next: Run = successor else { return }
     (run, byteCount, successor) = (next, successorByteCount, nil)
@@ -83,15 +83,15 @@ extension SimulatedNode {
   /// The events that recreate this node's current state in a new run. Empty if the state is unknown.
   fileprivate var openingEvents: [RecordedStep.Event] {
     guard var node: RawNode<MemoryStorage> = raft?.raw else { return [] }
-    // The new run won't see the Ready that started a pending write, so apply pending writes to the node's storage now.
+    // Apply the pending writes to the node's storage now, because the new run won't see the `Ready`s that started them.
     var applied: LogIndex = application.appliedIndex
     for write in waitingWrites {
       try? node.storage.write(write.storageWrite)
       applied = max(applied, write.snapshot?.index ?? 0)
     }
     guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
-    // The application has applied more entries than the Raft node has recorded as applied, so two events are needed. The first event sets
-    // the application's applied index, and the second restores the Raft node's actual state.
+    // The application's applied index is ahead of the Raft node's, so two events are needed. The first event sets the application's
+    // applied index, and the second restores the Raft node's actual state.
     var ahead: RawNode<MemoryStorage> = node
     ahead.replica.log.applied = applied
     return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]

@@ -59,7 +59,7 @@ package struct LiveSession: Sendable {
 
   /// Processes bytes received from a node.
   ///
-  /// - Returns: False if the stream can no longer be followed. The caller must then reconnect, which makes the node resend its full state.
+  /// - Returns: False if the rest of the stream cannot be processed. The caller must reconnect so that the node resends its full state.
   /// - Throws: If the node cannot be displayed at all.
   package mutating func take(_ bytes: [UInt8], from source: Int, at now: UInt64) throws -> Bool {
     sources[source].heardAt = now

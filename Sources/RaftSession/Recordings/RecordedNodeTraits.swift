@@ -32,8 +32,8 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    // If the nodes were upgraded while being recorded, the recordings from before the upgrade come first. Prefer the settings of an
-    // upgraded node, which is recognized by its use of asynchronous storage writes.
+    // If the nodes were upgraded during recording, the first recordings have the old settings. Prefer the settings of an upgraded node.
+    // A node counts as upgraded if it uses asynchronous storage writes.
     return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
   }
 
@@ -58,8 +58,8 @@ struct RecordedNodeTraits: Sendable {
 }
 
 extension ClusterSettings {
-  /// Returns a copy of these settings whose initial voters cover `nodes`, which must be sorted. A node that is not an initial voter is
-  /// added to the cluster when its recording begins.
+  /// Returns a copy of these settings in which the initial voters include `nodes`. The array must be sorted. A node that is not an initial
+  /// voter is added to the cluster when its recording begins.
   func showing(_ nodes: [NodeID]) -> ClusterSettings {
     guard let last: NodeID = nodes.last else { return self }
     var settings: ClusterSettings = self

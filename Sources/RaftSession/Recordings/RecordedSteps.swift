@@ -13,7 +13,8 @@ struct RecordedSteps {
   /// The time window for grouping inputs, in microseconds. A follow-up input such as `ready` joins an event only if it occurs within this
   /// time of the event's start.
   private static let followUpTimeMax: UInt64 = 10_000
-  /// A node is not shown as crashed if its recording ends within this many microseconds of the newest event.
+  /// The tolerance for recordings that end at different times, in microseconds. A node is not shown as crashed if its recording ends within
+  /// this time of the newest event.
   private static let endTimeMax: UInt64 = 1_000_000
   /// The maximum number of consecutive idle ticks that are combined into one event.
   private static let ticksMax = 5
@@ -56,8 +57,8 @@ struct RecordedSteps {
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Returns whether `group` is the end of a recording and is close in time to the newest event. The nodes' recordings never stop at
-  /// exactly the same time, so such an ending is hidden instead of being displayed as a crash.
+  /// Returns whether `group` marks the end of a node's recording and occurs close in time to the newest event. Such an event is hidden
+  /// rather than displayed as a crash, because the nodes never stop recording at exactly the same time.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }

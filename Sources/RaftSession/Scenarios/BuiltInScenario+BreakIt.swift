@@ -1,6 +1,6 @@
 extension BuiltInScenario {
-  /// Scenarios that show what goes wrong when a safety rule is disabled. Each is a shrunk counterexample from a search, or was constructed
-  /// if the search cannot reach the failure.
+  /// Scenarios that show what goes wrong when a safety rule is disabled. Each is either a minimized counterexample found by a search or,
+  /// where the search cannot reach the failure, a scenario written for the purpose.
   static let breakIt: [BuiltInScenario] =
     [
       BuiltInScenario("break-m1", PackageResources.break_m1_fastraft, .breakIt),

@@ -1,12 +1,13 @@
 import RaftSimulation
 import TextFormats
 
-/// Warns about expectations in a file whose value looks like a misspelling of a proposed value, such as `[x]`, `X` or `hello…`.
+/// Warns when the value in an expectation looks like a misspelling of a value that the file proposes, such as `[x]` or `X` for `x`, or a
+/// shortened value such as `hello…`.
 ///
 /// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. The mistake cannot be corrected
 /// automatically, because `[x]` is also a valid value.
 struct ClaimedValues {
-  /// The strings that the file's commands use for one purpose: as entry values, as keys or as stored values.
+  /// The strings of one kind that appear in the file's commands. The kinds are entry values, keys and stored values.
   private struct Known {
     var exact: Set<String> = []
     var byLetters: [String: String] = [:]
@@ -62,7 +63,8 @@ struct ClaimedValues {
 
   mutating func add(_ claim: Expectation, line: Int) { claims.append((line, claim)) }
 
-  /// The warnings about suspicious values. Read this only after the whole file, because an expectation may name a value proposed later.
+  /// The warnings about suspicious values. Valid only once the whole file has been processed, because an expectation may refer to a value
+  /// that is proposed later in the file.
   var warnings: [FileWarning] {
     claims.compactMap { (line: Int, claim: Expectation) -> FileWarning? in
       for (typed, known) in values(in: claim) {

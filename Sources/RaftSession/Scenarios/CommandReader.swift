@@ -27,7 +27,7 @@ package struct CommandReader {
   private var lineWarnings: [FileWarning] = []
   private var values: ClaimedValues = ClaimedValues()
   private var blocks: [Block] = []
-  /// The steps read inside `repeat` blocks that have not reached their `end` yet.
+  /// The steps read so far inside `repeat` blocks that are still open.
   private var pending: [Scenario.Step] = []
   private var size: Size = Size()
 
@@ -36,8 +36,8 @@ package struct CommandReader {
   /// The line number of the innermost `repeat` that has no `end` yet.
   package var openBlockLine: Int? { blocks.last?.line }
 
-  /// The warnings for the whole file, sorted by line. Values in expectations are not checked for a recorded run, because its proposals do
-  /// not appear as commands.
+  /// The warnings for the whole file, sorted by line. For a recorded run, warnings about the values named in expectations are omitted,
+  /// because the run's proposals do not appear as commands in the file.
   package var warnings: [FileWarning] { (lineWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line } }
 
   package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")

@@ -67,7 +67,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Appends descriptions of the events from `first` to the cursor to the output. It works in batches, because event records that are no
+  /// Writes a description of each event from `first` through the cursor. Events are processed in batches, because event records that are no
   /// longer cached must be recomputed.
   private mutating func write(from first: Int) {
     var first = first

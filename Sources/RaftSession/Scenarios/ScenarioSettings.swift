@@ -4,7 +4,7 @@ import TextFormats
 
 /// Parses and formats the settings line at the top of a scenario or lesson, such as `cluster nodes=5 seed=7 fast prevote`.
 package enum ScenarioSettings {
-  /// Every setting, in the order in which it is written. The parser, the writer and the manual all use this table.
+  /// All settings, in the order in which they are written to the settings line. The parser, the writer and the manual all use this table.
   package static let all: [ClusterOption] = [
     .number("nodes", 1...ClusterSettings.nodeCountMax, \.nodeCount, isAlwaysWritten: true, "The number of voters."),
     .seed,

@@ -32,7 +32,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
     }
   }
 
-  /// Maps etcd/raft's message names to this scheme's names. Used to translate static text, such as help.
+  /// Maps etcd/raft's message names to their equivalents in this naming scheme. Used to translate static text, such as the help text.
   public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
 
   /// Replaces etcd/raft's message names in text from a lower layer with this scheme's names. The text must not contain user-supplied

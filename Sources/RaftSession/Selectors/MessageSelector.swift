@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Identifies messages in flight in a command.
+/// A command argument that selects one or more in-flight messages.
 public enum MessageSelector: Hashable, Sendable {
   case number(MessageNumber)
   /// The nth message that matches the pattern, counting from 1 in delivery order.

@@ -167,9 +167,9 @@ extension TokenReader {
     return LogIndex(try number(expected, in: 1...Int.max))
   }
 
-  /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as a whole number of `unit`.
+  /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as an integer in the given unit.
   ///
-  /// - Parameter unit: The unit of a bare number and of the result, in microseconds.
+  /// - Parameter unit: The length of the result's unit in microseconds, such as 1000 for milliseconds. A bare number is read in this unit.
   mutating func duration(_ expected: String, unit: UInt64, in range: ClosedRange<UInt64>) throws(CommandSyntaxError) -> UInt64 {
     let word: String = keyword ?? ""
     let digits: Substring = word.prefix { $0.isASCII && $0.isNumber || $0 == "." || $0 == "+" }

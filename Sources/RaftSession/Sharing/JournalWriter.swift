@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Encodes the inputs of a branch compactly. Consecutive inputs that plain stepping or playing would produce are stored as a count, and
-/// messages are stored by their position in the delivery queue.
+/// Encodes the inputs of a branch compactly. Consecutive inputs that `Run.stepForward()` or `Run.playForward()` would choose anyway are
+/// stored as just a count. Messages are identified by their position in the delivery queue.
 struct JournalWriter {
   private var writer = ByteWriter()
   private var pending: (steps: CountedSteps, count: UInt64)?

@@ -10,8 +10,8 @@ import TextFormats
 public struct ShareToken: Hashable, Sendable {
   public static let characterCountMax = 4096
   static let formatVersion: UInt64 = 1
-  /// The version of the state digest, incremented whenever the same state would get a different digest. Tokens of another version still
-  /// open, but their digest is not checked. To change protocol behavior, add a setting instead of incrementing this.
+  /// The version of the state digest. Increment it whenever the same state would get a different digest. A token with another version can
+  /// still be opened, but its digest is not checked. To change protocol behavior, add a setting instead of incrementing this version.
   package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]
@@ -26,7 +26,7 @@ public struct ShareToken: Hashable, Sendable {
     try self.init(run, digest: run.stateDigest())
   }
 
-  /// Encodes a run with the given state digest, so that tests can supply a wrong one.
+  /// Encodes a run with the given state digest. Tests use this initializer to supply an incorrect digest.
   package init(_ run: Run, digest: UInt64) throws(ShareTokenError) {
     var writer = ByteWriter()
     writer.write(number: Self.formatVersion)

@@ -50,8 +50,8 @@ extension Command {
   /// Parses one command line. Returns nil for a blank line or a comment.
   public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
 
-  /// Splits a command line into tokens. The screen prints message numbers as `#14`, so after a verb that takes a message, such a `#` does
-  /// not start a comment.
+  /// Splits a command line into tokens. A `#` normally starts a comment. After a verb that takes a message, however, `#14` is a message
+  /// number, because that is how the screen prints message numbers.
   static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     let words: [Token] = try Token.commandWords(of: line)
     guard words.count == 1, let verb: any Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name }),
@@ -125,8 +125,8 @@ extension Command {
   /// Creates the command that produces `input`. Messages are identified by number.
   public init(for input: Input) { self.init(for: input, stableIn: nil) }
 
-  /// Creates the command that produces `input`. If `run` is given, it must be in the state before the input, and the command identifies
-  /// messages by pattern instead of by number.
+  /// Creates the command that produces `input`. If `run` is given, the command identifies messages by pattern instead of by number. Pass
+  /// the run as it was before `input` was applied.
   init(for input: Input, stableIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, stableIn: run) } }
 }
 

@@ -52,8 +52,8 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self(repeat try (each parameters).parse(&reader))
   }
 
-  /// Builds the command's inputs. An argument such as `all` can resolve to several values. One input is built for each value of the
-  /// argument that has the most values, and the other arguments' values are repeated as needed.
+  /// Builds the command's inputs. Each argument resolves to a list of values; `all`, for example, can resolve to several. One input is
+  /// built for each value in the longest list, and shorter lists are repeated as needed.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
     let resolved = (repeat try (each parameters).resolve(each arguments, in: run))
     var count = 1

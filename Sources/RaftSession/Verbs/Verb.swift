@@ -22,11 +22,11 @@ package protocol Verb: Sendable {
 package protocol RecordedVerb: Verb {
   /// The opcodes that identify this verb's inputs in an encoded journal.
   var codes: [UInt8] { get }
-  /// Whether this verb's inputs also occur without user action, as ticks and deliveries do. Undo skips such inputs to reach the user's
-  /// last input.
+  /// Whether this verb's inputs can also occur automatically, like ticks and deliveries. Undo skips such inputs to reach the user's last
+  /// input.
   var isSpontaneous: Bool { get }
 
-  /// Whether the input belongs to this verb.
+  /// Returns whether `input` is a kind of input that this verb produces.
   func produces(_ input: Input) -> Bool
 
   /// Returns the command that produces `input`, or nil if the input belongs to another verb.

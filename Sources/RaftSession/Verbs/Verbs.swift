@@ -39,6 +39,6 @@ package enum Verbs {
 }
 
 extension Input {
-  /// Whether this input is a user action, rather than one that also occurs automatically, such as a tick or a delivery.
+  /// Whether this input occurs only as a user action. False for inputs that can also occur automatically, such as ticks and deliveries.
   package var isIntervention: Bool { !Verbs.find(for: self) { $0.produces(self) ? $0.isSpontaneous : nil } }
 }

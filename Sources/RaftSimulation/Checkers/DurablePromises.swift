@@ -91,8 +91,8 @@ extension DurablePromises {
       return "asks for votes in term \(message.term) before its own vote for that term is on disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // Accept a last log index that refers to a self-approved entry on disk. Such a request breaks rule R8 (the `slotsCountAsLog` mutant),
-    // but it is not a durability violation.
+    // Allow the vote request's last log index to refer to a self-approved entry on disk. Such a request breaks rule R8 (the
+    // `slotsCountAsLog` mutant), but it is not a durability violation.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log that ends at index \(message.index) (term \(message.logTerm)), but that entry is not on its disk"
     }

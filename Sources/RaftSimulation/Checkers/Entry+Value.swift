@@ -6,8 +6,8 @@ extension Entry {
   package func hasSameValue(as other: Entry) -> Bool {
     guard content == other.content, kind == other.kind else { return false }
     if lacksPayload == other.lacksPayload { return data == other.data && payloadDigest == other.payloadDigest }
-    // Only one entry has its payload. The other came from a vote by content ID (rule E2), so compare payload digests. In a redacted
-    // recording the digest is a placeholder, which matches any payload.
+    // Only one of the entries has a payload. The other came from a vote by content ID (rule E2) and has only a digest, so compare digests.
+    // In a redacted recording the digest is a placeholder, which matches any payload.
     let (digest, payload): (UInt32, [UInt8]) = lacksPayload ? (payloadDigest, other.data) : (other.payloadDigest, data)
     return digest == PayloadDigest.placeholder || digest == PayloadDigest.computed.of(payload)
   }

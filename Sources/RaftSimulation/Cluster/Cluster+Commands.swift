@@ -48,8 +48,8 @@ extension Cluster {
     settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
   }
 
-  /// Adds a fact to the current event if a new transfer request aborted the leadership transfer to `former`. A request that names the
-  /// leader itself as the transferee also aborts the transfer.
+  /// Adds a `transferReplaced` fact to the current event if a new transfer request aborted the leadership transfer to the node `former`.
+  /// This includes a request to transfer leadership to the current leader.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)

@@ -36,8 +36,8 @@ extension Cluster {
       draft.insert(.progressed(id, message.from, from: was, to: now), at: before.factCount)
       return
     }
-    // An append can both make a stale leader step down and be rejected for conflicting entries. So check for a conflict even if the event
-    // already has other facts.
+    // A stale leader that receives an append can step down and then reject the append because of conflicting entries. So check for a
+    // conflict even if other facts have already been recorded for the event.
     if message.kind == .append, let differing = mismatch(of: message, at: position), !hasDenied(since: before.factCount) {
       draft.add(.denied(id, differing))
     }

@@ -14,8 +14,8 @@ extension Cluster {
     draft.mark(isStalled ? .fault : .heal)
   }
 
-  /// Saves a copy of a node's disk. If `isLying`, the disk stops persisting the writes it acknowledges, so the next crash reverts it to
-  /// that copy.
+  /// Saves a copy of a node's disk. If `isLying` is true, the disk acknowledges later writes without persisting them, so the next crash
+  /// reverts the disk to the saved copy.
   mutating func saveDiskCopy(_ id: NodeID, isLying: Bool) {
     guard let position = knownPosition(of: id) else { return }
     nodes[position].savedDisk = nodes[position].copyOfDisk
@@ -66,8 +66,8 @@ extension Cluster {
     return own.isEmpty ? latest : own
   }
 
-  /// Describes the disk faults that may have caused a violation at `node`: its own, and those of the nodes it counted toward a quorum in
-  /// this event.
+  /// Describes the disk faults that may have caused a violation at `node`. These are the faults on that node and on the nodes that it
+  /// counted toward a quorum in this event.
   func diskFaultDescription(behind node: NodeID) -> String? {
     var concerned = [node]
     for fact in draft.facts {

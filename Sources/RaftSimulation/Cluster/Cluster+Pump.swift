@@ -19,8 +19,8 @@ extension Cluster {
   @inline(never)
   func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
-  /// Returns whether the node uses asynchronous storage writes. Nodes from recordings can differ in this, because a real cluster is
-  /// upgraded one node at a time.
+  /// Returns whether the node uses asynchronous storage writes. In a recorded cluster this setting can vary from node to node, because a
+  /// real cluster is upgraded one node at a time.
   mutating func writesAsynchronously(_ position: Int) -> Bool {
     settings.isRecorded ? inspect(position) { $0.replica.config.asyncStorageWrites } == true : settings.hasSlowDisks
   }
@@ -172,7 +172,7 @@ extension Cluster {
     }
   }
 
-  /// Records that the leader aborted a transfer because the configuration it just applied no longer has the transferee as a voter.
+  /// Records that the leader aborted a leadership transfer because the transferee is not a voter in the newly applied configuration.
   private mutating func noteSuccessor(_ successor: NodeID, at position: Int) {
     guard settings.recordsDecisions, successor != noNode,
       inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true

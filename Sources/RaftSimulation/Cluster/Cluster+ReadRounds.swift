@@ -9,7 +9,7 @@ package struct ReadRound: Sendable {
 }
 
 extension Cluster {
-  /// If the event delivered a heartbeat response that confirmed a read, saves which nodes had responded.
+  /// Records which nodes had responded when a read was confirmed. Does nothing unless a heartbeat response confirmed a read in this event.
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {

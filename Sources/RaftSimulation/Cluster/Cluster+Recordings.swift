@@ -194,8 +194,8 @@ extension Cluster {
     finishUnansweredWrites(at: position)
   }
 
-  /// Completes queued writes, oldest first, until it reaches one that has a response addressed to the node itself. A write without such a
-  /// response leaves no trace in the recording when it finishes.
+  /// Completes queued writes, oldest first, stopping before the first write that has a response addressed to the node itself. The recording
+  /// does not show when a write without such a response finishes.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }

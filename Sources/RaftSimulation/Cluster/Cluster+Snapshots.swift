@@ -70,8 +70,8 @@ extension Cluster {
     }
   }
 
-  /// Explains why nothing can be compacted: the log is already compacted up to `index`, or the required snapshot is still waiting for the
-  /// commit index to reach it.
+  /// Explains why nothing can be compacted. Either the log is already compacted up to `index`, or the required snapshot cannot be used yet
+  /// because its index is above the commit index.
   private func reasonNotToCompact(_ index: LogIndex, at position: Int) -> String {
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
     guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to compact up to index \(index)" }

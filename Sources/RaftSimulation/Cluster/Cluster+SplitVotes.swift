@@ -52,7 +52,7 @@ extension Cluster {
   private func isWinnable(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
     func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
-    // Check a node that voted for itself first. It can usually still win, which avoids tallying the votes for every node.
+    // Start with a node that voted for itself. Such a node can usually still win, in which case the other nodes need not be checked.
     let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
     return first.map(canWin) == true || nodes.indices.contains(where: canWin)
   }

@@ -35,7 +35,7 @@ public struct Cluster: Sendable {
   @Boxed package internal(set) var clientHistory = ClientHistory()
   @Boxed package internal(set) var invariants = Invariants()
 
-  /// The simulated time at which all clocks next tick when the simulation plays automatically, in microseconds.
+  /// The simulated time of the next tick, in microseconds. During automatic playback, all clocks tick together at this time.
   package var nextTickAt: UInt64
   package var readCount = 0
   /// The leader elected in the highest term so far.

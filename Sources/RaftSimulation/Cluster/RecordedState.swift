@@ -1,6 +1,6 @@
 import Raft
 
-/// The replay state of a node that comes from a recording.
+/// The replay state of a node that was loaded from a recording.
 package struct RecordedState: Sendable {
   /// Whether the node's current state is known.
   package internal(set) var isKnown = false

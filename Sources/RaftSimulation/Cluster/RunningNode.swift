@@ -1,7 +1,7 @@
 import Raft
 
-/// The `RawNode` of a running node. It is boxed because unwrapping an optional would otherwise copy the whole node. For the same reason,
-/// the accessors are inlined.
+/// The `RawNode` of a running node. The `RawNode` is boxed so that unwrapping an optional `RunningNode` doesn't copy it. The accessors are
+/// inlined, also to avoid copies.
 @usableFromInline
 package struct RunningNode: Sendable {
   @usableFromInline var box: Boxed<RawNode<MemoryStorage>>

@@ -21,7 +21,7 @@ public struct SimulatedNode: Sendable {
   /// The committed entries queued for the application, oldest first, as messages to the apply thread.
   public internal(set) var waitingApplies: [Message] = []
   public internal(set) var isDiskStalled = false
-  /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts it to ``savedDisk``.
+  /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts the disk to ``savedDisk``.
   public internal(set) var isDiskLying = false
   /// The clock rate as a percentage of normal.
   public internal(set) var clockPercent = 100
@@ -109,7 +109,7 @@ extension SimulatedNode {
     observed.summary = NodeStateSummary(node.replica)
   }
 
-  /// Queues a Ready's messages to the append and apply threads.
+  /// Queues the messages of a `Ready` that are addressed to the append thread or the apply thread.
   mutating func addWaiting(_ messages: [Message]) {
     waitingWrites += messages.filter { $0.kind == .storageAppend }
     waitingApplies += messages.filter { $0.kind == .storageApply }

@@ -1,6 +1,6 @@
 import Raft
 
-/// The progress of a node that ends an event with committed entries that it has not applied yet.
+/// The progress of a node that still has committed entries to apply at the end of an event.
 public struct Backlog: Hashable, Sendable {
   /// The last applied index.
   public var applied: LogIndex

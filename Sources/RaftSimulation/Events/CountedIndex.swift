@@ -4,9 +4,9 @@ import Raft
 public struct CountedIndex: Hashable, Sendable {
   /// A reason why the leader cannot decide an index or commit it on the fast track, no matter how many fast votes it has.
   public enum Blocker: Hashable, Sendable {
-    /// The leader has not yet chosen a value for this earlier index.
+    /// The leader has not yet chosen a value for an earlier index, which is the associated value.
     case undecided(LogIndex)
-    /// This earlier index is still uncommitted.
+    /// An earlier index, given by the associated value, is still uncommitted.
     case uncommitted(LogIndex)
     /// A leadership transfer is in progress, during which the leader chooses no new values.
     case handingOver(to: NodeID)

@@ -7,7 +7,7 @@ public struct DiskFault: Hashable, Sendable {
     case lied
     /// The disk was replaced by an empty one.
     case wiped
-    /// The disk was replaced by an older copy of itself, which was saved in the given event.
+    /// The disk was replaced by an older copy of itself. `event` is the number of the event at which the copy was saved.
     case old(event: Int?)
   }
 
@@ -20,7 +20,7 @@ public struct DiskFault: Hashable, Sendable {
   /// The event in which the fault occurred. If the disk acknowledged writes without persisting them, this is the event of the first such
   /// write.
   public var event: Int
-  /// The fast votes that the fault erased: self-approved entries that the node no longer holds, either as self-approved or in its log.
+  /// The fast votes that the fault erased: the self-approved entries that were lost and are not in the node's log either.
   public var lostSlots: [Entry]
   /// The node's hard state before the fault, or nil if the fault did not erase a vote.
   public var lostVote: HardState?
@@ -66,9 +66,9 @@ public struct DiskFault: Hashable, Sendable {
     return "\(summaryText(in: event)); \(losses.joined(separator: "; "))"
   }
 
-  /// Describes the fault without listing what was lost, such as `S2's disk came back empty (see event 12)`.
+  /// Describes the fault without listing what was lost. For example: `S2's disk came back empty (see event 12)`.
   ///
-  /// - Parameter described: The event being described. The fault's event number is omitted if it is the same.
+  /// - Parameter described: The number of the event being described. If the fault occurred in that event, `(see event …)` is omitted.
   package func summaryText(in described: Int) -> String {
     let what =
       switch kind {

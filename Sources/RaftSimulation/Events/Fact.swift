@@ -90,7 +90,8 @@ public enum Fact: Hashable, Sendable {
   case was(NodeID, NodeStateSummary)
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
-  /// A leader's last log index, used to explain the next fact in the event: a follower truncating its log to accept that leader's entries.
+  /// A leader's last log index. It helps to explain the next fact in the event, in which a follower truncates its log to accept that
+  /// leader's entries.
   case leaderLastIndex(NodeID, LogIndex)
   /// A node's Raft core reported a protocol step that it took, such as granting a vote or committing an entry.
   case decision(NodeID, Decision)

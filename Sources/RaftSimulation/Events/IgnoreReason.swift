@@ -10,6 +10,6 @@ public enum IgnoreReason: Hashable, Sendable {
   case membership
   /// The receiver of an append or snapshot has already committed all the entries in it.
   case entries(commit: LogIndex)
-  /// An append rejection at `index` is stale. `progress` is what the leader now knows about the follower.
+  /// The follower's rejection of an append at `index` is stale. `progress` is the leader's current record of that follower's progress.
   case refusal(index: LogIndex, by: NodeID, progress: ProgressSummary)
 }

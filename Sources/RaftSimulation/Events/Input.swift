@@ -18,7 +18,7 @@ public enum Input: Hashable, Sendable {
   /// Moves the message to the front or back of the delivery order.
   case reorder(MessageNumber, ReorderPlace)
   case delay(MessageNumber, microseconds: UInt64)
-  /// Ticks one node's clock. If nil, ticks every live node and advances simulated time.
+  /// Ticks one node's clock. If the node is nil, ticks the clock of every live node and advances simulated time.
   case tick(NodeID?)
   /// Sets the node's clock rate as a percentage of normal.
   case setClock(NodeID, percent: Int)

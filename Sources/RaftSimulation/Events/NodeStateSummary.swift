@@ -16,8 +16,8 @@ public struct NodeStateSummary: Hashable, Sendable {
   public var last: LogIndex = 0
   /// The last applied index.
   public var applied: LogIndex = 0
-  /// How many more ticks the node would have ignored other candidates because it had recently heard from its leader. Nil if it had no
-  /// leader or CheckQuorum is off.
+  /// The number of ticks that were left on the leader's lease, during which the node ignores vote requests. Nil if the node had no leader,
+  /// the lease had expired, or CheckQuorum is off.
   public var leaseTicks: Int?
 
   public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
@@ -42,7 +42,7 @@ extension NodeStateSummary {
     }
   }
 
-  /// Updates this summary with the role or membership change in one of the node's decisions.
+  /// Updates this summary if the decision changes the node's role or membership configuration.
   mutating func follow(_ decision: Decision, of node: NodeID) {
     switch decision {
     case .roleChanged(let role, let term, let leader): (self.role, self.term, self.leader) = (role, term, leader ?? noNode)

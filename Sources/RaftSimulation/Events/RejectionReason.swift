@@ -41,9 +41,9 @@ public enum RejectionReason: Hashable, Sendable {
   case noVoterLeft(index: LogIndex)
   /// The leader's commit index is beyond the end of the node's log: a disk fault lost entries that the node had acknowledged.
   case logLost(commit: LogIndex, last: LogIndex, DiskFault?)
-  /// The leader's entry conflicts with one that the node has committed, as a result of disk faults.
+  /// Because of disk faults, the leader's entry conflicts with an entry that the node has committed.
   case committedDiffers(index: LogIndex, leader: NodeID, [DiskFault])
-  /// A follower acknowledged an index beyond the end of the leader's log, as a result of a fault of the leader's disk.
+  /// A follower acknowledged an index beyond the end of the leader's log, because the leader lost entries in a disk fault.
   case acknowledgedBeyond(index: LogIndex, last: LogIndex, by: NodeID, DiskFault?)
   case halted
 }

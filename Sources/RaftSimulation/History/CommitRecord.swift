@@ -22,7 +22,8 @@ public struct CommitRecord: Hashable, Sendable {
   /// How long a node took to learn of a commit.
   public struct NodeDelay: Hashable, Sendable {
     public var node: NodeID
-    /// The message delays since the proposal, or nil if the node learned of the commit through an unrelated message.
+    /// The number of message delays from the proposal until the node learned of the commit. Nil if the node learned of the commit through a
+    /// message unrelated to the proposal.
     public var delays: Int?
   }
 

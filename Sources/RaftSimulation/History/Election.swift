@@ -97,8 +97,8 @@ public struct Election: Hashable, Sendable {
 
   public var isRunning: Bool { outcome == .running }
 
-  /// Returns the vote response in which the voter reported its entry at `index`. If the voter reported no entry there, returns the first
-  /// response that granted its vote.
+  /// Returns the vote response in which `voter` reported its entry at `index`. If the voter reported no entry there, returns the first
+  /// response in which the voter granted its vote.
   public func source(of voter: NodeID, at index: LogIndex) -> Answer? {
     let grants = answers.filter { $0.voter == voter && $0.isGrant && !$0.isLate }
     return grants.first { $0.indexes.contains(index) } ?? grants.first

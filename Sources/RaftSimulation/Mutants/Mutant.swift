@@ -27,7 +27,7 @@ public struct Mutant: Hashable, Sendable {
   /// A description of what goes wrong when the mutant's rule is disabled.
   public let consequence: String
   public let verdict: Verdict
-  /// The smallest cluster size at which the mutant fails. If it never fails, this is the cluster size that was searched.
+  /// The smallest cluster size at which the mutant fails. For a mutant that never fails, the cluster size used in the search for a failure.
   public let nodeCountMin: Int
   /// The rules that this mutant disables in the Raft core.
   package let rules: [BrokenRule]

@@ -23,8 +23,8 @@ public struct InFlightMessage: Hashable, Sendable {
   public var isDroppedByLink = false
   /// The number of the original message, if this message is a duplicate.
   public var copyOf: MessageNumber?
-  /// The node that sent the message, if it differs from `message.from`. In a forwarded request, `from` names the original requester. In a
-  /// leadership transfer request, it names the transferee.
+  /// The actual sender, if that is not `message.from`. The two can differ because `message.from` is the original requester in a forwarded
+  /// request, and the transferee in a leadership transfer request.
   public var forwardedBy: NodeID?
 
   /// The node that actually sent the message.

@@ -5,7 +5,8 @@ public struct Latency: Hashable, Sendable {
   public var randomness: Randomness
   /// The minimum latency of any message.
   public var baseMicroseconds: UInt64
-  /// The maximum extra latency. Up to half of it is a fixed offset for each link, and the other half varies from message to message.
+  /// The maximum extra latency. Each link adds a fixed offset of up to half this value, and each message adds a random delay of up to the
+  /// other half.
   public var jitterMicroseconds: UInt64
 
   /// The minimum latency by sender and receiver, or empty if all links are the same.

@@ -7,7 +7,8 @@ package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
 
   /// The matrix in row-major order. No node has ID 0, so the first element always holds the initial value.
   private var values: [Value]
-  /// The values for links that do not fit in the matrix, because nodes from recordings can have higher IDs. Initial values are not stored.
+  /// The values for links whose node IDs are too high for the matrix, which can happen with nodes from recordings. A link that has the
+  /// initial value is not stored.
   private var others: [Link: Value] = [:]
 
   package init(repeating value: Value) {

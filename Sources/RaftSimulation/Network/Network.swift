@@ -14,7 +14,8 @@ public struct Network: Hashable, Sendable {
   /// The number of messages sent on each link. The count is an input to the random draws that determine the next message's latency and
   /// whether that message is lost.
   private var carried = LinkTable<UInt64>(repeating: 0)
-  /// The scheduled arrival time of the last message sent on each link. It keeps links FIFO unless an input reorders messages.
+  /// The scheduled arrival time of the last message sent on each link. The next message is never scheduled before this time, so links are
+  /// FIFO unless a simulation input reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)
   private var cuts = LinkTable<Bool>(repeating: false)
   /// The loss rate of each link, in percent.
@@ -198,8 +199,8 @@ extension Network {
     return lost
   }
 
-  /// Returns the positions of the overdue messages that cannot be delivered. Inlining this into a mutating caller would copy the network
-  /// for every message examined.
+  /// Returns the positions of the overdue messages that cannot be delivered. It must not be inlined into a mutating caller, because the
+  /// compiler would then copy the network for every message examined.
   @inline(never)
   private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
     messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && linkStatus(of: messages[$0]) != .inFlight }

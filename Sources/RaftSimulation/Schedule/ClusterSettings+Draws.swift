@@ -1,6 +1,6 @@
 extension ClusterSettings {
-  /// Creates random settings for a schedule. Each setting keeps its default for some seeds. Other seeds get extreme values that limit a
-  /// node to one entry, message or byte at a time.
+  /// Creates random settings for a schedule. Depending on the seed, each setting either keeps its default or is changed. The changes
+  /// include extreme values that limit a node to one entry, message or byte at a time.
   init(drawnFrom randomness: Randomness, nodeCount: Int, fastPath: Bool, bootstrap: Bool) {
     self.init(nodeCount: nodeCount, seed: randomness.seed, fastPath: fastPath)
     func happens(_ setting: SettingDraw, _ permille: UInt64) -> Bool {

@@ -169,7 +169,7 @@ extension Coverage {
     count(.leaderRemoved, if: !state.voters.contains(node) && !state.votersOutgoing.contains(node))
   }
 
-  /// Counts the situations that can only be determined at the end of the run.
+  /// Counts the commits on each track and the fallbacks to the classic track. These are known only at the end of the run.
   mutating func finish(_ commits: CommitHistory) {
     for record in commits.records {
       count(record.track == .fast ? .fastCommit : .classicCommit)

@@ -1,6 +1,7 @@
-/// Identifies each random choice that a schedule makes while generating an event. Passed as the subject of ``DrawPurpose/target``.
+/// Identifies each random choice that a schedule makes while generating an event. The random number for a choice is drawn with the purpose
+/// ``DrawPurpose/target`` and a `subject` argument derived from the raw value.
 ///
-/// The raw values are inputs to the random number generator, so changing one changes the schedule of every seed.
+/// The raw values are inputs to the random number generator, so changing a raw value changes the schedule of every seed.
 enum EventDraw: UInt64 {
   // Choices of the node, message, key or link that an event acts on.
   case node = 0
@@ -38,7 +39,7 @@ enum EventDraw: UInt64 {
   case secondJointKind = 25
   case jointTransition = 26
 
-  // Choices for an election right after a fast commit, and for the reads that follow it.
+  // Random choices for forcing an election right after a fast commit, and for the reads after that election.
   case isElectionAfterFastCommit = 14
   case isOldLeaderCrashed = 15
   case candidateAfterFastCommit = 16
@@ -69,7 +70,7 @@ enum EventDraw: UInt64 {
   case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
-  /// Whether the leader makes the proposal in a quorum intersection test (`duel()`) and, if not, which node makes it.
+  /// Which node makes the proposal in a quorum intersection test (`duel()`): the leader or another node.
   case proposer = 62
   case isDuellingLeaderCrashed = 63
   case isDuellingLeaderRestarted = 64

@@ -23,7 +23,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   // Recovery.
   /// A new leader recovered a value that was reported by a majority of the nodes that voted for it (rule R10).
   case recoveredByMajority
-  /// A new leader recovered a value that was reported by no more than half of the nodes that voted for it (rule R10).
+  /// A new leader recovered a value that was reported by at most half of the nodes that elected the leader (rule R10).
   case recoveredWithoutMajority
   // Replication.
   /// An append was accepted.

@@ -10,7 +10,8 @@ package struct Operator: Sendable {
 
   /// Whether the membership has ever changed. If not, no intervention is needed.
   private var hasMembershipChanged = false
-  /// Whether the operator is forcing elections until the leader's term catches up with a member that has a higher term.
+  /// Whether the operator is forcing elections because a member has a higher term than the leader. It does so until the leader's term
+  /// catches up.
   private var isForcingElections = false
   /// The node that the operator has just stopped and will restart next, or `noNode`.
   private var restarting: NodeID = noNode
@@ -52,7 +53,8 @@ extension Operator {
     guard let leader = cluster.leader.flatMap(cluster.node), let replica = leader.raft?.replica else { return nil }
     let config = replica.tracker.config
     if config.voters.isJoint {
-      // Wait until the whole log is committed and applied. Until then, a request to leave would be rejected and replaced by an empty entry.
+      // Wait until the whole log is committed and applied. Before that, a request to leave the joint configuration would be rejected and
+      // replaced by an empty entry.
       let isBusy = replica.log.committed < replica.log.lastIndex || replica.log.applied < replica.log.committed
       // A leader leaves a joint configuration automatically when it applies an entry, but not during a leadership transfer (see etcd/raft's
       // `appliedTo`). If the transfer fails, the configuration stays joint until another entry is applied.
@@ -102,8 +104,8 @@ extension Operator {
   ///
   /// Such a member silently ignores the leader, because etcd/raft responds to a stale leader only if PreVote or CheckQuorum is enabled. The
   /// member cannot fix this itself: it never campaigns if it does not know that it is a member, and it cannot win if its configuration is
-  /// outdated. If a quorum needs that member, nothing commits until an electable node's campaigns raise the term past the member's term.
-  /// Enabling PreVote, as etcd has done since 3.4, also avoids this problem.
+  /// outdated. If a quorum needs that member, nothing commits until a node that can win has campaigned often enough to exceed the member's
+  /// term. Enabling PreVote, as etcd has done since 3.4, also avoids this problem.
   private mutating func termCatchUpIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard !cluster.settings.preVote, !cluster.settings.checkQuorum, let leader = cluster.leader,
       let leading = cluster.running(leader)?.replica

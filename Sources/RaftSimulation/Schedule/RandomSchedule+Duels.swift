@@ -67,8 +67,8 @@ extension RandomSchedule {
     }
   }
 
-  /// The number of message round trips between the leader or candidate and each other node. Two are needed, because the first may only
-  /// bring the node's log up to date or carry a pre-vote.
+  /// The number of message round trips between the leader or candidate and each of the other nodes. Two are needed, because the first may
+  /// do no more than bring the node's log up to date or complete a pre-vote.
   private static let rounds = 2
 
   /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.

@@ -65,7 +65,7 @@ extension RandomSchedule {
 
   package var ordinal: UInt64 { UInt64(inputs.count) }
 
-  /// Returns a random number in `0..<bound`. It is determined by the event number, `draw` and `element`, which is an optional node ID or
+  /// Returns a random number in `0..<bound`, determined by the event number, `draw` and `element`. If given, `element` is a node ID or a
   /// message number.
   func drawn(_ draw: EventDraw, below bound: UInt64, of element: UInt64 = 0) -> UInt64 {
     randomness.draw(.target, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
@@ -140,7 +140,7 @@ extension RandomSchedule {
     return failure == nil ? .campaign(candidate) : nil
   }
 
-  /// Randomly returns either nil or a read to perform right after an election. The read usually goes to the new leader.
+  /// Randomly decides whether to perform a read right after an election, and returns the read or nil. Most reads go to the new leader.
   private func readAfterElection() -> Input? {
     guard happens(.isReadAfterElection, swarm.readAfterElection), let leader = cluster.leader else {
       return nil
@@ -174,14 +174,15 @@ extension RandomSchedule {
     let founders = UInt64(cluster.settings.nodeCount)
     let most = min(founders + 2, UInt64(ClusterSettings.nodeCountMax))
     let node = 1 + drawn(member, below: most)
-    // Bias toward adding non-voters back, so that clusters do not keep shrinking.
+    // Prefer making a non-voter a voter, so that clusters do not keep shrinking.
     let kinds: [MemberChange.Kind] = voters.contains(NodeID(node)) ? [.remove, .learner] : [.add, .add, .learner]
     return MemberChange(kind: any(kinds, kind), node: NodeID(node))
   }
 
-  /// Returns whether the remaining voters form a quorum of the old configuration. If they do not, and the leader fails before they learn of
-  /// the change, no node may be electable: the remaining voters are too few under the old configuration, and the removed ones may have
-  /// longer logs. etcd/raft documents this for two-node clusters. Operators should avoid such changes, so schedules do too.
+  /// Returns whether the voters that remain after `changes` form a quorum of the old configuration. If they do not, and the leader fails
+  /// before they learn of the change, the cluster may be unable to elect a leader. The remaining voters still need votes from the removed
+  /// voters, which may refuse because their logs are longer. etcd/raft documents this problem for two-node clusters. Operators should avoid
+  /// such changes, so random schedules avoid them too.
   private func keepsOldQuorum(_ changes: [MemberChange]) -> Bool {
     let staying = voters.filter { voter in !changes.contains { $0.node == voter && $0.kind != .add } }
     return staying.count >= QuorumSize.classic(voters: voters.count)
@@ -224,8 +225,8 @@ extension RandomSchedule {
   /// Once this many messages are in flight, the schedule stops delaying messages, so that the number in flight stays bounded.
   private static let stalledMessagesMax = 100
 
-  /// Returns an input that delivers the next message or a random one, usually skipping the kinds that this phase delays. If no message is
-  /// deliverable, the input ticks all clocks.
+  /// Returns an input that delivers either the next message or a random one. Message kinds that the current phase delays are usually
+  /// skipped. If no message is deliverable, returns an input that ticks all clocks.
   private mutating func delivery() -> Input {
     let isReordered = !isCalm && happens(.isReordered, swarm.reorder)
     let isPatient =
@@ -254,7 +255,7 @@ extension RandomSchedule {
 private struct WeightedChoice {
   var rest: UInt64
 
-  /// Returns whether the random number falls in the next range, whose width is `share`. Each call tests one option.
+  /// Returns whether the next option is selected. `share` is the width of that option's range. Call this once for each option, in order.
   mutating func selects(_ share: UInt64) -> Bool {
     if rest < share { return true }
     rest -= share

@@ -3,9 +3,9 @@ import Raft
 /// Crash and restart patterns. A crashed node forgets its unpersisted state, while the messages it sent earlier are still delivered and
 /// answered.
 extension RandomSchedule {
-  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. This exposes messages
-  /// that are sent before the state they depend on is durable (rule R18). In some runs, the leader first commits an entry that the node
-  /// holds only in memory, and in some runs the node wins its first campaign.
+  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. This detects a node that
+  /// sends a message before persisting the state that the message depends on (rule R18). In some runs, the leader first commits an entry
+  /// that the node holds only in memory. In some runs, the node wins its first campaign.
   mutating func campaignAcrossRestart() -> Input? {
     guard let node = forgetful() else { return nil }
     if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitWhileUnpersisted(node, leader) }
@@ -26,9 +26,9 @@ extension RandomSchedule {
     return failure == nil && isAlive(node) ? .tick(node) : nil
   }
 
-  /// Exercises rules R7, L1 and L5 with an isolated leader. A follower makes a proposal that reaches no other node, and is then elected. It
-  /// accepts more proposals while isolated, until another leader is elected. As a result, another value takes the first proposal's index,
-  /// and a long suffix of the old leader's log is truncated and kept as self-approved entries.
+  /// Exercises rules R7, L1 and L5 with an isolated leader. A follower makes a proposal that reaches no other node. That follower then
+  /// becomes the leader, is isolated, and accepts more proposals until another leader is elected. As a result, another value takes the
+  /// first proposal's index, and a long suffix of the old leader's log is truncated and kept as self-approved entries.
   mutating func isolatedLeader() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }
@@ -71,7 +71,7 @@ extension RandomSchedule {
     return choice.isEmpty ? nil : any(choice, .forgetfulNode).id
   }
 
-  /// Has the leader commit an entry that `node` holds only in memory.
+  /// Makes the leader commit an entry that `node` has received but not yet persisted.
   private mutating func commitWhileUnpersisted(_ node: NodeID, _ leader: NodeID) {
     persistAll(of: leader)
     add(.propose(node: leader, value: nextValue()))
@@ -100,8 +100,8 @@ extension RandomSchedule {
     return failure == nil ? .restart(node) : nil
   }
 
-  /// Delivers each in-flight message that has this kind and satisfies `matches`, with a probability of 80%. Then completes the receiver's
-  /// disk writes, unless the receiver is `spared`.
+  /// Delivers the in-flight messages of the given kind that satisfy `matches`, each with a probability of 80%. After each delivery,
+  /// completes the receiver's disk writes, unless the receiver is the node `spared`.
   private mutating func exchange(_ kind: MessageKind, sparing spared: NodeID = noNode, where matches: (Message) -> Bool) {
     for item in cluster.network.messages where item.message.kind == kind && matches(item.message) {
       guard failure == nil, cluster.network.status(of: item) == .inFlight, happens(.isExchanged, 800, of: UInt64(item.number)) else {

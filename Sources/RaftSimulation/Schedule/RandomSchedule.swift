@@ -23,7 +23,7 @@ public struct RandomSchedule: Sendable {
   var sawNewGuardOutcome = false
   /// The checkers whose violations do not end the schedule, so that the run can show what such a violation leads to.
   private let ignoredCheckers: [String]
-  /// Reads are more frequent after an election. This is the event number at which that period ends.
+  /// The number of the event at which the period of more frequent reads after an election ends.
   var readAfterElectionEnd = 0
 
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
@@ -99,7 +99,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Allow several operator interventions in a row, but at most one per node. Needing more would mean that they are having no effect.
+      // Limit consecutive operator interventions to the number of nodes. If more are needed, the interventions are having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

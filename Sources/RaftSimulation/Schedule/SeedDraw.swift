@@ -21,8 +21,8 @@ enum SeedDraw: UInt64 {
 }
 
 extension Randomness {
-  /// Returns a random number in `0..<bound` for a choice that is made once per seed or once per phase of the schedule. `ordinal` is the
-  /// number of the phase or of the cluster setting being chosen.
+  /// Returns a random number in `0..<bound` for a choice that is made once per seed or once per phase of the schedule. `ordinal` identifies
+  /// the phase, or the cluster setting whose value is being chosen.
   func draw(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }

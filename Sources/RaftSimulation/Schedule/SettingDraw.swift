@@ -1,4 +1,5 @@
-/// Identifies each cluster setting that a random schedule chooses. The raw value is passed as the ordinal of ``SeedDraw/settings``.
+/// Identifies each cluster setting that a random schedule chooses. The random number for a setting is drawn from ``SeedDraw/settings``,
+/// with the setting's raw value as the `ordinal` argument.
 enum SettingDraw: UInt64 {
   case nodeCount = 0
   case preVote = 1

@@ -1,7 +1,7 @@
 import Raft
 
-/// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check would
-/// miss this, because a cluster that decides late still makes progress.
+/// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check cannot
+/// detect a missed deadline, because a cluster that decides late still makes progress.
 package struct SlotDeadlineChecker: Sendable {
   /// Tracks, for each undecided index, how many ticks a leader has held a self-approved entry or a fast vote at that index.
   private struct Watch: Sendable {

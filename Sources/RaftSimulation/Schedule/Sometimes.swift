@@ -39,7 +39,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case recovery
   /// A new leader recovered a value that was first committed on the fast track.
   case recoveryOfFastCommit
-  /// A new leader recovered a value that was reported by no more than half of the nodes that voted for it.
+  /// A new leader recovered a value that at most half of the leader's voters had reported.
   case recoveryByPlurality
   /// A node truncated a conflicting leader-approved entry from its log, and kept it as a self-approved entry (rule R7).
   case demotion

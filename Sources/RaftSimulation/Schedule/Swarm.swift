@@ -36,9 +36,9 @@ public struct Swarm: Hashable, Sendable {
   /// The rate at which new fast proposals are suspended or re-enabled.
   public var fast: UInt64
 
-  /// The chance, out of 1000, that all messages of one kind are delayed for a whole phase (a fixed number of consecutive events).
-  /// Fault-free phases are exempt. This lets fast votes arrive long before the append for the same index, which exercises the differences
-  /// between the two tracks.
+  /// The chance, out of 1000, that all messages of one kind are delayed for a whole phase (a fixed number of consecutive events). Such a
+  /// delay lets fast votes arrive long before the append for the same index, which exercises the differences between the two tracks.
+  /// Messages are not delayed in fault-free phases.
   public var stall: UInt64
   /// The chance, out of 1000, that a phase (a fixed number of consecutive events) has in-order delivery and no faults. Such phases let the
   /// cluster build up state for later faults to disturb.
@@ -48,15 +48,15 @@ public struct Swarm: Hashable, Sendable {
   /// nodes learn of the commit.
   public var electionAfterFastCommit: UInt64
 
-  /// The rate of reads right after an election. Only a read reveals whether the new leader already knows what the previous leader
-  /// committed.
+  /// The rate of reads right after an election. Reads are the only way to detect that a new leader does not yet know which entries the
+  /// previous leader committed.
   public var readAfterElection: UInt64
 
   /// The rate at which writes to slow disks complete.
   public var persist: UInt64
   /// The chance, out of 1000, that the node with the slowest disk is skipped when the schedule picks a write to complete.
   public var laggard: UInt64
-  /// The rate at which an application is paused or resumed. Applies only with slow disks.
+  /// The rate at which a node's state machine is paused or resumed. Used only with slow disks.
   public var lag: UInt64
   /// The rate at which messages are held, possibly across elections, crashes and restarts. Held messages are released at the same rate.
   public var hold: UInt64
@@ -66,15 +66,15 @@ public struct Swarm: Hashable, Sendable {
   public var isolatedLeader: UInt64
   /// The chance, out of 1000, that a node crashes immediately after it sends a vote, a vote request or an acknowledgement.
   public var crashAfterPromise: UInt64
-  /// The rate of quorum intersection tests, in which a minimal quorum commits a value and a second minimal quorum then elects a node that
-  /// lacks the value.
+  /// The rate of quorum intersection tests. In each test, a minimal quorum commits a value. The schedule then tries to elect a new leader
+  /// with a second minimal quorum, usually choosing the least up-to-date node as the candidate.
   public var duel: UInt64
   /// The chance, out of 1000, that a quorum intersection test (see ``duel``) immediately follows an event with a previously unseen
   /// ``GuardOutcome``. This steers the schedule toward rare states.
   public var duelAfterRareState: UInt64
   /// The rate at which a single node is added, promoted, demoted or removed.
   public var member: UInt64
-  /// The rate of changes to several members at once.
+  /// The rate of configuration changes that affect several members at once.
   public var reconfigure: UInt64
 
   /// Identifies the random number drawn for each rate. Add new cases at the end so that existing seeds keep their values.
@@ -88,7 +88,7 @@ public struct Swarm: Hashable, Sendable {
 
   /// Chooses at random which faults and actions are enabled, and at what rates.
   public init(randomness: Randomness) {
-    /// Returns a rate from 1 to `most` for half of all seeds, and 0 for the other half, which disables the fault or action.
+    /// Returns a rate from 1 to `most` for half of all seeds, and 0 for the other half. A rate of 0 disables the fault or action.
     func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {
       let ordinal = key.rawValue
       guard randomness.happens(.disturbances, ordinal: 2 * ordinal, permille: 500) else { return 0 }

@@ -39,17 +39,17 @@ public struct ClusterSettings: Hashable, Sendable {
   public var limits = NodeLimits()
   /// Whether the application's state and applied index survive a crash. If not, it restarts from the latest snapshot.
   public var isApplicationDurable = true
-  /// Whether the initial members are added with `RawNode.bootstrap`, which puts committed configuration changes at the start of every log
-  /// as a new etcd cluster does. This rules out initial learners. If false, the initial configuration is preloaded in storage and the log
-  /// starts empty.
+  /// Whether the initial members are added with `RawNode.bootstrap`, as in a new etcd cluster. If true, every log starts with committed
+  /// configuration changes, and the cluster cannot start with learners. If false, the initial configuration is preloaded in storage and the
+  /// log starts empty.
   public var bootstrap = false
   /// Whether disk writes stay pending until they are explicitly completed, while the protocol keeps running (etcd/raft's asynchronous
   /// storage writes).
   public var hasSlowDisks = false
   /// Whether leaders serve reads under their lease instead of confirming with a quorum. Requires ``checkQuorum``.
   public var readsByLease = false
-  /// Whether a removed or demoted leader keeps leading, without counting itself, until leadership is transferred or it is shut down. This
-  /// is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
+  /// Whether a removed or demoted leader keeps leading until it transfers leadership or is shut down. Such a leader does not count itself
+  /// toward a quorum. This is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
   public var leadsWhenRemoved = false
   /// Whether nodes fall back to the classic track when proposals collide (`Config.yieldsUnderContention`). The library enables this by
   /// default, but the simulation does not, so that every proposal demonstrates the fast track.

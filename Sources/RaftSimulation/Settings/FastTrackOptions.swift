@@ -22,8 +22,8 @@ public struct FastTrackOptions: Hashable, Sendable {
     self.mergesMessages = mergesMessages
   }
 
-  /// Returns a copy of these options that also enables every extension that has a rule in `broken`. Disabling an extension's rule has no
-  /// effect unless the extension is enabled.
+  /// Returns a copy of these options, with an extension also enabled if `broken` contains one of its rules. Breaking a rule of a disabled
+  /// extension would have no effect.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),

@@ -9,8 +9,8 @@ struct Commits: Sendable {
   }
 
   private(set) var byIndex: [Int: Commit] = [:]
-  /// The trace positions at which a leader raised its commit index above that of every other node. A follower never learns of a commit
-  /// first, so the leader must have committed these entries itself.
+  /// The trace positions at which a leader raised its commit index above that of every other node. The leader cannot have learned of
+  /// these commits from another node, so it must have committed the entries itself.
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
@@ -105,7 +105,7 @@ struct Commits: Sendable {
       }
       let count: Int = frontiers.partitionPoint { $0.term >= election.term }
       guard count > 0 else { continue }
-      // In Fast Raft, a matching value does not imply that the earlier values match, so check more of the preceding entries.
+      // In Fast Raft, two logs can have the same value at one index and still differ at earlier indexes, so check further back.
       let last: Int = frontiers[count - 1].index
       guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
         continue

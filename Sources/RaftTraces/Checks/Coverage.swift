@@ -38,7 +38,7 @@ extension Replay {
     }
   }
 
-  /// Whether a node that normally reports its log restarts, and then sends or applies something before reporting its log again.
+  /// Whether the node normally reports its log but, after a restart, sends or applies something before it has reported the log again.
   private func omitsLogAfterRestart(_ node: Node) -> Bool {
     let history: NodeHistory = self[node]
     guard history.reported.contains(.entryTerms), !history.reported.contains(.gap) else { return false }

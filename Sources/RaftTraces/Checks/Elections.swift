@@ -42,7 +42,7 @@ struct Elections: Sendable {
     }
   }
 
-  /// Returns the term in which the node is the leader, if this line of its history shows that it is.
+  /// If this line of the node's history shows that the node is the leader, returns the term that it leads. Otherwise returns nil.
   private static func termLed(by node: Node, at line: Int, _ replay: Replay) -> Int? {
     let history: NodeHistory = replay[node]
     if history.lines[line].kind == .send {
@@ -58,12 +58,13 @@ struct Elections: Sendable {
     if before.role != .leader, case .state(let report) = replay.events[Int(history.lines[line].position)].body, report.term != nil {
       return term
     }
-    // The program may print role and term separately, so one may be out of date. Require both to hold at the end of the node's step.
+    // The traced program may print its role and term separately, so one of them may be out of date. Check that the node is still the leader
+    // of this term at the end of its step.
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace lists all of the node's
-  /// sent messages and none of them could be that vote.
+  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace rules that out by
+  /// listing every message that the node sent, none of which could be a vote for that leader.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []

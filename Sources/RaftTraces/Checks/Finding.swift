@@ -2,7 +2,7 @@
 public struct Finding: Hashable, Sendable {
   public enum Certainty: String, Hashable, Sendable {
     case violation
-    /// The verdict depends on something that the run does not report, such as its membership.
+    /// Whether the step is a violation depends on information that the trace lacks, such as the cluster's membership.
     case warning
     /// A correct implementation can also behave this way, so the finding is reported only if a violation follows it.
     case suspicion
@@ -19,7 +19,8 @@ public struct Finding: Hashable, Sendable {
   public let index: Int?
 }
 
-/// Collects the earliest finding of each rule and certainty. Later ones are usually its consequences.
+/// Collects findings, keeping only the earliest for each combination of rule and certainty. Later findings are usually consequences of the
+/// earliest one.
 struct Findings {
   private var earliest: [Finding] = []
 

@@ -25,7 +25,7 @@ struct FollowerCommitCheck {
         if state.incarnation != history[line - 1].incarnation { match = Match() }
         if history.lines[line].kind == .receive { receive(node, line, into: &match) }
         if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
-        // Check a commit index only if it is the node's highest so far, because a restarted node may restore any of its earlier ones.
+        // Check a commit index only if it is the node's highest so far, because a node may restart with any of its earlier commit indexes.
         guard let commit = state.commit, commit > highest else { continue }
         highest = commit
         if history[line - 1].commit != nil || match.index != nil { check(commit, node, line, match, &findings) }

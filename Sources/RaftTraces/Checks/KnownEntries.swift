@@ -1,7 +1,7 @@
 import Raft
 
-/// What the trace has revealed about each entry, keyed by index and term, for the log matching check. The simulation's checker is not used
-/// because it stores whole entries, which takes too much memory for a million of them.
+/// What the trace has revealed about each entry, keyed by index and term, for the log matching check. The simulation's checker is not
+/// reused because it stores whole entries, which would take too much memory for a trace with a million entries.
 struct KnownEntries {
   struct Facts {
     /// The term of the preceding entry, or 0 if it is unknown.

@@ -1,6 +1,6 @@
 import Raft
 
-/// Checks every change of a log: log matching, leader append-only, and that a follower truncates only on a conflict.
+/// Checks every log change against three rules: log matching holds, a leader only appends, and a follower truncates only on a conflict.
 struct LogCheck {
   private let replay: Replay
   private let elections: Elections
@@ -81,8 +81,8 @@ struct LogCheck {
     }.map(logs.index)
     let index: Int = replaced ?? newLast + 1
     guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
-    // If the trace does not report restarts, an unreported restart may explain why the log shrank. That is legal if no message depended on
-    // the lost entries.
+    // If the trace does not report restarts, the node may have lost these entries in a restart. Losing them is legal if the node has not
+    // sent or applied anything since its log last grew.
     if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
@@ -106,8 +106,8 @@ struct LogCheck {
     let hasReceives: Bool = history.reported.contains(.receive)
     var hasReplied: Bool = false
     for other in line...window.lines.upperBound {
-      // A message received after the node has sent a reply always starts a new step, even if the program prints a step's events out of
-      // order.
+      // Once the node has sent a reply, the next message that it receives starts a new step. This holds even if the traced program prints
+      // the events within a step out of order.
       if history.lines[other].kind == .receive && hasReplied && hasReceives { break }
       hasReplied = hasReplied || history.lines[other].isReply
       let log: NodeLog = history[other].log
@@ -135,7 +135,7 @@ struct LogCheck {
     let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
     if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
     let appends: [TraceMessage] = received.compactMap(\.self).filter(\.isAppend)
-    // If an append covers the index, it may conflict with the entry or fail the consistency check. Both justify deleting the entry.
+    // An append that covers the index may conflict with the entry or fail the consistency check. Either case justifies deleting the entry.
     let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
     if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
       return

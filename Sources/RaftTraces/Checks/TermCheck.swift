@@ -36,8 +36,8 @@ struct TermCheck {
     }
   }
 
-  /// Looks for entries that a node acknowledged and then lost in a restart. This is only reported as a suspicion, because the reply may
-  /// have acknowledged only part of the log.
+  /// Looks for entries that a node had when it accepted an append, but lost in a restart. Such a loss is reported only as a suspicion,
+  /// because the node's reply to the append may not have acknowledged its whole log.
   private func checkLogSurvives(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     var acknowledged: Int?
@@ -47,8 +47,8 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // The entry must be missing at every trace line of the node's step. If it is present at the first line, it survived the restart and
-        // may then have been truncated because of a conflict.
+        // Report the entry only if it is missing at every trace line of the node's step. An entry that is present at the first line
+        // survived the restart, and may have been truncated afterwards because of a conflict.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

@@ -24,7 +24,7 @@ struct VoteCheck {
 
   private let replay: Replay
   private let elections: Elections
-  /// The most up-to-date log that a node may have had when it campaigned in a term.
+  /// For each candidate and term, the end of the most up-to-date log that the candidate may have had when it campaigned.
   private var campaigns: [Campaign: LogEnd] = [:]
   /// Whether the program uses pre-votes but its pre-vote responses cannot be told apart from real votes.
   private let hasHiddenPreVotes: Bool
@@ -128,7 +128,8 @@ struct VoteCheck {
 
   private mutating func cast(for candidate: Node, term: Int, _ node: Node, _ line: Int, isGrant: Bool, _ findings: inout Findings) {
     if let former = ballots[term], former.candidate != candidate {
-      // Some programs set `votedFor` to the leader once they hear from it. That is not a second vote, since the election is over.
+      // Some Raft implementations set `votedFor` to the leader's ID when they hear from the leader. This is not a second vote, because the
+      // election is already over.
       let isLeaderNoted: Bool = !isGrant && elections[term].map { $0.node == candidate && isBefore($0, node, line) } == true
       if isLeaderNoted { return }
       report(former, replacedBy: candidate, node, line, term: term, &findings)
@@ -151,8 +152,8 @@ struct VoteCheck {
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
-    // A node may legally lose a vote in a restart if it never sent that vote. Traces don't have to report restarts, so a lost vote is not
-    // always a certain violation.
+    // A node that restarts before sending its vote may legally forget that vote. Traces don't have to report restarts, so a forgotten vote
+    // does not always prove a violation.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
     findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {
@@ -171,8 +172,8 @@ struct VoteCheck {
     else {
       return
     }
-    // A program that handles messages in batches may have changed its log since it voted, so also consider its log when the request
-    // arrived.
+    // If the traced program handles messages in batches, the voter's log may have changed since it voted. So also consider the log that the
+    // voter had when the vote request arrived.
     var moments: [Int] = [ballot.line, line]
     var receive: Int? = history.nearest(.receive, from: ballot.line, direction: -1)
     while let earlier = receive, earlier > ballot.line - TraceLimits.nodes {

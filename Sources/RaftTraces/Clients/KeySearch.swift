@@ -6,9 +6,9 @@ import RaftSimulation
 /// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
 /// 4).
 struct KeySearch {
-  /// A compact representation of a value of the key: its length, and which gets returned a result that starts with the value. The gets'
-  /// results are sorted, so those results form a range. All values that no get could have observed share the empty range, so the search
-  /// treats them as one state.
+  /// A compact representation of the key's value: its length, and the get results that have the value as a prefix. The results are sorted,
+  /// so the matching ones form a range. Every value that no get could have observed has the same empty range, so the search treats all such
+  /// values as one state.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -107,8 +107,8 @@ struct KeySearch {
     while var state = stack.popLast() {
       cost += 1 + pending.count / 4
       if cost > budget || seen.count > Self.stateCountMax {
-        // Charge a fixed cost to the budget. The actual cost depends on the iteration order of a `Set`, and would make the result
-        // nondeterministic.
+        // Deduct a fixed cost from the budget. The actual cost depends on the iteration order of a `Set`, so deducting the actual cost
+        // would make the result nondeterministic.
         budget -= Self.stateCountMax
         return nil
       }

@@ -44,7 +44,7 @@ struct EtcdDecoder: Sendable {
     return bodies.map { TraceEvent(body: $0, node: node) }
   }
 
-  /// Decodes a message. etcd/raft's messages have no IDs, so one is built from the contents to match receives with sends.
+  /// Decodes a message. etcd/raft's messages have no IDs, so this builds an ID from the contents to match each receive to its send.
   private static func report(_ message: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport {
     let type: Symbol = try message.require(.type, symbols.intern(.type, of: message))
     let isAccepted: Bool? = message.flag(.reject).map { !$0 }

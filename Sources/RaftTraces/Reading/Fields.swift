@@ -33,7 +33,7 @@ struct WordTable<Value: Sendable>: Sendable {
   }
 }
 
-/// The members of one JSON object whose keys the trace reader recognizes.
+/// The recognized fields of one JSON object. Keys that the trace reader does not know are ignored.
 struct Fields {
   private static let count: Int = Field.allCases.count
 

@@ -36,9 +36,9 @@ struct JSONScanner {
     return position
   }
 
-  /// Visits the elements of the array, or the members of the object, that opens at `start`. Elements have no key.
+  /// Calls `visit` for each item of the array or object that begins at `start`. The key is nil for array elements.
   ///
-  /// - Returns: The position after its end.
+  /// - Returns: The position after the closing bracket or brace.
   @discardableResult
   func scan(at start: Int, depth: Int = 0, _ visit: (_ key: JSONSpan?, _ value: JSONSpan) -> Void) throws(LineError) -> Int {
     guard depth < TraceLimits.nesting else { throw LineError("the JSON is nested more than \(TraceLimits.nesting) levels deep") }
@@ -133,7 +133,8 @@ extension JSONScanner {
     return integer(span).map { Double($0) } ?? Double(String(decoding: slice(span.start, span.end), as: UTF8.self))
   }
 
-  /// A string's contents, or any other value in a canonical form, so that spacing and the order of keys do not make values differ.
+  /// Returns the unescaped contents of a string. Any other value is returned in a canonical form, so that whitespace and key order do not
+  /// affect comparisons.
   func text(_ span: JSONSpan) -> [UInt8] { span.kind == .string ? unescaped(span) : canonical(span) }
 
   func string(_ span: JSONSpan) -> String { String(decoding: text(span), as: UTF8.self) }

@@ -20,7 +20,7 @@ struct TraceEvent: Sendable {
     case gap(Loss)
   }
 
-  /// What a damaged line may have reported.
+  /// The kind of information that may have been lost because a trace line is damaged.
   enum Loss: Sendable {
     case message, clientOperation, nodeState, anything
   }
@@ -62,7 +62,7 @@ struct TraceEntry: Hashable, Sendable {
   /// An ID that tells apart two entries with the same value. Fast Raft needs it, because terms don't identify entries there.
   var contentID: Symbol?
 
-  /// Whether the known parts of two entries contradict each other.
+  /// Whether the two entries differ in a field that the trace reports for both of them.
   func differs(from other: TraceEntry, comparingTerms: Bool = true) -> Bool {
     if comparingTerms, let term, let otherTerm = other.term, term != otherTerm { return true }
     if contentID != nil && other.contentID != nil && contentID != other.contentID { return true }

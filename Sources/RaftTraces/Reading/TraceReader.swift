@@ -23,7 +23,7 @@ public struct TraceReader: Sendable {
   private var byteCount: Int = 0
   private var etcd: EtcdDecoder = EtcdDecoder()
   private var line: SourceLine = SourceLine()
-  /// Whether the line that is being read ends its file without a line break.
+  /// Whether the current line is the last in its file and has no trailing newline.
   private var isUnterminated: Bool = false
 
   /// Creates a reader for files with the given names, which are only used in messages.
@@ -119,7 +119,7 @@ public struct TraceReader: Sendable {
 
   private mutating func takeEvents(_ scanner: JSONScanner, startingAt first: Int?) {
     var (next, errorCount): (Int?, Int) = (first, 0)
-    // Limit the number of errors per line, because each may have scanned the whole line.
+    // Limit the number of errors per line, because each failed attempt to parse an event may scan the whole line.
     while let start = next, errorCount < 8 {
       let fields: Fields = Fields(scanner, at: start)
       decode(fields)
@@ -191,7 +191,8 @@ public struct TraceReader: Sendable {
     var loss: TraceEvent.Loss? = .anything
     if let name = EventDecoder.name(in: fields) { loss = name.loss }
     if isCutOff {
-      // A truncated last line cannot affect later events. It only means that the last step of the node that printed it may be incomplete.
+      // A truncated last line cannot affect later events. At worst, the trace is missing part of the last step of the node that
+      // printed the line.
       node = node ?? source.events.last?.node
       loss = loss == .anything ? .nodeState : loss
     }

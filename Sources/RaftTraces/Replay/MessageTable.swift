@@ -8,7 +8,7 @@ struct TraceMessage: Sendable {
   /// The kind of message, or nil if neither its type name nor its fields identify it.
   let kind: MessageKind?
   let isNamed: Bool
-  /// Whether a `receive` event matches this send as well as another, so that it is unclear which of them arrived.
+  /// Whether a `receive` event matches both this message and another sent message, so that it is unclear which one arrived.
   var isAmbiguous: Bool = false
   /// The trace position at which the message was first received, if it was.
   var receivedAt: Int32?
@@ -22,7 +22,7 @@ struct TraceMessage: Sendable {
 /// The messages of a run, with each receive matched to its send.
 struct MessageTable: Sendable {
   private(set) var messages: PagedArray<TraceMessage> = PagedArray()
-  /// The number of matching sends for each receive that matches more than one, keyed by the receive's trace position.
+  /// The receive events that match more than one send event. Maps each one's trace position to the number of sends that it matches.
   private(set) var ambiguousReceives: [Int32: Int] = [:]
   private(set) var unmatchedCount: Int = 0
   private(set) var kinds: Set<MessageKind> = []
@@ -81,7 +81,8 @@ struct MessageTable: Sendable {
     }
   }
 
-  /// The message that is sent or received at a position. Nil if a receive matches several sends that are not known to be identical.
+  /// The message that the event at `position` sends or receives. Nil if a receive event matches several sent messages that are not known to
+  /// be identical.
   func message(at position: Int32) -> TraceMessage? {
     guard position >= 0, numbers[Int(position)] >= 0 else { return nil }
     let message: TraceMessage = messages[Int(numbers[Int(position)])]

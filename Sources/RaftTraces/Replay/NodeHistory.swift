@@ -88,14 +88,14 @@ struct NodeHistory: Sendable {
   /// Returns the index of this node's last line at or before the given trace position.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
 
-  /// Returns the range of lines at which the step containing line `first` may end.
+  /// Given a step that contains line `first`, returns the range of lines that could be the step's last line.
   ///
-  /// The trace format ends a step at the node's next send or apply. If none comes soon, or if the program prints state changes after its
-  /// sends, the step may end at any line before the first sign of a new step.
+  /// In the trace format, a step ends at the node's next send or apply event. If no such event follows soon, or if the traced program
+  /// prints state changes after its sends, the step may end at any line before the first evidence of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
-    // Tracks progress through the sequence: log change, commit, second log change. One step cannot contain all three, so the second log
-    // change starts a new step.
+    // Counts how many of these events have occurred, in order: a log change, a commit, and a second log change. One step cannot contain
+    // all three, so the second log change starts a new step.
     var phase: Int = 0
     for line in first + 1..<lines.count {
       switch lines[line].kind {

@@ -54,7 +54,7 @@ extension Replay {
     return state.role == .candidate && changes(node, after: line) { $0.role == .leader }
   }
 
-  /// Whether `condition` holds at `line` or soon enough after it to be part of the same step.
+  /// Whether the node's state satisfies `condition` at `line` or at one of the next few lines, which may belong to the same step.
   private func changes(_ node: NodeHistory, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].incarnation == node[line].incarnation }
       .contains { condition(node[$0]) }

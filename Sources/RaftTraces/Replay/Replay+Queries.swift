@@ -11,15 +11,15 @@ extension Replay {
     }
   }
 
-  /// Whether `condition` holds at every line at which the node may have finished handling the input that produced `line`. False if a crash
-  /// or the end of the trace may have interrupted the node.
+  /// Whether `condition` holds after the node has handled the input that produced `line`. The trace may not show exactly where the handling
+  /// ends, so every possible last line is checked. Returns false if a crash or the end of the trace may have interrupted the handling.
   func holds(_ node: Node, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     let window: NodeHistory.Window = window(of: node, from: line)
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
   }
 
-  /// Like ``window(of:from:)``, but does not end the window at a send that carries no term, because the node may still print a new term
-  /// after such a send.
+  /// Like ``window(of:from:)``, but the window may extend past the sending of a message that has no term, because the node may still print
+  /// a new term after sending such a message.
   func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
     let window: NodeHistory.Window = window(of: node, from: line)
     guard self[node].lines[window.lines.upperBound].kind == .send, message(node, at: window.lines.upperBound)?.details.term == nil else {

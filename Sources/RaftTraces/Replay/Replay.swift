@@ -8,9 +8,9 @@ struct Replay: Sendable {
   private(set) var nodes: [NodeHistory]
   private(set) var logs: LogTree = LogTree()
   private(set) var memberships: [Membership<Node>] = []
-  /// The kinds of event and field that at least one node reports.
+  /// The event kinds and fields that appear in the trace of at least one node.
   private(set) var reported: Reported
-  /// Whether every node prints its state changes before the sends and applies that depend on them, as the trace format recommends.
+  /// Whether every node prints each state change before any send or apply event that depends on it, as the trace format recommends.
   private(set) var isInOrder: Bool = true
   /// Whether the whole run has been read. False while more events may arrive.
   let isComplete: Bool
@@ -123,8 +123,8 @@ struct Replay: Sendable {
     nodes[node].lines.append(line)
   }
 
-  /// Whether the node's most recent `log` event starts at `index`. This detects a program that prints the entries that follow a snapshot
-  /// before it prints the snapshot.
+  /// Whether the node's most recent `log` event starts at `index`. Used to detect out-of-order output, where the traced program first
+  /// prints the entries after a snapshot and then the snapshot itself.
   private func follows(logFrom index: Int, node: Int) -> Bool {
     guard let line = nodes[node].lines.suffix(TraceLimits.nodes).last(where: { $0.kind == .log }),
       case .log(let from, _) = events[Int(line.position)].body
@@ -138,7 +138,7 @@ struct Replay: Sendable {
     for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {
       guard let last = nodes[node].lines.last, last.kind != .gap else { continue }
       nodes[node].reported.insert(.gap)
-      // Treat a damaged send or receive as the receipt of an unknown message, which can explain any state change.
+      // If the damaged line was a send or a receive, assume that the node received an unknown message, which can explain any state change.
       let state: NodeState = loss == .message ? last.state : NodeState(incarnation: last.state.incarnation + 1)
       nodes[node].lines.append(NodeLine(state: state, position: Int32(position), kind: loss == .message ? .receive : .gap))
     }

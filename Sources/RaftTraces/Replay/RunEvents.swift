@@ -7,7 +7,7 @@ struct RunEvents: RandomAccessCollection, Sendable {
   let order: [Int32]
   /// The name of the test, if the file has one.
   let title: String?
-  /// Whether all events come from one file, so that their order is the order in which they happened.
+  /// Whether all events come from one file, in which case they are listed in the order in which they happened.
   let isTotallyOrdered: Bool
 
   var startIndex: Int { 0 }
@@ -71,7 +71,7 @@ extension RunEvents {
   /// Merges the events of several files, preserving each file's order and placing every receive after its send. Within those constraints,
   /// events are ordered by timestamp or, if there are no timestamps, by their relative position in their file.
   private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
-    // Concatenate files that come from the same node, in the order given. They are its output from successive restarts.
+    // Files from the same node hold that node's output across successive restarts, so concatenate them in the order given.
     var parts: [Segment] = []
     for segment in segments {
       if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {

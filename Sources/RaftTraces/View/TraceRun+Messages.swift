@@ -14,7 +14,8 @@ extension TraceRun {
   /// Returns the number of the event that sends a message.
   public func step(ofMessage number: Int) -> Int { Int(replay.messages.messages[number - 1].position) + 1 }
 
-  /// The messages that were sent up to a step, numbered from 1 in the order of sending.
+  /// Returns views of the messages sent from step `first` through `step`. If `first` is nil, returns only the most recent messages and the
+  /// current one. Messages are numbered from 1 in the order in which they were sent.
   func messageViews(at step: Int, from first: Int?) -> [MessageView] {
     let all: PagedArray<TraceMessage> = replay.messages.messages
     let end: Int = all.partitionPoint { $0.position >= step }
@@ -52,7 +53,8 @@ extension TraceRun {
     return views
   }
 
-  /// The message that an event sends or receives or, for other events, the last message that the node received.
+  /// Returns the message that the event at `step` sends or receives. For any other kind of event, returns the last message that the event's
+  /// node received.
   public func currentMessage(at step: Int) -> Int? {
     guard step > 0, let (node, line) = nodeLine(of: step) else { return nil }
     let isMessage: Bool = replay[node].lines[line].kind == .receive || replay[node].lines[line].kind == .send

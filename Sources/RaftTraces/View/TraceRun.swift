@@ -6,7 +6,7 @@ public struct TraceRun: Sendable {
   let elections: Elections
   let commits: Commits
   private let calls: ClientCalls
-  /// The earliest finding for each rule, in the order of the run.
+  /// The earliest finding for each rule, in the order in which the findings occur in the run.
   public let findings: [Finding]
   /// The run's elections, crashes, restarts, new commits and violations, in order. Their descriptions omit the node's name.
   public let milestones: [SequenceNote]

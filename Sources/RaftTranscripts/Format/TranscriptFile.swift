@@ -38,8 +38,8 @@ public struct TranscriptFile: Hashable, Sendable {
       result += lines[next..<directive.block.lowerBound]
       result += block(of: output)
       next = directive.block.upperBound
-      // Expected output must be followed by a blank line unless `----` separators enclose it. If the old output was enclosed, that blank
-      // line may be missing.
+      // Add a blank line after the new output if there is none. Expected output must end with a blank line unless it is enclosed in `----`
+      // separators, so the file may lack one here if the old output was enclosed.
       if next < lines.count && !lines[next].trimmed.isEmpty { result.append("") }
     }
     result += lines[next...]

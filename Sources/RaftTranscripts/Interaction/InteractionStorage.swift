@@ -21,7 +21,8 @@ public struct InteractionStorage: Storage, Hashable {
 
   /// Returns the application's current state. Snapshots are created on demand, regardless of log compaction.
   ///
-  /// With the fast track enabled, returns the newest state at or below the classic commit index, with its entry's current term (rule R15).
+  /// With the fast track enabled, returns the newest state at or below the classic commit index. The snapshot's term is then taken from the
+  /// entry that is now in the log at the snapshot's index (rule R15).
   public func snapshot() throws(StorageError) -> Snapshot {
     guard memory.hardState.incarnation > 0, var newest = history.last(where: { $0.index <= memory.hardState.commit }) else {
       return history[history.count - 1]
@@ -38,10 +39,10 @@ public struct InteractionStorage: Storage, Hashable {
     try memory.write(write)
   }
 
-  /// Applies an entry. `confState` is the resulting configuration if the entry is a configuration change.
+  /// Applies an entry. If the entry is a configuration change, `confState` is the resulting configuration.
   ///
-  /// As in etcd/raft's tests, the application updates its configuration only when it applies a change, not when it receives a snapshot. A
-  /// node that got its configuration from a snapshot therefore still puts its initial configuration in the snapshots that it sends.
+  /// As in etcd/raft's tests, the application updates its configuration only when it applies a change, not when it receives a snapshot. So
+  /// even after a node receives a newer configuration in a snapshot, the snapshots that the node sends contain its initial configuration.
   mutating func apply(_ entry: Entry, payload: [UInt8], confState: ConfState?) {
     let last = history[history.count - 1]
     history.append(

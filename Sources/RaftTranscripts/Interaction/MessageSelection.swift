@@ -15,7 +15,8 @@ struct MessageSelection {
   /// The maximum number of messages per recipient, oldest first.
   var countMax = Int.max
 
-  /// Returns whether the message matches. Self-addressed and storage thread messages are never dropped.
+  /// Returns whether the message matches. If the recipient's messages are being dropped, self-addressed messages and messages to or from a
+  /// storage thread never match.
   func contains(_ message: Message, for recipient: Recipient) -> Bool {
     let isLocal = message.from == message.to || message.from.isLocalThread || message.to.isLocalThread
     if message.to != recipient.id || (recipient.drops && isLocal) { return false }

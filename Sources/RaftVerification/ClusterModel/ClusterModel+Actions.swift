@@ -38,8 +38,8 @@ extension ClusterModel {
     }
   }
 
-  /// Returns how many of the competing values to propose at `index`: those already proposed there, plus one new value. One is enough,
-  /// because values that have not been proposed yet are interchangeable.
+  /// Returns how many of the competing values to propose at `index`: those already proposed there, plus one new value. One new value is
+  /// enough, because values that have not been proposed yet are interchangeable.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
     // The Raft core breaks a tie by comparing content IDs. If the search uses only that tie-break, the values are not interchangeable, so
     // each one must be tried.

@@ -16,8 +16,8 @@ extension ClusterModel {
     checkRejections(column, state)
   }
 
-  /// Checks that this node's rejections cannot mislead a proposer: each outcome that a proposer would infer from one must agree with the
-  /// value committed at that index.
+  /// Checks that this node cannot mislead a proposer by rejecting its proposal. The outcome that the proposer would infer from the
+  /// rejection must agree with the value committed at the proposal's index.
   private mutating func checkRejections(_ column: Int, _ state: SystemState) {
     for effect in table.rejectionEffects[Int(state.nodes[column])].effects {
       let content: ContentID = Content.value(effect.value, index: effect.index, nodeCount: bounds.nodeCount)
@@ -154,7 +154,7 @@ extension ClusterModel {
     }
   }
 
-  /// Checks that a node that restarts and leads the same term again still has the entries that it sent before the restart.
+  /// If a node restarts and leads the same term again, checks that it still has the entries that it sent before the restart.
   mutating func checkLogAcrossRestarts(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
     let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))

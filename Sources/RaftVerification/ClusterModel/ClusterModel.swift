@@ -16,9 +16,9 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   private(set) var prefix: [ScheduleStep]
 
   private var chosenTies: TieWinners = []
-  /// The log indexes at which the last action had to break a tie between values, accumulated over all the tie-breaks tried so far.
+  /// The log indexes at which the last action encountered a tie between values, in any variant of the action that has been tried so far.
   private var openTies: TieWinners = []
-  /// The tie-breaks already tried for the last action, other than the default.
+  /// The choices of tie winners that have already been tried for the last action, excluding the default choice.
   private var takenTies: [TieWinners] = []
   /// For each CPU core, maps the interned IDs in that core's `NodeTable` to the IDs in this model's table.
   private var known: [IDMapping] = []
@@ -96,8 +96,9 @@ extension ClusterModel {
     if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { makeDisksFast(&state) }
   }
 
-  /// Switches every disk to synchronous writes, which loses no states once no more crashes are allowed (see ``SystemState/starts(_:)``).
-  /// Pending writes are persisted one at a time, so that each response is checked against what is on disk when it is sent.
+  /// Switches every disk to synchronous writes. Once no more crashes are allowed, this does not make the search miss any states (see
+  /// `SystemState.slowDisks(_:)`). Pending writes are persisted one at a time, so that each response is checked against the disk's contents
+  /// at the time the response is sent.
   private mutating func makeDisksFast(_ state: inout SystemState) {
     for column in 0..<bounds.nodeCount where summary(state, column).isDiskSlow {
       while summary(state, column).isWriting { apply(.persist, to: NodeID(column + 1), &state) }
@@ -150,7 +151,7 @@ extension ClusterModel: SearchModel {
   /// Symmetry reduction over values and nodes also depends on exploring them all.
   mutating func nextVariant(of action: ScheduleStep) -> ScheduleStep? {
     if !triesBothTies || openTies.isEmpty { return nil }
-    // `openTies` can grow between calls, because the winner of one tie can cause another tie.
+    // `openTies` can grow between calls, because breaking one tie differently can lead to a new tie.
     guard let ties = openTies.subsets.first(where: { !takenTies.contains($0) }) else { return nil }
     takenTies.append(ties)
     return ScheduleStep(action.step, ties: ties)

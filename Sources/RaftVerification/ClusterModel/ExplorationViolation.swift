@@ -6,7 +6,8 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
     case oneValue = "one-value"
     /// Leader-approved entries with the same index and term hold the same value.
     case logMatching = "log-matching"
-    /// Each term has at most one leader. Macro steps allow only one candidate per term, so only a single-message search can find two.
+    /// Each term has at most one leader. Only a single-message search can find a violation, because a macro-step search allows only one
+    /// candidate per term.
     case oneLeader = "one-leader"
     /// A new leader has every committed value.
     case leaderCompleteness = "leader-completeness"
@@ -16,7 +17,8 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
     case linearizable
     /// No node halts.
     case noHalt = "no-halt"
-    /// A rejection makes a proposer report a commit, or retry at another index, only if the committed value justifies it (rule E3).
+    /// The outcome that a proposer infers from a rejection agrees with the value committed at that index (rule E3). The proposer reports a
+    /// commit only if its own value committed there, and retries at another index only if a different value did.
     case trueRejection = "true-rejection"
   }
 

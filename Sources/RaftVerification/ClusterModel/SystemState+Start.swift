@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension SystemState {
-  /// Returns the initial states: one for each choice of the nodes that have a slow disk and the node that is slow to apply entries.
+  /// Returns the initial states. They differ in which nodes have a slow disk and in which node, if any, is slow to apply entries.
   static func starts(_ model: inout ClusterModel<some StepGranularity>) -> [SystemState] {
     let bounds = model.bounds
     let slowApplications: [Int?] = bounds.hasSlowApplication ? Array(0..<bounds.nodeCount) : [nil]

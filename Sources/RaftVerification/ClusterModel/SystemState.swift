@@ -11,9 +11,11 @@ package struct SystemState: Sendable {
 
   /// The ID of each node's interned state, indexed by node ID minus 1. The search calls this index the node's column.
   var nodes = SIMD8<UInt32>()
-  /// For each term, the ID of the candidate's interned vote request plus 1, or 0 if no node has campaigned in that term.
+  /// For each term, the interned ID of the candidate's vote request, stored as the ID plus 1. Zero if no node has campaigned in that term,
+  /// or if normalization has cleared the request.
   var requests = SIMD8<UInt32>()
-  /// For each term, the ID of the leader's latest interned log plus 1, or 0 if the term has had no leader.
+  /// For each term, the interned ID of the leader's latest log, stored as the ID plus 1. Zero if the term has had no leader, or if
+  /// normalization has cleared the log.
   var logs = SIMD8<UInt32>()
   /// The latest commit index of each term's leader.
   var commits = SIMD8<UInt8>()
@@ -21,7 +23,7 @@ package struct SystemState: Sendable {
   var fasts = SIMD8<UInt8>()
   /// For each term, the node that campaigned in it, stored as the node ID minus 1.
   var owners = SIMD8<UInt8>()
-  /// The last log index of each term's candidate when it campaigned.
+  /// For each term, the candidate's last log index at the time it campaigned.
   var origins = SIMD8<UInt8>()
   /// For each log index, the code (see ``Content``) of the value committed there, or 0 if none is.
   var committed = SIMD8<UInt32>()
@@ -83,8 +85,8 @@ extension SystemState {
     if message.to != message.from && !grants.contains(where: { $0.term == grant.term && $0.voter == grant.voter }) { grants.append(grant) }
   }
 
-  /// Records a granted vote. Unlike `addGrant`, keeps several per voter, because a voter may answer a candidate both before and after a
-  /// restart.
+  /// Records a granted vote. Unlike `addGrant`, this method can store several grants from one voter in the same term, because a voter may
+  /// answer a candidate both before and after a restart.
   mutating func addAnotherGrant(_ message: Envelope, _ id: MessageID) {
     let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(grant) { grants.append(grant) }

@@ -18,8 +18,8 @@ public struct Explorer: Sendable {
   /// - Parameters:
   ///   - mutants: The rules to disable.
   ///   - properties: The safety properties to check.
-  ///   - triesBothTies: Whether to explore every tie-break that the rules allow. If false, only the core's own tie-break is used and node
-  ///     symmetry is not strictly sound. Use that to find counterexamples that a scenario can reproduce.
+  ///   - triesBothTies: Whether to explore every tie-break that the rules allow. If false, only the Raft core's own tie-break is used, so
+  ///     symmetry reduction over nodes is not strictly sound. Pass false to find counterexamples that a scenario can reproduce.
   ///   - swapsValues: Whether to merge states that differ only in the names of competing values, when that is sound.
   ///   - granularity: The granularity of a step.
   ///   - prefix: The steps to run before the search starts.
@@ -74,7 +74,8 @@ public struct Explorer: Sendable {
 
   private var table: NodeTable? { macroSteps?.beginning.model.table ?? singleMessages?.beginning.model.table }
 
-  /// Returns a schedule to each state that this search visited and `other` did not. Both must set `keepsFingerprints`.
+  /// For each state that this search visited and `other` did not, returns a schedule that reaches the state. Both searches must set
+  /// `keepsFingerprints`.
   package func schedules(missedBy other: Explorer) -> [[ScheduleStep]] {
     guard let search = macroSteps else { return [] }
     var known = Set(other.macroSteps?.coverage.states ?? [])

@@ -28,8 +28,10 @@ extension ClusterModel where Steps == MacroSteps {
   }
 
   /// Adds a `win` step for every minimal set of nodes whose votes elect the candidate. If a voter has granted its vote several times, adds
-  /// one step for each of its responses. On the fast track, a candidate cannot win until its own vote is durable (rule R10) and keeps
-  /// collecting votes while it waits, so larger sets are added for such a candidate too.
+  /// one step for each of its responses.
+  ///
+  /// On the fast track, a candidate cannot win until its own vote is durable (rule R10), and it keeps collecting votes in the meantime. For
+  /// a candidate that is still waiting for its own vote, this method therefore adds steps for non-minimal sets too.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
@@ -57,8 +59,8 @@ extension ClusterModel where Steps == MacroSteps {
     apply(.campaign(term: term), to: node, &state)
   }
 
-  /// Stores a vote request if it comes from the term's real candidate. Other nodes campaign in that term only on their way to a higher one,
-  /// so their requests are discarded.
+  /// Stores a vote request if the sender is the candidate that `state.owners` records for the request's term. Other nodes campaign in that
+  /// term only in order to reach a higher term, so their requests are discarded.
   mutating func storeVoteRequest(_ message: Message, _ state: inout SystemState) {
     guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
@@ -78,7 +80,8 @@ extension ClusterModel where Steps == MacroSteps {
     if requests.indices.contains(ago) { apply(.message(table.intern(requests[ago])), to: voter, &state) }
   }
 
-  /// Returns the vote responses that a `win` step delivers. `ago` selects one response per voter.
+  /// Returns the vote responses that a `win` step delivers. `ago` holds two bits per voter, which select one of that voter's granted votes
+  /// in `term`. A value of 0 selects the newest.
   func grants(_ voters: [NodeID], ago: Int, inTerm term: Int, _ state: SystemState) -> [MessageID] {
     voters.indices.compactMap { position in
       let grants = state.grants(of: voters[position], inTerm: term)

@@ -31,10 +31,10 @@ extension ClusterModel where Steps == MacroSteps {
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  /// Returns every minimal set of nodes whose votes elect the candidate. Larger sets are omitted, because the candidate would have won
-  /// before receiving all of their votes.
+  /// Returns every minimal set of nodes whose votes elect the candidate. Larger sets are normally omitted, because the candidate would win
+  /// before all of their votes arrived.
   ///
-  /// - Parameter collectsBeyondQuorum: Whether the candidate keeps collecting votes after it has a quorum.
+  /// - Parameter collectsBeyondQuorum: Whether the candidate keeps collecting votes after it has a quorum. If so, larger sets are included.
   func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, collectsBeyondQuorum: Bool = false) -> [[NodeID]] {
     let granters = state.granters(inTerm: candidate.term)
     guard wins(node, candidate, with: granters), !wins(node, candidate, with: 0) else { return [] }
@@ -81,8 +81,8 @@ extension ClusterModel where Steps == MacroSteps {
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
       // Start with an empty append, which tells the follower who the leader is and how far their logs match. Add this step even if the
-      // follower already knows the leader. If a node is not allowed to cast fast votes, its fingerprint omits the known leader, so this
-      // state also represents one in which the follower does not know the leader.
+      // follower already knows the leader, because the same fingerprint may also represent a state in which the follower does not: the
+      // fingerprint of a node that is not allowed to cast fast votes omits which leader the node knows.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))

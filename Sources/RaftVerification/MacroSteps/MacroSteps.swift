@@ -1,7 +1,7 @@
 import Raft
 
-/// The granularity at which a step is one choice plus all its consequences (``MacroStep``). Votes and acknowledgements reach the leader
-/// immediately.
+/// A search granularity in which each step is one choice together with all of its consequences (``MacroStep``). Votes and acknowledgements
+/// reach the leader immediately.
 enum MacroSteps: StepGranularity {
   static let granularity = Granularity.macroSteps
 

@@ -1,7 +1,7 @@
 import Raft
 
-/// Assigns canonical content IDs, so that the same choice yields the same ID in every schedule. A client value's ID encodes its index and
-/// which competing value it is. The ID of a leader's own entry encodes its term and log position.
+/// Assigns canonical content IDs, so that the same choice yields the same ID in every schedule. For a client's value, the ID encodes the
+/// log index and which of the competing values it is. For an entry that a leader creates, the ID encodes the term and the log position.
 enum Content {
   private static let termStride: UInt64 = 1000
 
@@ -28,7 +28,8 @@ enum Content {
   /// Returns the payload of a client's value, such as `2x` for value x at index 2.
   static func data(_ value: Int, _ index: Int) -> [UInt8] { Array("\(index)\(MacroStep.name(ofValue: value))".utf8) }
 
-  /// Returns the code of an entry's content. Without the fast track entries have no content IDs, so the payload is used instead.
+  /// Returns the integer code for an entry's content. When the fast track is disabled, entries have no content IDs, so the code is derived
+  /// from the payload instead.
   static func code(of entry: Entry, nodeCount: Int, exchange: ValueSwap = .none) -> UInt32 {
     if entry.content.isNone && entry.kind == .normal { return code(ofBytesIn: entry, exchange) }
     return code(entry.content, nodeCount: nodeCount, exchange: exchange)
@@ -41,8 +42,8 @@ enum Content {
     return exchange.applied(toCode: UInt32(letter - UInt8(ascii: "x") + 1) << 16 | UInt32(entry.index))
   }
 
-  /// The code shared by all configuration changes. A change has no content ID, and needs none: the entries before it in the log determine
-  /// which change it is.
+  /// The content code shared by all configuration changes. A change has no content ID and needs none, because the preceding log entries
+  /// are enough to identify the change.
   static let changeCode: UInt32 = 1 << 30
 
   /// Whether `code` denotes a client value.

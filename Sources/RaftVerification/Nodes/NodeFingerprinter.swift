@@ -3,7 +3,7 @@ import Raft
 /// Fingerprints a node's encoded state after erasing the parts that cannot affect a search. See `RawNode+Erasing.swift` for what is erased
 /// and why.
 ///
-/// A test searches without erasing and checks that it reaches no state that the normal search misses.
+/// A test runs the search with and without erasing, and checks that erasing does not cause any state to be missed.
 struct NodeFingerprinter {
   private var node: NodeState
   private let nodeCount: Int
@@ -22,7 +22,8 @@ struct NodeFingerprinter {
   /// Whether a node's behavior depends on the term in which it stored a self-approved entry. Only some mutants read that term.
   static func slotTermsMatter(_ broken: BrokenRules) -> Bool { !broken.isDisjoint(with: [.slotsCountAsLog, .recoveredKeepOldTerm]) }
 
-  /// A copy of this fingerprinter that also erases election state, for use once the election in the node's term can no longer be won.
+  /// A copy of this fingerprinter that also ignores the node's election state. Use it once no candidate can win the election for the
+  /// node's current term.
   var afterElection: Self {
     var later = self
     later.node.raft.eraseElection(isDurable: !node.isDiskSlow)
@@ -36,7 +37,7 @@ struct NodeFingerprinter {
     return fingerprint
   }
 
-  /// Returns the node's fingerprint, excluding node IDs and what the node knows about its peers.
+  /// Returns a fingerprint of the node's own state. It includes neither node IDs nor the node's knowledge of its peers.
   func own(_ exchange: ValueSwap) -> Fingerprint {
     let id = node.raft.replica.id
     var fingerprint = node.fingerprint(omitting: omissions, aliases: aliases(peer: id, exchange))

@@ -22,7 +22,7 @@ extension NodeRunner {
   }
 
   private mutating func apply(_ message: Message) {
-    // A snapshot may have covered some of these entries while they were queued.
+    // Skip entries that are already applied. The node may have installed a snapshot that covers them while they were queued.
     let applied = raft.replica.log.applied
     for entry in message.entries where entry.kind.isConfChange && entry.index > applied { applyConfChange(entry) }
     setNextContentID()

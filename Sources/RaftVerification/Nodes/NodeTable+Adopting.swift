@@ -10,7 +10,7 @@ struct IDMapping: Sendable {
     Self.number(id, &states) { table.intern(other.states[Int(id)]) }
   }
 
-  /// Returns the ID in `table` of a log from `other`.
+  /// Translates a log ID in `other` to the corresponding ID in `table`, interning the log if needed.
   mutating func log(_ id: LogID, of other: NodeTable, in table: inout NodeTable) -> LogID {
     Self.number(id, &logs) { table.intern(other.log(id)) }
   }

@@ -43,8 +43,8 @@ struct NodeTable: Sendable {
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
-  /// The memoized outcomes of one stimulus on one node state: with the default tie-break (the lowest content ID wins), and with each of the
-  /// other tie-breaks.
+  /// The memoized outcomes of applying one stimulus to one node state. `usual` is the outcome when the lowest content ID wins a tie, which
+  /// is the default. `others` holds the outcomes when ties are broken differently.
   private struct Outcomes {
     var usual: Outcome
     var others: [TieWinners: Outcome] = [:]
@@ -96,8 +96,8 @@ extension NodeTable {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
-  /// Computes the outcome for every tie-break other than the default. Ties at different log indexes are independent, so this finds the
-  /// indexes that have a tie by changing the tie-break at one index at a time.
+  /// Computes the outcome for every non-default tie-break. To find the log indexes that have a tie, it changes the tie-break at one index
+  /// at a time. This is sufficient because ties at different indexes are independent.
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }

@@ -1,11 +1,11 @@
 import Raft
 
-/// The outcomes that proposers would report if a node rejected their retransmitted proposals in its current state (rule E3).
+/// The outcomes that proposers would report if a node, in its current state, rejected their retransmitted proposals (rule E3).
 ///
-/// A search does not model proposers as nodes, so it tests each node state separately. For every value and index, a copy of the node
-/// rejects a proposal, and the rejection is delivered to a temporary proposer that is waiting for that proposal. Both run the real core. It
-/// is enough to check the outcome when the rejection is sent: committed values never change, so a correct outcome stays correct however
-/// long the message is delayed.
+/// The search does not model proposers as nodes, so it tests each node state separately. For every value and index, a copy of the node
+/// rejects a proposal, and the rejection is delivered to a temporary proposer that is waiting for that proposal. The copy and the proposer
+/// both run the real Raft core. It is enough to check the outcome at the time the rejection is sent: committed values never change, so a
+/// correct outcome stays correct however long the message is delayed.
 struct RejectionEffects: Sendable {
   struct Effect: Sendable {
     let index: Int

@@ -2,7 +2,7 @@
 public struct OnwardBounds: Hashable, Sendable {
   /// The maximum number of steps in a schedule.
   public var stepsMax = 8
-  /// The maximum number of terms by which elections may advance beyond the highest term in the starting state.
+  /// The maximum number of new terms, counted from the highest term in the starting state.
   public var termsMax = 1
   /// The maximum number of proposals.
   public var proposalsMax = 1

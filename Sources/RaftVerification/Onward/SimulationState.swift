@@ -72,9 +72,9 @@ struct SimulationState: Sendable {
 }
 
 extension Cluster {
-  /// Returns the next in-flight message sent after message `number` that is an acknowledgement, a fast vote, or part of a read or a
-  /// pre-vote. The search delivers such a message within the step that caused it instead of exploring delays, because the receiver would
-  /// get the same information anyway.
+  /// Returns the next in-flight message that was sent after message `number` and should be delivered immediately: an acknowledgement, a
+  /// fast vote, or a read or pre-vote message. The search delivers these messages in the same step that sends them. It doesn't explore
+  /// delaying them, because the receiver would get the same information anyway.
   fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }

@@ -1,9 +1,9 @@
 import RaftSimulation
 
 extension ClusterSettings {
-  /// Creates the settings for replaying a schedule. Entries are sent one per message. Each competing value is proposed by its own learner,
-  /// whose copy of the value does not count towards any quorum. These learners get higher node IDs than the learners that may become
-  /// voters.
+  /// Creates the settings for replaying a schedule. Entries are sent one per message. Each competing value is proposed by a dedicated
+  /// learner, so the proposer's copy of the value does not count towards any quorum. The proposing learners get higher node IDs than any
+  /// learners that may be promoted to voters.
   init(schedule: [ScheduleStep], bounds: ExplorationBounds, mutants: [Mutant]) {
     self.init(nodeCount: bounds.voterCount, seed: 1, fastPath: !bounds.isClassic)
     learnerCount = bounds.nodeCount - bounds.voterCount + (bounds.isClassic ? 0 : Self.valueCount(of: schedule))

@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Maps the content IDs in a scenario to the values x, y and z that a search uses at each index. The lowest ID becomes x, and so on, so
-/// that ties break the same way in the scenario and in the search.
+/// Maps a scenario's content IDs to x, y and z, the search's names for the values that compete for an index. At each index, the names
+/// are assigned in ascending order of ID, so that the scenario and the search break ties in the same way.
 struct ContentNames {
   private var indexes: [ContentID: Int] = [:]
   private var contents: [[ContentID]] = []
@@ -36,8 +36,8 @@ struct ContentNames {
 
   static func isNoop(_ entry: Entry) -> Bool { entry.kind == .normal && entry.data.isEmpty }
 
-  /// Returns which of the values that compete for the entry's index it holds (0 for x, 1 for y, 2 for z). Returns nil if the value was
-  /// first proposed at another index.
+  /// Returns the position of the entry's value among the values proposed at the entry's index (0 for x, 1 for y, 2 for z). Returns nil if
+  /// the value was first proposed at another index.
   func value(of entry: Entry) -> Int? {
     guard indexes[entry.content] == Int(entry.index) else { return nil }
     return contents[Int(entry.index)].firstIndex(of: entry.content)

@@ -3,8 +3,8 @@ import RaftSession
 import RaftSimulation
 
 extension ExplorationReport.Counterexample {
-  /// Converts the counterexample to a scenario. If it depends on breaking a tie differently from the Raft core, searches up to `statesMax`
-  /// states for another counterexample and converts that one.
+  /// Converts the counterexample to a scenario. If the counterexample breaks a tie differently than the Raft core does, this method
+  /// searches up to `statesMax` states for another counterexample and converts that one instead.
   ///
   /// - Parameter prefix: The steps that were run before the search. The scenario starts with them.
   public func scenario(

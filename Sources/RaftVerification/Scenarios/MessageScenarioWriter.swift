@@ -2,10 +2,10 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Replays a single-message schedule in the simulation so that it can be saved as a scenario. Each step becomes one event, or a series of
-/// leader ticks.
+/// Replays a schedule in the simulation so that it can be saved as a scenario. The schedule comes from a single-message search, which
+/// delivers messages one at a time. Each step becomes one event, or a series of leader ticks.
 ///
-/// As in ``ScenarioWriter``, learners propose the competing values and entries are sent one per message.
+/// As in ``ScenarioWriter``, learners propose the competing values, and entries are sent one per message.
 struct MessageScenarioWriter {
   private(set) var run: Run
 
@@ -107,8 +107,8 @@ extension ExplorationReport.Counterexample {
   /// Converts a counterexample from a single-message search to a minimized scenario that violates a safety property in the simulation.
   /// Returns nil if the simulation cannot reproduce the schedule.
   ///
-  /// If the schedule depends on breaking a tie differently from the Raft core, searches up to `statesMax` states for another counterexample
-  /// and converts that one.
+  /// If the schedule breaks a tie differently from the Raft core, this method searches for a counterexample that uses the core's
+  /// tie-break, and converts that one instead. The search visits at most `statesMax` states.
   public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
     if schedule.allSatisfy(\.ties.isEmpty) { return written(bounds, mutants, title) }
     var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, granularity: .singleMessages)

@@ -4,6 +4,6 @@ import RaftSimulation
 public enum ReadSchedule: Hashable, Sendable {
   /// The equivalent steps. The last one may violate a safety property.
   case steps([ScheduleStep])
-  /// The scenario already violates a safety property at this line, in a way that macro steps cannot express. No search is needed.
+  /// The scenario cannot be converted to macro steps, but it already violates a safety property at `line`, so no search is needed.
   case breaks(line: Int, Violation)
 }

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Delivers votes and acknowledgements to leaders that are still in the message's term, as a macro step does.
+  /// Delivers each pending vote and acknowledgement whose recipient is still the leader of the message's term, as a macro step does.
   ///
   /// - Returns: Whether any message was delivered.
   @discardableResult

@@ -2,13 +2,13 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Reproduces stale reads in the simulation. A stale read is only detected if a client has already seen the newer write complete.
+/// Reproduces stale reads in the simulation. A read is detected as stale only if a client has already seen a newer write succeed.
 extension ScenarioWriter {
   /// The key written at `index`. Each index has its own key, because concurrent writes to one key could be linearized in either order.
   static func key(_ index: Int) -> String { "k\(index)" }
 
-  /// Delivers all appends addressed to the learners that act as clients, then delivers those learners' responses. These learners have node
-  /// IDs greater than `last`.
+  /// Delivers all appends addressed to the client nodes, and then delivers their responses. The client nodes are the learners whose IDs are
+  /// greater than `last`.
   mutating func replicateToClients(above last: NodeID) {
     deliverAll { message, cluster in
       (message.kind == .append && message.to > last)

@@ -47,10 +47,9 @@ extension ScenarioWriter {
     }
   }
 
-  /// Finds the vote requests or granted votes that the current step delivered in the search, and delivers the matching messages in the
-  /// simulation.
+  /// For each vote request or granted vote that the search delivered in the current step, delivers the matching message in the simulation.
   ///
-  /// - Returns: False if a message has no match.
+  /// - Returns: False if the simulation has no match for one of the messages.
   mutating func deliverDetails(to id: NodeID) -> Bool {
     for message in replay.details[position].messages {
       let found = run.cluster.network.messages.first {

@@ -53,9 +53,9 @@ struct ScenarioWriter {
     return true
   }
 
-  /// Whether the simulation has reproduced a violation. With slow disks, it must be a violation of the property that the search reported.
-  /// The simulation also reports a violation when a message is sent before its write is durable, and stopping there would end the scenario
-  /// before that message did any harm.
+  /// Whether the simulation has reproduced a violation. With slow disks, only a violation of the property that the search reported counts.
+  /// This is because the simulation also reports a violation as soon as a message is sent before its write is durable. Stopping at that
+  /// point would end the scenario before the message did any harm.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty
@@ -226,9 +226,9 @@ extension ScenarioWriter {
       && log.frontier >= wanted.frontier
   }
 
-  /// Reproduces a final step in which the search delivered an empty append. The follower is already up to date, so this delivers a pending
-  /// append with the same previous index, even if it carries entries. That causes the same violation if the follower responds before it
-  /// looks at the entries.
+  /// Reproduces a counterexample's final step, in which the search delivered an empty append to a follower that was already up to date.
+  /// This method delivers any in-flight append with the same previous index, even one that carries entries. Such an append causes the same
+  /// violation if the follower responds before examining the entries.
   ///
   /// - Returns: Whether the delivery reproduced the violation.
   private mutating func triggersEarlyResponse(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {

@@ -21,7 +21,8 @@ public struct ScheduleReader {
   private var isBroken = false
   private var run: Run
 
-  /// Returns the scenario's macro steps, or the line at which it causes a violation that macro steps cannot express.
+  /// Converts the scenario to macro steps. If the scenario causes a violation that macro steps cannot express, returns the line that causes
+  /// the violation instead.
   ///
   /// - Parameters:
   ///   - bounds: The bounds of the search that will follow. The node count must match the scenario's.

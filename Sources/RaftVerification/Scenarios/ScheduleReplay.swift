@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Replays a counterexample in the search model to recover what its steps do not record, such as the exact messages delivered.
 struct ScheduleReplay {
-  /// The details of one step that the schedule does not record and the replay reconstructed.
+  /// The details of one step. The schedule does not record them, so the replay reconstructs them.
   struct Detail {
     /// The vote request that a voter answers, or the granted votes that elect a candidate.
     var messages: [Message] = []
@@ -20,9 +20,9 @@ struct ScheduleReplay {
   /// The recovered details of each step, in schedule order.
   private(set) var details: [Detail] = []
 
-  /// Replays a schedule from each initial state until one violates `property`.
+  /// Replays a schedule from each initial state in turn, and stops at the first replay that violates `property`.
   ///
-  /// - Returns: Nil if none does.
+  /// - Returns: Nil if no replay violates `property`.
   init?(_ schedule: [ScheduleStep], breaking property: ExplorationViolation.Property, bounds: ExplorationBounds, mutants: [Mutant]) {
     self.property = property
     var model = ClusterModel<MacroSteps>(bounds: bounds, mutants: mutants, properties: [property], triesBothTies: false)

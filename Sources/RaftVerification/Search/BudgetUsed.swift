@@ -1,5 +1,5 @@
-/// The number of crashes and compactions that a schedule has used. If two states differ only in these counts, and neither count is higher
-/// in the first, then every state reachable from the second is also reachable from the first.
+/// The number of crashes and compactions that a schedule has used. If states A and B differ only in these counts, and A has used no more
+/// of either than B, then every state reachable from B is also reachable from A.
 struct BudgetUsed: Hashable, Sendable {
   var crashes: UInt8
   var compactions: UInt8

@@ -61,7 +61,7 @@ struct Search<Model: SearchModel>: Sendable {
     updateProgress()
   }
 
-  /// The first core's copy of the model, and the first initial state.
+  /// The copy of the model that the first CPU core uses, and the first of the initial states.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
   /// Returns the path by which a state was first reached.

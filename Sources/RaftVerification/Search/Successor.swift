@@ -12,7 +12,7 @@ extension SearchModel {
   /// Tries every variant of every action, stopping at the first violation. Both in-memory and sharded searches use this.
   ///
   /// - Parameter found: Called for each successor within the search's bounds.
-  /// - Returns: The number of transitions tried, and the one that set ``violation``, if any.
+  /// - Returns: The number of transitions tried and, if a ``violation`` was found, the transition that caused it.
   @inline(__always)
   mutating func tryAll(
     _ actions: [Action], from state: State, found: (State, Action, Successor, inout Self) -> Void

@@ -86,7 +86,7 @@ extension VisitedStates {
   /// - Precondition: It is not an initial state.
   func step(to number: StateNumber) -> Step { steps[Int(number) - startCount] }
 
-  /// Returns the initial state and the steps that lead to a state.
+  /// Returns the path by which state `number` was first reached: an initial state and the steps taken from there.
   func path(to number: StateNumber) -> (start: StateNumber, steps: [Step]) {
     var path: [Step] = []
     var current = number

@@ -1,5 +1,5 @@
-/// Writes the new states that a shard has at one search depth, in batches called pieces. Each piece has a file of paths, which is deleted
-/// once the states are expanded, and a file of hashes, which is kept.
+/// Writes a shard's new states for one search depth, in batches called pieces. Each piece consists of two files. One holds the paths to the
+/// states and is deleted once the states are expanded. The other holds the states' hashes and is kept.
 struct LevelWriter {
   private let place: ShardContext
   private let depth: Int

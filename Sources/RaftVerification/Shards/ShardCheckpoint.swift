@@ -6,8 +6,8 @@ struct ShardCheckpoint: Sendable {
     var stateCount = 0
     /// The number of files that the states are split into.
     var pieceCount = 0
-    /// The number of this depth's files whose states have been expanded. `statesDone` and `transitions` count the states and transitions
-    /// processed.
+    /// The number of files at this depth that have been fully expanded. `statesDone` and `transitions` are the numbers of states and
+    /// transitions processed so far.
     var piecesDone = 0
     var statesDone = 0
     var transitions = 0
@@ -26,8 +26,8 @@ struct ShardCheckpoint: Sendable {
 }
 
 extension ShardCheckpoint {
-  /// Reads a shard's checkpoint, which is empty if the shard has not started. The checkpoint stores the search's full title, so that the
-  /// error for a checkpoint from another search can name that search.
+  /// Reads a shard's checkpoint, which is empty if the shard has not started. A checkpoint stores the full title of its search. If the
+  /// checkpoint belongs to a different search, the error includes that title.
   init(of shard: Int, at place: ShardContext) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []

@@ -1,6 +1,7 @@
 import Raft
 
-/// The granularity at which a step is one message delivery or one action of a node. Sent messages are only added to the in-flight set.
+/// A search granularity in which each step is one message delivery or one action by a node. Sending a message only adds it to the in-flight
+/// set. Delivering it is a separate step.
 enum SingleMessages: StepGranularity {
   static let granularity = Granularity.singleMessages
 

@@ -2,17 +2,17 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Runs the same random faults and proposals with and without the fast track, in simulated time. Every proposal that classic Raft commits
-/// must be committed on the fast track too, or reported as unknown, at most one election timeout later.
+/// Runs the same random faults and proposals with and without the fast track, in simulated time. Whenever classic Raft commits a proposal,
+/// the fast-track cluster must also commit it, or report its outcome as unknown, at most one election timeout later.
 ///
 /// The faults are injected before the compared proposals and are never healed. Two cases are not compared:
 /// - The clusters have different leaders, so the same faults have different effects.
-/// - The link from the leader to the proposer is cut. A fast proposal may only be retried at another index once its proposer learns that it
-///   lost the first one (rule L1), whereas a classic proposal needs no reply.
+/// - The link from the leader to the proposer is cut. A proposer may retry a fast proposal at another index only after learning that
+///   another value took the original index (rule L1), whereas a classic proposal needs no reply.
 public struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
   public private(set) var failure: ScheduleFailure?
-  /// The number of proposals that classic Raft committed and that were compared.
+  /// The number of proposals compared between the two clusters. Only proposals that classic Raft committed are compared.
   public private(set) var comparedCount: Int = 0
 
   private var classic: TimedCluster
@@ -74,7 +74,7 @@ public struct DifferentialTrial: Sendable {
 }
 
 extension DifferentialTrial {
-  /// Applies one random fault or workload. Most involve `client`, the node that later makes the proposals that the trial compares.
+  /// Applies one random fault or workload, usually involving `client`. The trial later compares the proposals that `client` makes.
   private mutating func disturb(around client: NodeID) {
     let node: NodeID = draw(below: 3) == 0 ? follower() : client
     let leader: NodeID = classic.cluster.leader ?? 1

@@ -14,7 +14,7 @@ public struct SoakSeed: Sendable {
 
   /// The schedule that was run.
   public let schedule: RandomSchedule
-  /// The comparison with classic Raft. It runs only if the schedule passed and the eager append and stall avoidance options are enabled.
+  /// The comparison with classic Raft. It runs only if the schedule passed and two options are enabled: eager append and stall avoidance.
   public let differential: DifferentialTrial?
   private let passedOver: [String]
 
@@ -41,7 +41,7 @@ public struct SoakSeed: Sendable {
     failure = schedule.failure ?? differential?.failure
   }
 
-  /// Returns the schedule as a scenario file. If it violates a safety property it is shrunk first, which replays it hundreds of times.
+  /// Returns the schedule as a scenario file. A schedule that violates a safety property is shrunk first, which takes hundreds of replays.
   public func scenarioText() -> String {
     let title: String = "Seed \(seed): \(failure?.description ?? "nothing went wrong")"
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }

@@ -15,8 +15,8 @@ public enum StateTrace {
     return try StateTraceReplay(of: run).text()
   }
 
-  /// Returns the trace of a scenario's commands on a bootstrapped cluster, ignoring expectations and skipping commands that cannot run. Use
-  /// this for scenarios that diverge when bootstrapped (``StateTraceProblem/diverged(event:command:)``).
+  /// Runs a scenario's commands on a bootstrapped cluster and returns the trace. Expectations and commands that cannot run are skipped. Use
+  /// this for scenarios that behave differently on a bootstrapped cluster (``StateTraceProblem/diverged(event:command:)``).
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {
@@ -39,8 +39,8 @@ public enum StateTrace {
     return settings.fastPath ? .fastTrack : settings.learnerCount > 0 ? .learners : settings.hasSlowDisks ? .slowDisks : nil
   }
 
-  /// Lists the features in a run that etcd/raft's specification does not model. They may cause it to reject the trace, as they do for
-  /// etcd/raft's own traces.
+  /// Lists the features in a run that etcd/raft's specification does not model. The specification may reject a trace that uses these
+  /// features, even a trace produced by etcd/raft itself.
   public static func unmodeledFeatures(in run: Run) -> [String] {
     var found = (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
     var cluster = Cluster(settings: run.settings)
@@ -74,7 +74,7 @@ private struct StateTraceReplay {
   private var run: Run
   private let eventCount: Int
   private var traced: Cluster
-  /// The number of entries that bootstrapping adds before those of the run.
+  /// The offset from a log index in `run` to the same entry's index in `traced`, whose log starts with extra bootstrap entries.
   private let indexesAhead: LogIndex
 
   init(of run: Run) {

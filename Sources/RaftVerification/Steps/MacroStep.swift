@@ -21,7 +21,7 @@ public enum MacroStep: Hashable, Sendable {
   /// A voter answers a candidate's vote request. `ago` selects the request, with 0 for the latest.
   case answer(NodeID, candidate: NodeID, ago: Int = 0)
   /// A candidate wins with its own vote and the votes of the nodes in `grants`. A voter may have granted its vote several times, so `ago`
-  /// selects which response arrives. It holds two bits per voter, where 0 means that voter's latest response.
+  /// selects which response is delivered. `ago` packs two bits per voter, where 0 means that voter's latest response.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
   /// A node receives the entries after index `behind`, up to and including index `through`, from the leader of `term`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)

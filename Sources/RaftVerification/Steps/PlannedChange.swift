@@ -56,8 +56,8 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
     return voters.incoming.voters.ids.contains(first.node) == (first.kind == .add) ? .after : .before
   }
 
-  /// Returns the leader's next proposal, both as a simulation input and as a configuration change. Leaving a joint configuration is a
-  /// separate step.
+  /// Returns the next membership change for the leader to propose, both as a simulation input and as an `AnyConfChange`. If the leader's
+  /// configuration is joint, the next change is to leave the joint configuration.
   func request(to leader: Replica, nodeCount: Int) -> (input: Input, change: AnyConfChange) {
     if leader.tracker.config.voters.isJoint { return (.leaveJoint, .v2(ConfChangeV2())) }
     let parts = parts(nodeCount: nodeCount)

@@ -5,7 +5,7 @@ import Raft
 public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
   /// The step to execute.
   public var step: MacroStep
-  /// The indexes at which a tie is not won by the lowest content ID.
+  /// The log indexes at which the highest or middle content ID wins a tie. At all other indexes, the lowest content ID wins.
   public var ties: TieWinners
 
   public init(_ step: MacroStep, ties: TieWinners = []) {

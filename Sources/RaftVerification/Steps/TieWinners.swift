@@ -1,7 +1,8 @@
 import Raft
 
-/// The log indexes at which the highest or middle content ID, instead of the lowest, wins a tie between values that have equally many
-/// votes. Rules R4 and R10 allow any of them to win, so a search tries each, independently at each index.
+/// Specifies how a tie in votes is broken at each log index. By default, the value with the lowest content ID wins. This set marks the
+/// indexes at which the highest or middle ID wins instead. Rules R4 and R10 allow any tied value to win, so a search tries each choice
+/// independently at each index.
 public struct TieWinners: OptionSet, Hashable, Sendable {
   /// The low eight bits mark the log indexes at which the highest content ID wins a tie. The remaining bits mark the indexes at which the
   /// middle ID wins.
@@ -10,7 +11,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
   /// The value with the highest content ID wins a tie at every log index.
   public static let everywhere = TieWinners(rawValue: 0xFF)
   /// The log indexes at which the middle of three content IDs can win a tie. Searches with three values never propose at a higher index,
-  /// and a packed step has no bits for more.
+  /// and the packed encoding of a step has no bits left for more indexes.
   static let middleIndexes = 2...4
   private static let highestIndexes = 1...ExplorationBounds.numberMax
 
@@ -21,7 +22,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
   /// The value with the highest content ID wins a tie at log index `index`.
   static func highest(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << index) }
 
-  /// The value with the middle of three content IDs wins a tie at log index `index`, which must be in ``middleIndexes``.
+  /// In a tie among three values at log index `index`, the value with the median content ID wins. `index` must be in ``middleIndexes``.
   static func middle(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << (8 + index - middleIndexes.lowerBound)) }
 
   private var highest: [Int] { Self.highestIndexes.filter { contains(.highest(at: $0)) } }

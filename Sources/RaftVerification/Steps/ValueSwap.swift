@@ -25,7 +25,7 @@ struct ValueSwap: Hashable, Sendable {
   /// The lowest log index at which clients propose values.
   private static let indexMin = 2
   /// The maximum number of log indexes at which values are swapped. Each such index doubles the number of fingerprints stored per node
-  /// state. Limiting them is sound, because the only effect is that fewer equivalent states are merged.
+  /// state. The limit is sound, because its only effect is that fewer equivalent states are merged.
   private static let indexCountMax = 3
 
   private init(bits: UInt8) {
@@ -37,7 +37,7 @@ struct ValueSwap: Hashable, Sendable {
     self.init(bits: UInt8(number << Self.indexMin))
   }
 
-  /// The number of possible swaps, including the identity, when clients propose up to `userIndexMax`.
+  /// The number of possible swaps, including the identity, when clients propose values at indexes up to `userIndexMax`.
   static func count(userIndexMax: Int) -> Int { 1 << min(max(userIndexMax - indexMin + 1, 0), indexCountMax) }
 
   /// Applies the swap to a content code (``Content/code(_:nodeCount:exchange:)``).
@@ -63,9 +63,9 @@ struct ValueSet: Hashable, Sendable {
   @inline(__always)
   mutating func formUnion(_ other: ValueSet) { bits |= other.bits }
 
-  /// Returns the value swaps to try when computing the canonical fingerprint, as two bitmasks of indexes (see ``ValueSwap/init(number:)``).
-  /// `forced` has the indexes at which only y occurs, which are always swapped. `open` has the indexes at which both x and y occur, which
-  /// are tried both swapped and unswapped.
+  /// Returns the swaps of the competing values x and y to try when computing the canonical fingerprint, as two bitmasks of indexes (see
+  /// ``ValueSwap/init(number:)``). An index is in `forced` if only y occurs there, and is always swapped. An index is in `open` if both x
+  /// and y occur there, and is tried with and without the swap.
   @inline(__always)
   func exchanges(count: Int) -> (forced: Int, open: Int) {
     let second = Int(bits >> 5)

@@ -15,7 +15,7 @@ public struct Cell: Hashable, Sendable {
     self.init(character: character, style: style, width: 1)
   }
 
-  /// Creates a cell from the character's first six Unicode scalars, which is more than a terminal stores per cell.
+  /// Creates a cell from the character's first six Unicode scalars. Terminals store fewer than six scalars per cell.
   init(character: Character, style: Style, width: UInt8) {
     self.init(scalar: "\0", style: style, width: width)
     for (position, scalar) in character.unicodeScalars.prefix(6).enumerated() {

@@ -22,8 +22,8 @@ public struct Theme: Hashable, Sendable {
 
   /// Resolves a style to concrete colours and attributes at the given colour depth.
   ///
-  /// The style's `surface` role, if any, supplies the background, and the text inherits reverse and underline from it, but not bold.
-  /// Colours that neither role sets come from the `text` role.
+  /// If the style has a `surface` role, that role supplies the background and its reverse and underline attributes, but not bold.
+  /// A colour that is set by neither the style's `role` nor its `surface` comes from the theme's `text` role.
   public func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
     let look = self[style.role]
     let ground = self[style.surface ?? style.role]

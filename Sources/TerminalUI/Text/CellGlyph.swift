@@ -1,4 +1,4 @@
-/// The content of one cell, or two for a wide character: a spacing scalar and its combining marks.
+/// A spacing Unicode scalar and its combining marks. A glyph occupies one terminal cell, or two if the character is wide.
 struct CellGlyph: Hashable, Sendable {
   /// The character to draw. It is never a control character, and never wider than ``width``.
   var character: Character

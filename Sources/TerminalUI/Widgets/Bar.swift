@@ -23,7 +23,7 @@ public struct Bar: Hashable, Sendable {
     buffer.write(plainOnSurface(glyphs.show(left)), row: 0, in: room, ellipsis: glyphs.ellipsis)
   }
 
-  /// Changes spans in the default style to the bar's style role (`surface`). Other spans are unchanged.
+  /// Applies the bar's style role (`surface`) to the spans that have the default role. Other spans are unchanged.
   private func plainOnSurface(_ text: StyledText) -> StyledText {
     text.restyled { $0.role == .text ? Style(surface, $0.attributes, on: $0.surface) : $0 }
   }

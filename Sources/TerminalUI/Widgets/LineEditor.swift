@@ -39,7 +39,7 @@ public struct LineEditor: Hashable, Sendable {
     cursor = characters.count
   }
 
-  /// Adds the line to the history and clears it. Empty lines and consecutive duplicates aren't added.
+  /// Adds the current line to the history, then clears the line. Empty lines and consecutive duplicates aren't added.
   public mutating func remember() {
     if !characters.isEmpty && history.last != text { history.append(text) }
     replace(with: "")

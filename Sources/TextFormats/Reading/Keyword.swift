@@ -42,8 +42,8 @@ package enum Keyword {
     return best.candidate ?? (typed.count < 3 ? nil : completions.first)
   }
 
-  /// Returns the hint that ends an "unknown keyword" error. It is a "did you mean" suggestion if there is one, otherwise `fallback`,
-  /// otherwise the list of candidates.
+  /// Returns the hint to append to an "unknown keyword" error: a "did you mean" suggestion if a candidate is similar to `word`. If none is,
+  /// returns `fallback`, or the list of candidates if `fallback` is nil.
   package static func hint(for word: String, in candidates: [String], otherwise fallback: String? = nil) -> String {
     suggestion(for: word, in: candidates).map { "did you mean \"\($0)\"?" }
       ?? fallback ?? "expected one of \(candidates.joined(separator: ", "))"

@@ -7,8 +7,9 @@ package struct TOMLParser {
 
   /// Parses a TOML document and returns its root table.
   package static func parse(_ text: String) throws(TOMLError) -> TOMLValue {
-    // A document without ordinary line breaks may contain characters such as U+2028, either as line separators or inside a string. Treat
-    // them as ordinary characters, as TOML specifies, unless parsing then fails or a `#` comment would swallow the lines after it.
+    // In a document without ordinary line breaks, a character such as U+2028 may be either a line separator or part of a string.
+    // By default, treat it as an ordinary character, as TOML specifies. Treat it as a line separator if the document would otherwise fail
+    // to parse, or if a `#` comment would otherwise hide the lines that follow.
     let (standard, split): ([String], [String]) = (SourceText.ordinaryLines(of: text), SourceText.lines(of: text))
     guard split.count > standard.count, let root: TOMLValue = try? parse(lines: standard) else { return try parse(lines: split) }
     let mayHideLines: Bool = split.prefix(split.count - standard.count).contains { $0.unicodeScalars.contains("#") }

@@ -33,7 +33,7 @@ struct PlainObserver {
     }
   }
 
-  /// Prints the events after `event`. `offset` is added to their numbers, so that these keep increasing when old events are discarded.
+  /// Prints the events after `event`. Adds `offset` to each event number, so that numbering continues after old events are discarded.
   private func printEvents(after event: Int, in run: Run, offset: Int) throws {
     guard event < run.eventCount else { return }
     for var line in names.render({ run.newsLines(of: event + 1...run.eventCount) }) {

@@ -26,7 +26,7 @@ struct ChaosClients {
   }
 
   private static let requestsPerKey: Int = 40
-  /// The maximum number of concurrent requests per key. It is small because the linearizability check tries every order of them.
+  /// The maximum number of concurrent requests per key. It is small because the linearizability check tries all orderings of such requests.
   private static let concurrencyPerKeyMax: Int = 8
   private static let retryCountMax: Int = 2
   /// Percent-encoded strings that are added to keys to test how nodes handle unusual characters: é in NFC and NFD, combining and prepending

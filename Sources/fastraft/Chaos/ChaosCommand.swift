@@ -107,7 +107,7 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkFinalState(_ chaos: ChaosRun) throws {
-    // Compare the nodes up to 11 times, because a write that timed out may still take effect while they are being read one by one.
+    // The nodes are read one at a time, and a write that timed out may take effect between two reads, so try the comparison up to 11 times.
     guard try (0...10).contains(where: { _ in Set(try chaos.states()).count == 1 }) else {
       throw Failure.failed("the nodes hold different values; see fastraft open \(data)")
     }
@@ -136,7 +136,7 @@ struct ChaosCommand: ParsableCommand {
     try Output.line("linearizable, and no acknowledged write is lost: \(counted(clients.history.count - undecidedCount, "key"))\(rest)")
   }
 
-  /// Replays the nodes' recordings and checks them. Gaps are expected, because every restart leaves one, so they are only counted.
+  /// Replays and checks the nodes' recordings. Every restart leaves a gap in a recording, so gaps are counted but are not errors.
   private func checkRecordings(_ recordings: [Recording]) throws {
     let report: MergeReport = try MergeReport(checking: recordings)
     if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }

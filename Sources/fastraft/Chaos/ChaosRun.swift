@@ -127,7 +127,7 @@ struct ChaosRun {
   }
 }
 
-/// Faults that attempt an unsafe operation, which the node or the cluster must reject. Each starts after one node has been killed.
+/// Faults that attempt an unsafe operation, which the node or the cluster must reject. One node is killed before each of these faults.
 extension ChaosRun {
   private mutating func startWithoutDirectory(_ node: NodeID) throws {
     let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
@@ -171,7 +171,7 @@ extension ChaosRun {
   private mutating func addUnreachableMember(besides dead: NodeID) throws {
     let position: Int = Int(dead) % addresses.count
     let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
-    // The request is only sent when the exchange is polled after connecting, so poll once right away.
+    // `poll()` is what opens the connection and, once connected, sends the request, so call it right away.
     var outcome: HTTPExchange.Outcome? = exchange.poll()
     try work(
       until: {

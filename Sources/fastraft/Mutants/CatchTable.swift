@@ -35,7 +35,7 @@ struct CatchTable {
     ([columns, columns.map { _ in "---" }] + rows.map(cells)).map { "| " + $0.joined(separator: " | ") + " |" }
   }
 
-  /// One line for each category of mutant (unsafe, harmless and so on), with the number of its mutants that each check caught.
+  /// One line per mutant category (unsafe, harmless and so on), showing how many mutants in that category each check caught.
   var summary: [String] {
     Mutant.Verdict.allCases.compactMap { verdict in
       let kind = rows.filter { $0.mutant.verdict == verdict }

@@ -5,7 +5,8 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft why`: explains why an event happened or why something has not, as the keys `w` and `W` do on the screen.
+/// `fastraft why`: explains why an event happened, or why something has not happened yet. The `w` and `W` keys do the same in the
+/// visualizer.
 struct WhyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "why",

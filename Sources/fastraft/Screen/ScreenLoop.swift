@@ -63,11 +63,11 @@ struct ScreenLoop<Model: ScreenModel> {
     return session.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
   }
 
-  /// The longest time to delay the first frame while waiting for the terminal to report its background colour. It is too short to notice,
-  /// and about ten times as long as most terminals need.
+  /// How long the first frame may wait for the terminal to report its background colour. This timeout is too short for the user to notice,
+  /// but about ten times as long as most terminals take to reply.
   private static var answerMilliseconds: Int { 150 }
 
-  /// Offers to resume a session that ended without a chance to save.
+  /// Offers to resume a session that ended before the user could save it.
   mutating func offerUnsavedSession() {
     let environment = ProcessInfo.processInfo.environment
     if let path = SessionFiles.claimLeftoverSessions(environment: { environment[$0] }) { application.offer(unsavedSession: path) }

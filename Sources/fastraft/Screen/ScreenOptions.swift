@@ -3,7 +3,7 @@ import Raft
 import RaftSimulation
 import UserFiles
 
-/// The options of `fastraft` without a subcommand.
+/// The options that `fastraft` accepts when it is run without a subcommand.
 struct ScreenOptions: ParsableArguments {
   @Option(
     name: .long, parsing: .unconditional,

@@ -70,8 +70,8 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "Let a vote request be redelivered to a voter that has already granted it.")
   var repeatedRequests = false
 
-  /// Returns the option that a search needs in order to expose the mutant, such as `--reads, `, or an empty string if no option helps. The
-  /// trailing comma is for the error message that includes it.
+  /// Returns the option that a search needs in order to expose the mutant, or an empty string if no option helps. The option is followed by
+  /// a comma and a space, as in `--reads, `, so that it can be inserted into an error message.
   func needed(by mutant: Mutant) -> String {
     var (changing, slow, reading) = (bounds, bounds, bounds)
     (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)

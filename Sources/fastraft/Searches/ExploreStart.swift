@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// The start of a search: the end of a scenario, or the state in which the first node leads.
+/// The state from which a search starts: either the final state of a scenario, or the state in which the first node is the leader.
 struct ExploreStart {
   /// The steps that lead from the initial state to the state at which the search starts.
   var prefix: [ScheduleStep] = []
@@ -11,7 +11,8 @@ struct ExploreStart {
   var bounds: ExplorationBounds
   /// The mutants given on the command line, plus those that the scenario enables.
   var mutants: [Mutant]
-  /// Describes a safety violation that the starting scenario already contains, if the search's coarser steps cannot reproduce it.
+  /// A description of a safety violation in the starting scenario. Set only if the scenario violates a safety property and the search's
+  /// macro steps are too coarse to reproduce the violation.
   var violation: String?
 
   /// Loads the scenario, if one is given, and converts its commands to macro steps. A macro step is one action of a node together with the

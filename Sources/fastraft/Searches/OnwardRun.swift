@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// Searches the schedules that can follow a simulated cluster's state for a safety violation, prints the result and sets the exit status.
+/// Searches for a safety violation, starting from a simulated cluster's state. Prints the result and sets the exit status.
 struct OnwardRun {
   let start: Run
   /// Describes where the search starts, such as `event 41 of FILE`.

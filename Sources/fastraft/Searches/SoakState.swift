@@ -38,7 +38,7 @@ struct SoakTotals {
 
   func perSecond(_ count: Int) -> Int { Int(Double(count) / max(seconds, 0.001)) }
 
-  /// A progress bar, followed by the throughput and the tracked situation that the schedules have reached least often.
+  /// A progress bar, followed by the throughput, the number of coverage goals reached and the goal that was reached least often.
   var bar: String {
     let width = 20
     let rarest = Sometimes.allCases.min { coverage[$0] < coverage[$1] }

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Checks details where etcd/raft made one of several reasonable choices. The transcript tests compare whole clusters, and these tests
-/// cover what transcripts cannot express.
+/// Checks that the library matches etcd/raft in details where several behaviours would be reasonable. These tests cover what the
+/// transcript tests, which compare whole clusters, cannot express.
 @Suite("Details that match etcd/raft") struct AgreementTests {
   @Test("Entry sizes match etcd/raft's encoding, which omits the kind of a normal entry") func sizes() {
     let plain = Entry(term: 1, index: 127)
@@ -88,7 +88,7 @@ import Testing
     #expect(try cluster.outbox(.snapshot).map(\.to) == [2])
     let progress = try #require(cluster[1].status.progress[2])
     #expect(progress.match == last + 2 && progress.state == .snapshot)
-    // Even a quorum of such acknowledgements does not commit beyond the end of the log.
+    // Even if a quorum acknowledges an index beyond the end of the leader's log, the leader does not commit that index.
     message.from = 3
     try cluster[1].step(message)
     #expect(cluster.commit(1) == last)

@@ -103,7 +103,7 @@ import Testing
     ] as [[Term]])
   func convergence(_ follower: [Term]) throws {
     let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
-    // The third node has the leader's log, so the leader is elected however the follower votes.
+    // Node 3 has the same log as node 1, so node 1 wins the election regardless of how node 2 votes.
     var cluster = try cluster([leader, follower, leader], term: 8)
     try cluster[1].campaign()
     try cluster.settle()

@@ -98,7 +98,7 @@ import Testing
     let ready = node.ready()
     #expect(ready.hardState == HardState(term: 1, commit: 3) && ready.mustSync)
     #expect(ready.entries == ready.committedEntries && ready.entries.map(\.term) == [1, 1, 1])
-    // The encoding includes the kind and the node, but omits the unset ID.
+    // Each encoded configuration change includes its kind and node ID. The change's own ID is unset, so it is omitted.
     #expect(ready.entries.map(\.data) == [[0x10, 0, 0x18, 3, 0x22, 1, 7], [0x10, 0, 0x18, 0xac, 0x02], [0x10, 0, 0x18, 3]])
     try node.storage.write(ready.storageWrite)
     for entry in ready.committedEntries { try node.applyConfChange(try #require(try entry.confChange())) }
@@ -134,7 +134,7 @@ import Testing
     try await node.persist(try #require(try await readies.next()))
     await node.advance()
     #expect(await node.basicStatus.softState.role == .leader)
-    // Node 1 rejects the first append, which tells the leader that it is behind.
+    // Node 1 rejects the first append, so the leader learns that node 1 is behind.
     try await node.step(Message(kind: .appendResponse, to: 2, from: 1, term: 3, index: 1, reject: true))
     #expect(await node.status.progress[1]?.state == .snapshot)
     await node.reportSnapshot(1, succeeded: false)

@@ -49,7 +49,7 @@ struct AsynchronousServer {
     if let snapshot = try drafts.publish(in: node.storage) { node.storage.keep(snapshot) }
     guard let message = appendQueue.first else { return }
     try node.storage.write(message.storageWrite, mustSync: message.mustSync)
-    // Restore a snapshot from the leader. Later entries only reach the apply thread after the responses are delivered.
+    // Restore the leader's snapshot before delivering the responses, so that no later entry reaches the apply thread first.
     if let snapshot = message.snapshot, snapshot.index > application.appliedIndex { application = Notebook(restoring: snapshot) }
     appendQueue.removeFirst()
     try deliver(message.responses)

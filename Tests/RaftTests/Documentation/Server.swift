@@ -10,11 +10,11 @@ struct Server {
   var answers: [(UInt64, ProposalOutcome)] = []
   /// Reads that are waiting for the application to reach their index.
   var reads: [ReadState] = []
-  /// Snapshots that cannot be published yet.
+  /// Snapshots that cannot be written to storage until the stored commit index reaches their index.
   private var drafts = SnapshotDrafts()
   private var tracker = ProposalTracker()
 
-  /// Restores the application from the latest snapshot. The node then delivers the committed entries after it again.
+  /// Restores the application from the latest snapshot. The node then redelivers the committed entries that follow the snapshot.
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
     if !latest.isEmpty { application = Notebook(restoring: latest) }
@@ -26,7 +26,7 @@ struct Server {
 
   /// Processes all pending `Ready`s. Call this after every tick, message and proposal.
   ///
-  /// If a write fails, the `Ready` is lost and the node cannot continue. Discard it and create a new one from storage.
+  /// If a write fails, the `Ready` is lost and the node cannot continue. Discard the node and create a new one from storage.
   mutating func processReady() throws {
     while node.hasReady() {
       let ready = node.ready()

@@ -1,7 +1,7 @@
 import Raft
 
 /// Generates messages that are well-formed but false: appends from an unelected leader, acknowledgements of missing entries, and double
-/// votes. Random mutation rarely produces these, and a node accepts them.
+/// votes. A node accepts such messages, but random mutation rarely produces them.
 extension BrokenPeer {
   /// Returns a message that a correct peer could have sent to a node whose log ends at `last`.
   mutating func plausibleMessage(to node: NodeID, last: EntryPosition, term: Term) -> Message {

@@ -161,7 +161,7 @@ import Testing
     let names = script.sent.filter { $0.kind == .fastProposal && $0.from == .c }.map { $0.entries[0].content }
     try #require(names.count == 4 && Set(names).count == 2)
 
-    // If a content ID is reused anyway, the node that notices halts.
+    // If a content ID is reused anyway, a node halts when it detects the reuse.
     var forged = ScriptedCluster.entry("2y")
     forged.content = names[0]
     forged.data = Array("other".utf8)

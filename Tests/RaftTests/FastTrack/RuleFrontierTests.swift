@@ -42,7 +42,7 @@ import Testing
     let late = script.decisions(.c)[before...]
     #expect(script.commit(.c) == 4 && script.fast(.c) == 3)
     #expect(!late.contains { if case .frontiersLearned = $0 { true } else { false } }, "\(late)")
-    // A node records `frontiersLearned` only if a commit index from the leader is higher than its own.
+    // A node records `frontiersLearned` only if the leader's message commits something new on that node.
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 2)
     #expect(script.decisions(.a).last { if case .frontiersLearned = $0 { true } else { false } } == nil)
     try script.append(term: 2, through: 4, to: .a, commit: 1, fast: 4)

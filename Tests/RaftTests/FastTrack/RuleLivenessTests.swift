@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules L1 to L7: every proposal makes progress, and none is live at two indexes.
+/// Rules L1 to L7: every proposal makes progress, and no proposal targets two indexes at once.
 @Suite("Rules L1 to L7, liveness and identity") struct RuleLivenessTests {
   private func pending(_ script: ScriptedCluster, _ node: NodeID) -> [LogIndex] { script[node].fastStatus.pending.map(\.index) }
 

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R16 and R17: when reads may be served, and that all members must agree on whether the fast track is enabled.
+/// Tests when reads may be served (rule R16), and that all members must agree on whether the fast track is enabled (rule R17).
 @Suite("Rules R16 and R17: reads and the cluster-wide setting") struct RuleReadTests {
   /// Returns a cluster in which B leads term 2 and has recovered x at indexes 2 and 3. Only index 2 is committed on the classic track.
   private func recovering(_ option: ReadOnlyOption) throws -> ScriptedCluster {

@@ -80,8 +80,8 @@ import Testing
     try script.pass(.c, proposes: "9z")
     #expect(script[.c].fastStatus.pending.isEmpty)
     #expect(script.sent.contains { $0.kind == .propose && $0.from == .c })
-    // The huge `rejectHint` made the node fall back to the classic track. The node capped the hint at its `fastWindow`, so it returns to
-    // the fast track once its log has grown that far.
+    // The huge `rejectHint` made the node fall back to the classic track. However, the node capped the hint at `fastWindow` entries past
+    // the end of its log, so it returns to the fast track once its log has grown by that many entries.
     for number in 2...9 { try script.lead(.a, appends: "\(number)z") }
     try script.append(term: 1, through: 9, to: .c)
     try script.pass(.c, proposes: "10x")

@@ -61,7 +61,7 @@ extension ScriptedCluster {
     }
   }
 
-  /// Delivers every matching message sent so far, in order, including those delivered before.
+  /// Delivers every matching message sent so far, in order, even if it has already been delivered.
   mutating func deliver(_ kinds: MessageKind..., from: NodeID, to: NodeID, where matches: (Message) -> Bool = { _ in true }) throws {
     for message in sent where kinds.contains(message.kind) && message.from == from && message.to == to && matches(message) {
       try? cluster[to].step(message)

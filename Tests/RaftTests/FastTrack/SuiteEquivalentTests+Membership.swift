@@ -94,7 +94,7 @@ import Testing
     try script.ask(.e, for: .d)
     try script.deliver(.voteResponse, from: .e, to: .d)
     #expect(script.role(.d) == .candidate)
-    // Adding the outgoing voters completes the quorum, and recovery counts the entries reported by both halves.
+    // Votes from the outgoing voters complete the joint quorum. Recovery counts the entries reported by both incoming and outgoing voters.
     for node in [NodeID.b, .c] { try script.ask(node, for: .d) }
     try script.win(.d, with: .b, .c)
     #expect(script.log(.d).hasPrefix("1:N 2:C 3:N 4x"))

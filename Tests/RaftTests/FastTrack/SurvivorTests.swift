@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Tests safety checks that could be removed without failing any other test. The first four checks are necessary, as the `break-…`
-/// scenarios show. The last check has no effect if all peers are correct.
+/// Tests safety checks whose removal no other test detects. The first four checks are necessary, as the `break-…` scenarios show. The last
+/// check has no effect if all peers are correct.
 @Suite("Safety checks whose mutants survived other tests") struct SurvivorTests {
   @Test("R9: a repeated grant to the same candidate repeats its reports") func repeatedGrant() throws {
     var script = try ScriptedCluster(4)

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// L4: vote repetition is bounded by `Config.fastVoteRepeatsMax`. Its cost does not depend on the window size, yet it still recovers every
-/// lost vote.
+/// Rule L4: `Config.fastVoteRepeatsMax` limits how many votes are repeated. The cost of repeating votes does not depend on the window size,
+/// yet every lost vote is still recovered.
 @Suite("Rule L4: the cost and benefit of repeated votes") struct VoteRepetitionCostTests {
   private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(count) {
@@ -16,7 +16,8 @@ import Testing
     return cluster
   }
 
-  /// Returns the entry bytes that votes carry per committed entry, while one follower keeps `window` proposals in flight.
+  /// Returns the total size of the entries in all fast votes, divided by the number of committed entries. One follower keeps `window`
+  /// proposals in flight during the measurement.
   private func voteBytesPerEntry(window: Int) throws -> Int {
     var cluster = try cluster(5, window: window)
     let before = cluster.applied[1].count

@@ -19,8 +19,8 @@ struct FoundValues {
   private static let countMax = 32
 
   private(set) var byType: [ObjectIdentifier: [Found]] = [:]
-  /// Samples for array and optional types: an empty value, and values that wrap one collected sample. Runs provide no samples for many such
-  /// fields, because they are always empty between events.
+  /// Extra samples for array and optional types: an empty value, and values that each wrap one collected sample. They are needed because
+  /// many fields of these types are always empty between events, so a run provides no samples for them.
   private var wrapped: [ObjectIdentifier: [Any]] = [:]
   /// The fields to skip, by type and field name.
   private let skipped: Set<String>

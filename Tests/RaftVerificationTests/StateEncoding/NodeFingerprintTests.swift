@@ -2,9 +2,9 @@ import Raft
 import RaftVerification
 import Testing
 
-/// `fastraft explore` identifies a node's state by its encoding, after erasing some fields. Erasing a field that matters would merge
-/// distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. These tests mutate leader state,
-/// candidate state and peer progress as whole values, not field by field.
+/// `fastraft explore` identifies a node's state by a fingerprint of its encoding, which ignores some fields. Ignoring a field that matters
+/// would merge distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. These tests mutate leader
+/// state, candidate state and peer progress as whole values, not field by field.
 @Suite("A node's search fingerprint covers every field", .serialized) struct NodeFingerprintTests {
   /// The structs whose fields are mutated individually.
   private static let flattenedTypes: Set = [

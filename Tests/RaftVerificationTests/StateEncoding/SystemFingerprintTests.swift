@@ -42,7 +42,7 @@ import Testing
 
   @Test(arguments: [Granularity.macroSteps, .singleMessages]) func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 5, termMax: 3, valuesPerIndex: 2, crashesMax: 2, compactionsMax: 1)
-    // Votes from older terms are only stored with this mutant.
+    // Votes from older terms are stored only when this mutant is enabled.
     let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }
     let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, granularity: granularity))
     bounds.hasSlowDisks = true

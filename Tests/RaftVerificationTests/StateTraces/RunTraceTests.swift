@@ -144,7 +144,8 @@ import Testing
     let scenario = try Scenario.parse(text, file: "f")
     var runner = ScenarioRunner(scenario: scenario, file: "f")
     runner.runToEnd()
-    // With one entry per message, the new node needs extra messages for the bootstrap entries, so the runs diverge.
+    // Tracing replays the run on a bootstrapped cluster. With one entry per message, the new node needs extra messages to receive the
+    // bootstrap entries, so the replay diverges from the original run.
     #expect(throws: StateTraceProblem.self) { try StateTrace.text(of: runner.run) }
     let events = try TracedEvent.read(try StateTrace.text(ofCommandsIn: scenario))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)

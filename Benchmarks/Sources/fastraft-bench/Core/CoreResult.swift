@@ -10,7 +10,7 @@ struct CoreResult {
   /// The number of heap allocations.
   var allocations: UInt64
   var messages: Int
-  /// The CPU time of the same benchmark with `OwnStorage`, a storage that is defined outside the library's module as a user's would be.
+  /// The CPU time of the same benchmark with `OwnStorage`. Like a user's storage, `OwnStorage` is defined outside the library's module.
   var ownStorageNanoseconds: UInt64
   /// The baseline: the CPU time needed to pass the same messages with no protocol logic. See `MessageFloor`.
   var floorNanoseconds: UInt64

@@ -2,8 +2,8 @@
 struct Traffic {
   /// The index of each message's receiver, in send order.
   private(set) var receivers: [UInt8] = []
-  /// The number of messages sent in each turn. A turn is one call of `processReady` for one node. In each round, the nodes go in order, and
-  /// each has two turns.
+  /// The number of messages sent in each turn. A turn is one call of `processReady` for one node. The nodes take their turns in order, and
+  /// each node has two turns per round.
   private(set) var turns: [Int] = []
 
   mutating func beginTurn() { turns.append(0) }

@@ -69,11 +69,12 @@ struct KeysAPI {
     return try await node.propose(encoded)
   }
 
-  /// Rejects a command that state machine version 0 would misinterpret. Waits up to one second for a new cluster to upgrade.
+  /// Throws if the state machine is still at version 0 and would misinterpret the command. Before throwing, waits up to one second, because
+  /// a new cluster may be about to upgrade its state machine.
   private func requireSupport(for command: KeyValueCommand) async throws {
     let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
-    // A possibly stale local read is enough for an ASCII key. Any other key needs a linearizable read, because state machine version 0
-    // could confuse it with a Unicode-equivalent key that was just written.
+    // For an ASCII key, a local read is enough even if it is stale. Any other key needs a linearizable read, because state machine version
+    // 0 could confuse that key with a Unicode-equivalent key that was just written.
     if await node.readLocally({ $0.version > 0 || (isPlainKey && $0.supports(command)) }) { return }
     for _ in 0..<20 {
       if try await node.read({ $0.supports(command) }) { return }

@@ -15,7 +15,7 @@ struct LoopbackSocket {
 
   func connects(to port: Int) -> Bool { withAddress(of: port) { connect(descriptor, $0, $1) } == 0 }
 
-  /// - Returns: whether the socket was bound to the port.
+  /// Binds the socket to `port` and starts listening. Returns whether both calls succeeded.
   func listens(on port: Int) -> Bool { withAddress(of: port) { bind(descriptor, $0, $1) } == 0 && listen(descriptor, 1) == 0 }
 
   func hangUp() { close(descriptor) }

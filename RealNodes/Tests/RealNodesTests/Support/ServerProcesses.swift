@@ -46,7 +46,7 @@ actor ServerProcesses {
     await servers.end()
   }
 
-  /// Adds options to the nodes that start from now on.
+  /// Sets the extra command-line options for nodes that are started after this call.
   func use(_ options: [String]) { self.options = options }
 
   func start(_ nodes: ClosedRange<Int>) throws { for node in nodes { try start(node) } }

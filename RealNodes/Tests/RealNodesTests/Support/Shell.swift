@@ -31,7 +31,7 @@ enum Shell {
     return (exit.shellStatus, String(decoding: try Data(contentsOf: log), as: UTF8.self))
   }
 
-  /// Starts a child process in isolation, because it would otherwise inherit the sockets and lock files of concurrent tests.
+  /// Starts a child process with only the standard file descriptors, so that it doesn't inherit the sockets and lock files of other tests.
   private static func start(_ words: [String], output: Int32) throws -> Subprogram {
     try Subprogram("/usr/bin/env", words, files: [STDIN_FILENO, output, output], isIsolated: true)
   }

@@ -146,7 +146,7 @@ struct ClusterDrawing {
     return glyphs.show(StyledText(text, status == .inFlight ? group.content.role : .messageLost))
   }
 
-  /// Draws the nodes as a plain list, for when their boxes or the sides of the partition don't fit.
+  /// Draws the nodes as a plain list. Used when the pane is too small to draw a box for each node or to show each side of a partition.
   private func drawList(in room: Rect, on canvas: inout Canvas) {
     let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map(\.nodes)
     for (row, group) in groups.enumerated() {

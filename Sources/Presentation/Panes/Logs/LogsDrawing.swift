@@ -28,7 +28,7 @@ struct LogsDrawing {
     return notes
   }
 
-  /// Draws the logs pane. It has a frame when the cluster pane is beside it. Without the cluster pane, each row also shows the node's
+  /// Draws the logs pane. If the cluster pane is shown beside it, the logs pane has a frame. Otherwise, each row also shows the node's
   /// election timer if there is room.
   func drawPane(in rect: Rect, hasFrame: Bool, on canvas: inout Canvas) {
     var drawing: LogsDrawing = self
@@ -55,7 +55,7 @@ struct LogsDrawing {
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
     let step: Int = spare >= gapCount + 3 ? 2 : 1
     spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount
-    // Imported traces report neither message delays nor the commit track, so they need fewer header rows.
+    // An imported trace has no "delays" row in its header, and has a "committed" row only if the cluster runs classic Raft.
     let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : view.fastTrack == .unsupported ? 1 : 0)
     drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: rect, on: &canvas)
 
@@ -140,7 +140,8 @@ struct LogsDrawing {
       }
       (x, index) = (x + column.width + 1, header.index)
     }
-    // The header is too short for a row of message delay counts, so show only the latest count, in the unused space on the right.
+    // If the header has no room for the row that shows how many message delays each index took, show only the latest count, in the
+    // unused space on the right.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
       // If the text is drawn right next to the column that it describes, it doesn't need to name the log index.

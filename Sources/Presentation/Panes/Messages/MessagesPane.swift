@@ -5,7 +5,8 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Shows the messages as a sequence diagram. While the pane has the focus, the selected message gets its own line and keys act on it.
+/// Shows the messages as a sequence diagram. While the pane has the focus, the selected message is drawn on its own line, and key presses
+/// apply to that message.
 struct MessagesPane: Component, Hashable {
   static let place: String = "the messages"
   private static let messageKeyHints: [KeyHintSpec] = [

@@ -118,7 +118,7 @@ struct SequenceDrawing {
     for column in walls(line, lanes) { canvas.put("┃", Style(.linkCut), column: column, in: row) }
   }
 
-  /// Returns the columns of the partition dividers. Empty unless the nodes on each side have adjacent lifelines.
+  /// Returns the columns of the dividers between the sides of a partition. Returns no columns if the lifelines are not grouped by side.
   private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
     guard line.hasWall, view.network.sides.flatMap(\.nodes) == lanes.nodes else { return [] }
     return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }

@@ -19,7 +19,7 @@ struct SequenceLabel {
     let number: String = isSingle ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
-    // The name of a reply's message type doesn't say whether it accepts or rejects, so add the verb.
+    // A reply's message type doesn't show whether the request was accepted or rejected, so add the verb after the type name.
     head.append(
       prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
       style)

@@ -74,7 +74,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case readsBeforeNoop
   /// Breaks content IDs: the incarnation (the node's start count) is not incremented on restart, so IDs can be reused.
   case incarnationForgotten
-  /// Breaks R17: messages from members with the fast track off are accepted.
+  /// Breaks R17: a node accepts messages from members that have the fast track disabled.
   case memberWithFastPathOff
   /// Breaks R18: vote requests are sent before the state they advertise is durable.
   case voteRequestBeforeDurable
@@ -103,13 +103,13 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case preVoteTakesVote
   /// Breaks Raft thesis 9.6: a pre-vote request raises the recipient's term.
   case preVoteRaisesTerm
-  /// Breaks Raft thesis 4.2.3, 6.4.1: a follower of a live leader votes for another node.
+  /// Breaks Raft thesis 4.2.3, 6.4.1: a follower votes for another node even though it has recently heard from its leader.
   case leaseNotHonoured
   /// Breaks Raft thesis 6.2, 6.4.1: a leader that has lost its quorum doesn't step down.
   case lostQuorumIgnored
   /// Breaks Raft thesis 4.2.1: a learner campaigns.
   case learnerCampaigns
-  /// Omits a check of etcd/raft: a node campaigns while its snapshot is being installed.
+  /// Removes a check that etcd/raft also makes: a node campaigns while its snapshot is being installed.
   case campaignBeforeSnapshotInstalled
   /// Breaks Raft thesis 3.4: all election timeouts are equal.
   case timeoutsNotRandom
@@ -145,39 +145,39 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case commitByIncomingHalf
   /// Breaks Raft thesis 4.2.1: learners count towards a commit.
   case learnersAcknowledge
-  /// Omits a check of etcd/raft: a heartbeat's commit index is not clamped to the follower's match index.
+  /// Removes a check that etcd/raft also makes: a heartbeat's commit index is not clamped to the follower's match index.
   case heartbeatCommitUnclamped
   /// Breaks Raft thesis 3.5: a follower clamps an append's commit index to its own last index instead of the last index that matches the
   /// leader's log.
   case commitClampedByOwnLog
-  /// Omits a check of etcd/raft: a commit index beyond the end of the log is accepted.
+  /// Removes a check that etcd/raft also makes: a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
-  /// Omits a check of etcd/raft: the leader switches a follower to the probe state even if the follower's rejection is stale.
+  /// Removes a check that etcd/raft also makes: the leader switches a follower to the probe state even on a stale rejection.
   case staleRefusalsHeeded
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their
   /// terms.
   case olderWritesCountByIndex
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten
-  /// Omits a check of etcd/raft: entries are applied before this node has written them.
+  /// Removes a check that etcd/raft also makes: entries are applied before this node has written them.
   case unwrittenEntriesApplied
   /// Breaks Raft thesis 5.2: a snapshot below the commit index is restored.
   case olderSnapshotRestored
   /// Breaks Raft thesis 5.2: a snapshot replaces a log that already contains the snapshot's last entry.
   case matchingLogRebased
-  /// Omits a check of etcd/raft: a node restores a snapshot whose configuration doesn't include it.
+  /// Removes a check that etcd/raft also makes: a node restores a snapshot even though the node is not in the snapshot's configuration.
   case snapshotOfStrangersRestored
-  /// Omits a check of etcd/raft: messages are not validated.
+  /// Removes a check: messages are not validated.
   case messagesNotValidated
-  /// Omits a check of etcd/raft: responses from non-members are processed.
+  /// Removes a check that etcd/raft also makes: responses from non-members are processed instead of ignored.
   case strangersHeard
-  /// Omits a check of etcd/raft: the uncommitted size limit is ignored.
+  /// Removes a check that etcd/raft also makes: the uncommitted size limit is ignored.
   case uncommittedTailUnlimited
   /// Breaks Raft thesis 3.10: the leader accepts proposals during a leadership transfer.
   case proposalsDuringTransfer
   /// Breaks Raft thesis 3.10: the transfer target is told to campaign before its log has caught up.
   case transferBeforeLogComplete
-  /// Omits a check of etcd/raft: leadership can be transferred to a learner.
+  /// Removes a check that etcd/raft also makes: leadership can be transferred to a learner.
   case transferToLearner
 
   // MARK: Membership
@@ -219,7 +219,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case coveredSlotFilled
   /// Breaks R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// Breaks R11: truncated entries that become self-approved are persisted later than the log entries that replaced them.
+  /// Breaks R11: when truncated entries are kept as self-approved entries, the node persists them after their replacements in the log.
   case slotsWrittenAfterEntries
   /// Breaks R7: when an entry is truncated from the log, the node restores its earlier self-approved entry at that index instead of keeping
   /// the truncated entry.
@@ -231,7 +231,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case heartbeatFastUnclamped
   /// Breaks R15: a late message lowers the fast commit index.
   case fastFrontierFalls
-  /// Breaks L1: a proposer moves its proposal to another index on any rejection, without waiting for the first index to commit.
+  /// Breaks L1: a proposer moves its proposal to another index on any rejection, without waiting for the original index to commit.
   case refusalMovesProposal
   /// Breaks L5: self-approved entries are stored even beyond the fast window.
   case windowUnbounded
@@ -252,7 +252,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   // MARK: Recovery from the entries that voters report
 
-  /// Breaks R9: a voter stops reporting its entries at the first index where it holds none.
+  /// Breaks R9: a voter reports its entries only up to the first gap in their indexes.
   case hintsCutAtGap
   /// Breaks R9: a voter doesn't report entries that it knows to be committed.
   case hintsCutAtCommit
@@ -275,10 +275,10 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   /// Breaks Raft thesis 6.4: a read is served without a round of heartbeats.
   case readsUnconfirmed
-  /// Breaks Raft thesis 6.4: the leader of a single-voter configuration serves a read immediately, even if the voter is another node or
-  /// nothing has committed yet.
+  /// Breaks Raft thesis 6.4: when the configuration has only one voter, the leader serves a read immediately, even if the leader is not
+  /// that voter or nothing has committed yet.
   case loneVoterReadsAtOnce
-  /// Breaks Raft thesis 6.4: a read is served before an entry of the term has committed.
+  /// Breaks Raft thesis 6.4: the leader serves a read before it has committed an entry in its own term.
   case readsBeforeFirstCommit
   /// Breaks R16: a read uses the classic commit index instead of the fast commit index.
   case readsAtClassicCommit
@@ -289,7 +289,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   // MARK: Content IDs and enabling the fast track
 
-  /// Breaks content IDs: different payloads with the same ID go undetected.
+  /// Omits a check on content IDs: different payloads with the same ID go undetected.
   case payloadsNotCompared
   /// Breaks R17: a node starts with a value of `enableFastPath` that differs from the one its storage was written with.
   case otherFastPathAccepted
@@ -302,7 +302,8 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case rejectionOverstatesCommit
   /// Breaks E3: a proposer retries at another index when a rejection shows that the proposal's index was compacted.
   case compactedRejectionMovesProposal
-  /// Breaks E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
+  /// Breaks E2: when the leader has only a value's content ID from the votes, and not its payload, it appends the value with an empty
+  /// payload.
   case decidesWithoutPayload
   /// Breaks message merging: messages from different terms are merged into one.
   case mergesAcrossTerms

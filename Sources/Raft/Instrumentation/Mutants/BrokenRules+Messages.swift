@@ -1,5 +1,5 @@
-/// Describes how the disabled rules change which messages a node accepts and sends. State-space searches consult the same properties as the
-/// node, so they never prune a message that a node would act on.
+/// Describes how the disabled rules change which messages a node accepts and sends. Both the node and the state-space searches use these
+/// properties, so a search never prunes a message that a node would act on.
 extension BrokenRules {
   /// Whether a proposal overwrites the self-approved entry at its index.
   @inline(__always)

@@ -2,7 +2,7 @@
 public enum TraceEventDetail: Hashable, Sendable {
   /// No additional data.
   case none
-  /// The sender's own progress when it sends entries, which shows how much of its log is durable.
+  /// The leader's progress record for itself at the time it sends entries. This shows how much of the leader's log is durable.
   case progress(match: LogIndex, next: LogIndex)
   /// The operations of a configuration change that the leader is appending.
   case changes([ConfChangeSingle])
@@ -15,8 +15,8 @@ public enum TraceEventDetail: Hashable, Sendable {
   case index(LogIndex)
   /// The voters that elected the leader.
   case grants([NodeID])
-  /// The committed entries in a ``Ready``. `isWritten` is true if the `Ready` involves a storage write, so that the application must call
-  /// ``RawNode/traceWrite()`` for that `Ready`.
+  /// The committed entries in a ``Ready``. `isWritten` is true if the `Ready` involves a storage write, in which case the application must
+  /// call ``RawNode/traceWrite()`` for that `Ready`.
   case work(committed: [Entry], isWritten: Bool)
   /// The contents of storage after a write.
   case disk(HardState, TraceHoldings)

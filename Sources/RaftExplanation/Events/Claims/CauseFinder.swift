@@ -10,8 +10,8 @@ struct CauseFinder {
   let run: Run
   let record: EventRecord
 
-  /// Returns the earlier events that caused `subject`, oldest first. The current event is never listed. If it delivers a message, the event
-  /// that sent the message is listed.
+  /// Returns the earlier events that caused `subject`, oldest first. The current event is never included. If the current event delivers a
+  /// message, the result includes the event that sent the message.
   func causes(of subject: EventClaim) -> [EventClaim] {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }

@@ -18,7 +18,7 @@ enum Contrast: Hashable, Sendable {
 
   /// The maximum length of a run, in events, for which a safe variant is sought. Longer runs take too long to replay.
   private static let eventCountMax: Int = 2_000
-  /// How many of the events before the violation the search tries to omit, one at a time.
+  /// The search tries omitting one event at a time. This limits it to the last few events before the violation.
   private static let omissionsMax: Int = 12
 
   /// Looks for a safe variant of the run, first by enabling all rules and then by omitting one event. Returns nil if neither avoids the
@@ -37,7 +37,7 @@ enum Contrast: Hashable, Sendable {
     self = .without(event: needed + 1, command: "\(commands[needed])")
   }
 
-  /// Checks this contrast by replaying the violation-free run that it describes, instead of trusting the search that found it.
+  /// Checks this contrast independently of the search that found it, by replaying the violation-free run that the contrast describes.
   func holds(in run: Run, brokenAt event: Int) -> Bool {
     let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
     var commands: [Command] = all
@@ -73,7 +73,7 @@ enum Contrast: Hashable, Sendable {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
       // The same fact is worded differently when a rule is disabled. To make the texts comparable, render the events of both runs with the
-      // unsafe run's settings.
+      // settings of the `broken` run.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)

@@ -79,8 +79,8 @@ struct EventAnalysis {
       return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
     case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)
     case .decision(let node, .fastProposed(let index, _, let attempt)):
-      // A retried proposal may be sent to the leader only, while the same event broadcasts other proposals. Detect this case by looking for
-      // one node that receives more proposals than any other.
+      // In a single event, a node may send a retried proposal only to the leader and broadcast other proposals. To detect such a retry,
+      // check whether one receiver is sent more proposals than any other.
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
@@ -182,7 +182,8 @@ struct EventAnalysis {
     return record.facts.contains(.joined(node)) ? .founding : .change
   }
 
-  /// The uncommitted entries that a node loses by restoring a snapshot. No fact records them, so this needs the state before the event.
+  /// The uncommitted entries that a node loses by restoring a snapshot. The event's record does not list them, so they are computed
+  /// from the state before the event.
   private func discarded(by snapshot: EntryPosition, at id: NodeID) -> [EventClaim] {
     let before: Cluster = run.at(record.number - 1).cluster
     guard let node = before.node(id) else { return [] }

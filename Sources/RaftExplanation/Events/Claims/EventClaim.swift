@@ -45,8 +45,8 @@ indirect enum EventClaim: Hashable, Sendable {
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
-  /// An earlier event that helped cause the current one. `fact` is what links the two events. If the earlier event sent the message that
-  /// the current event delivers, `fact` describes that delivery or its effect.
+  /// An earlier event that helped cause the current event. `fact` links the two events. If the current event delivers a message that the
+  /// earlier event sent, `fact` describes the delivery or the effect of the delivery.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
 
   // MARK: Whether general statements about Raft apply
@@ -71,7 +71,7 @@ struct LineClaims {
   var subject: EventClaim
   /// All facts that are reported on this line, including the subject.
   var facts: [Fact] = []
-  /// Claims about the context that change how the line is worded.
+  /// Claims that describe the event's context and affect the wording of the line.
   var details: [EventClaim] = []
   /// Claims that appear only in the line's explanation, as one sentence each.
   var remarks: [EventClaim] = []

@@ -145,8 +145,8 @@ extension Transition {
     message.map { $0.kind.asksForVote && ($0.from, $0.term, $0.logTerm, $0.index) == (candidate, term, last.term, last.index) } == true
   }
 
-  /// Returns whether the voter could have voted for the candidate in the term. This can't be ruled out once the voter is in a higher term,
-  /// or if a faulty disk may have lost the vote.
+  /// Returns whether the voter could have voted for the candidate in the term. Also returns true if the record of the vote may be gone,
+  /// because the voter has moved to a higher term or a disk fault has occurred.
   private func mayHaveVoted(_ voter: NodeID, for candidate: NodeID, in term: Term) -> Bool {
     guard let state = after.node(voter)?.currentHardState else { return false }
     return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty

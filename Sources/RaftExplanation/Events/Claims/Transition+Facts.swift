@@ -108,8 +108,8 @@ extension Transition {
     }
   }
 
-  /// Repeats the event on a copy of the node, including any membership changes that the node applied, and returns the errors that the Raft
-  /// core throws.
+  /// Replays the event on a copy of the node and returns the errors that the Raft core throws. The replay includes any membership changes
+  /// that the node applied during the event.
   private func errors(at id: NodeID) -> [String] {
     guard var raft = before.running(id)?.raw else { return [] }
     var errors: [String] = []

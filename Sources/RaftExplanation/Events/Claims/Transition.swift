@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The cluster's states before and after an event. Claims about the event are checked against these states, and not against the event
-/// record that they were derived from.
+/// The cluster's states before and after an event. Claims about the event are derived from the event record, so they are checked against
+/// these states instead of that record.
 struct Transition {
   let run: Run
   let record: EventRecord
@@ -20,7 +20,7 @@ struct Transition {
   /// Tests the node's state after the event. Passes if the node crashed during the event, because no in-memory state is left to test.
   func now(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { after.replica(of: id).map(test) ?? (before.node(id)?.isAlive == true) }
 
-  /// Returns whether the test passes before or after the event. The node's intermediate states within the event can't be observed.
+  /// Returns true if `test` passes before the event, after it, or both. The node's intermediate states during the event can't be observed.
   func ever(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { was(id, test) || now(id, test) }
 
   func sends(_ id: NodeID, _ test: (Message) -> Bool) -> Bool {

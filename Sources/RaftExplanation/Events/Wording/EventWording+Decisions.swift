@@ -213,8 +213,8 @@ extension EventWording {
   }
 
   private func entriesCut(_ node: NodeID, _ leader: NodeID, _ positions: [EntryPosition], _ contents: [ContentID]) -> Line {
-    // Find where the leader's log ends. Entries beyond that point don't conflict themselves, and are discarded only because they follow a
-    // conflict. If the sender no longer leads, use the last entry in its message.
+    // Find the leader's last index. The follower's entries beyond that index don't conflict with the leader's log; they are discarded only
+    // because an earlier entry does. If the sender is no longer the leader, use the index of the last entry in its message.
     var end: LogIndex = message?.entries.last?.index ?? .max
     for case .leaderLastIndex(_, let last) in claims.facts where claims.details.isEmpty { end = last }
     let replaced: [LogIndex] = positions.map(\.index).filter { $0 <= end }

@@ -32,8 +32,8 @@ struct CountBuilder {
     return [election, read].compactMap { $0 }
   }
 
-  /// Returns whether an uncounted voter's agreement or refusal is in flight to `counter`, the node that collects the replies. Only the
-  /// voter's first reply in flight is considered.
+  /// For a voter that has not been counted yet, returns whether its reply is in flight and, if so, whether the reply agrees or refuses.
+  /// `counter` is the node that collects the replies. If the voter has several replies in flight, only the first is considered.
   private func state(of voter: NodeID, countedBy counter: NodeID, isReply: (Message) -> Bool) -> Ballot.State {
     let messages: [InFlightMessage] = cluster.network.messages
     guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),

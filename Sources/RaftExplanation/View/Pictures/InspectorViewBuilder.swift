@@ -21,7 +21,7 @@ extension Run {
       let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,
       let ended = endedMessage(message, in: event)
     {
-      // A message that is no longer in flight is shown only if the user selected it, so put it first.
+      // Put this message first: it is no longer in flight, so it is shown only because the user selected it.
       sections.insert(builder.section(ended), at: 0)
     }
     return InspectorView(sections: sections + [builder.section(details.members)])

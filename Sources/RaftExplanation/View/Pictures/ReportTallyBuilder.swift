@@ -34,8 +34,8 @@ struct ReportTallyBuilder {
     }
   }
 
-  /// The tallies from which the latest leader recovered values, the event in which it was elected, and whether the recovered values are
-  /// committed yet.
+  /// The event in which the latest leader was elected, whether the values it recovered are committed yet, and the tallies that it used to
+  /// choose those values.
   var decided: (event: Int, isCommitted: Bool, tallies: [VoteTally]) {
     guard let election = cluster.elections.elections.last(where: \.isWon), case .won(let event) = election.outcome else {
       return (0, true, [])

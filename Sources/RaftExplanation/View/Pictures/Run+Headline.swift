@@ -22,7 +22,7 @@ extension Run {
   public func mainLine(of event: Int) -> EventLine? {
     let lines: [EventLine] = lines(of: event)
     let weight: Int? = lines.map(\.kind.weight).max()
-    // If the event elected a leader, prefer that line to the one about the leader's no-op.
+    // If the event elected a leader, prefer the line about the election to the line about the leader's no-op.
     if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
       let elected = lines.last(where: { $0.kind == .election })
     {
@@ -40,7 +40,7 @@ extension Run {
 }
 
 extension CommitHistory {
-  /// The highest index that was first committed in the event.
+  /// Returns the record of the highest index that was newly committed in `event`, or nil if there is none.
   func last(madeIn event: Int) -> CommitRecord? {
     var (low, high): (Int, Int) = (records.startIndex, records.endIndex)
     while low < high {

@@ -163,7 +163,8 @@ struct TallyViewBuilder {
     }
   }
 
-  /// Returns whether no reply from the voter can reach `counter`. A reply that the voter sent before it crashed can still arrive.
+  /// Returns true if no reply from the voter can reach `counter`, the node that counts the votes. A crashed voter is still considered
+  /// reachable while a message that it sent to `counter` is in flight.
   private func isUnreachable(_ voter: NodeID, from counter: NodeID?) -> Bool {
     guard let counter, voter != counter else { return false }
     if cluster.network.isCut(Link(from: voter, to: counter)) { return true }

@@ -137,7 +137,7 @@ extension Claim {
       return cluster.progress(of: node, at: leader).map { $0.match >= index } == true && !cluster.isVoter(node, at: leader)
         && !cluster.settings.mutants.broken.contains(.learnersAcknowledge)
     case .voterElsewhere(let node, let viewer):
-      // `viewer` must have a newer configuration than `node`, so also check that `viewer` has applied more of the log.
+      // The claim holds only if `viewer` has a newer configuration than `node`, so also check that `viewer` has applied more of the log.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
       return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
     case .pendingChange(let node, let index, let change, let isCommitted):

@@ -15,10 +15,10 @@ indirect enum Claim: Hashable, Sendable {
   case ruleOff(mutant: Mutant)
   case inFlight(message: InFlightMessage)
   case undeliverable(message: InFlightMessage)
-  /// Neither a request nor a reply for `quorum` is in flight between the two nodes, apart from messages that can't be delivered.
+  /// No deliverable request or reply for `quorum` is in flight between the two nodes.
   case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has stored the entry that is waiting for a quorum, but the node's reply was lost: it has not been counted, is not in flight,
-  /// and is not waiting for a disk write.
+  /// An entry is waiting for a quorum. The node has stored the entry, but its reply was lost: the reply has not been counted, is not in
+  /// flight, and is not waiting for a disk write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
   /// The node has `count` writes queued for its disk. `first` is the oldest of them that changes the stored state.
   case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
@@ -110,7 +110,7 @@ indirect enum Claim: Hashable, Sendable {
   case after(inputs: [Input], claim: Claim)
   /// The node would respond with `verdict` if messages arrived in order. If `overtaking` is set, that message is delivered first.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// Predicts that the node will respond with `verdict`, for a reason that holds only once other in-flight messages have been delivered.
+  /// The node would respond with `verdict` once the in-flight messages have been delivered. The reason for that response does not hold yet.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)

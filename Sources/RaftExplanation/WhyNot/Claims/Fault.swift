@@ -26,7 +26,8 @@ enum Fault: Hashable, Sendable {
     }
   }
 
-  /// Returns the node in whose row a "why not" answer lists this fault. For a link fault, this is the endpoint that is not the leader.
+  /// Returns the node under which this fault is listed in a "why not" answer. A link fault is listed under the sender if the receiver is
+  /// the leader, and otherwise under the receiver.
   func node(leader: NodeID?) -> NodeID {
     switch self {
     case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node): node

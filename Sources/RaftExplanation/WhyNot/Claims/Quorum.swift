@@ -42,7 +42,7 @@ enum Quorum: Hashable, Sendable {
     }
   }
 
-  /// Whether a message is a request or a reply for this particular quorum.
+  /// Whether a message is one of the requests or replies that are exchanged to reach this quorum.
   func concerns(_ message: Message) -> Bool {
     guard requests.contains(message.kind) || replies.contains(message.kind) else { return false }
     return switch self {
@@ -100,7 +100,8 @@ enum Quorum: Hashable, Sendable {
     return counts.isEmpty ? [none] : counts
   }
 
-  /// The groups of voters that each need a majority. Some disabled rules change how a joint configuration is counted.
+  /// Returns the groups of voters in each of which a majority is required. For a joint configuration, the groups depend on which rules are
+  /// disabled in `broken`.
   func halves(of config: JointConfig, _ broken: BrokenRules) -> [(Count.Half, [NodeID])] {
     let incoming: [NodeID] = config.incoming.voters.ids
     guard config.isJoint else { return [(.all, incoming)] }

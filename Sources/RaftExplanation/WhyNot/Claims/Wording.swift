@@ -185,7 +185,7 @@ struct Wording {
 
     case .fastPathOff: (nil, "this cluster runs classic Raft and has no fast track")
     case .fastProposalsOff: (nil, "fast proposals are switched off (fix: \(commands([.fastProposals(true)])))")
-    // A leader reports this reason only if it runs without the fast track (mutant M25).
+    // A leader reports `.notLeader` only if it runs without the fast track (mutant M25).
     case .fastTrack(let leader, .notLeader?): (leader, "runs without the fast track")
     case .fastTrack(let leader, let closure):
       (nil, "the fast track is \(closure == nil ? "open" : "closed") at \(nodeName(leader))\(closure.map { ": \($0.phrase)" } ?? "")")

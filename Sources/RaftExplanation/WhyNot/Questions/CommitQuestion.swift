@@ -42,9 +42,9 @@ struct CommitQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
 
-  /// The entry that is expected to commit, which is normally the leader's entry at the index. If there is no leader, it is the entry that
-  /// the nodes have at the index, provided that they agree. If no node has an entry there, it is taken from a forwarded proposal that can't
-  /// be delivered.
+  /// The entry that is expected to commit, normally the leader's entry at the index. If there is no leader, returns the entry that the
+  /// nodes have at the index, provided that they agree. If no node has an entry there either, returns the entry of a forwarded proposal
+  /// that can't be delivered.
   private var expected: Entry? {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
@@ -68,8 +68,8 @@ struct CommitQuestion: Question {
     return findings
   }
 
-  /// Returns the index that a quorum must acknowledge for `index` to commit. It may be higher, because a leader counts replicas only for
-  /// entries of its own term (Raft paper, section 5.4.2).
+  /// Returns the index that a quorum must acknowledge for `index` to commit. The result may be higher than `index`, because a leader counts
+  /// replicas only for entries of its own term (Raft paper, section 5.4.2).
   private func countedIndex(at leader: NodeID) -> LogIndex {
     guard !cluster.settings.mutants.broken.contains(.olderTermsCommittedByCount), let node = cluster.node(leader) else { return index }
     return node.logEntries(from: index).first { $0.term == node.currentHardState.term }?.index ?? index
@@ -132,8 +132,8 @@ struct CommitQuestion: Question {
         })
     else { return false }
     findings.rule = .r5
-    // Omit the vote count if the leader has appended a value but has not tallied any votes yet, because the count would wrongly exclude the
-    // leader's own vote.
+    // Omit the vote count if the leader has appended a value but has not tallied any votes yet. In that state, the leader's own vote would
+    // be missing from the count.
     if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }
@@ -152,8 +152,8 @@ struct CommitQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .propose && cluster.network.linkStatus(of: $0) != .inFlight }
   }
 
-  /// Explains what happened to a proposal: a forwarded proposal that can't be delivered or, failing that, the latest proposal if it was
-  /// lost.
+  /// Returns claims about a forwarded proposal that cannot be delivered, if there is one. Otherwise, if the latest proposal was lost,
+  /// returns claims about that proposal.
   private var lostProposal: [Claim] {
     if let stuckProposal { return claims(about: stuckProposal) }
     guard let request = cluster.requests.last, !cluster.isAlive(request) else { return [] }
@@ -165,7 +165,7 @@ struct CommitQuestion: Question {
     return [.proposalLost(request: request)]
   }
 
-  /// Returns the deliveries and writes that would give a leader another vote or acknowledgement for an entry up to the index. Deposed
+  /// Returns the deliveries and writes that would give a leader another vote or acknowledgement at or below the index in question. Deposed
   /// leaders are included, because they can still commit.
   private func steps(in state: Cluster) -> [WhyNot.Step] {
     let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
@@ -183,7 +183,7 @@ struct CommitQuestion: Question {
       }
     }
     guard leaders.count > 1 else { return steps }
-    // Restore the delivery order, with writes first.
+    // The steps are grouped by leader. Sort them so that disk writes come first, followed by messages in delivery order.
     let order: [MessageNumber?] = state.network.messages.map(\.number)
     return steps.sorted { order.firstIndex(of: $0.message) ?? -1 < order.firstIndex(of: $1.message) ?? -1 }
   }

@@ -56,9 +56,9 @@ struct ElectQuestion: Question {
     cluster.network.messages.first { $0.message.kind == .timeoutNow && $0.message.to == id && $0.message.term == cluster.running(id)?.term }
   }
 
-  /// Adds any leadership transfer to this node that is in progress to the findings.
+  /// If leadership is being transferred to this node, adds the transfer to the findings.
   ///
-  /// - Returns: True if the transfer can finish without further commands, so that the answer is complete.
+  /// - Returns: True if the transfer can finish without further commands, in which case the answer is complete.
   private func addTransfer(to findings: inout Findings) -> Bool {
     let leader: NodeID? = timeoutNow?.sender ?? cluster.leader
     guard let leader, timeoutNow != nil || cluster.replica(of: leader)?.transferee == id else { return false }
@@ -72,8 +72,8 @@ struct ElectQuestion: Question {
     return isEnough
   }
 
-  /// The inputs that make the node a candidate and get its vote requests sent. With a slow disk, the requests are sent only after its own
-  /// vote is persisted (rule R18).
+  /// The inputs that make the node become a candidate and send its vote requests. A node with a slow disk sends the requests only after it
+  /// has persisted its own vote (rule R18).
   private var opening: RecordingCluster {
     var script: RecordingCluster = RecordingCluster(cluster)
     if cluster.running(id)?.role == .follower {
@@ -223,7 +223,7 @@ extension ElectQuestion {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
         guard let script = script(for: approach), script.inputs != opening else { continue }
-        // Widen the search beyond vote messages only if the node wins when all messages arrive in order.
+        // Check whether the node wins when all messages arrive in order. Only then does the search try messages other than vote messages.
         let wins: Bool = goal.isReached(in: Forecast(script.state).end)
         if approach.campaignCount == 0 && !wins { continue }
         let other: SearchResult = goal.ways(in: cluster, after: script.inputs, isBroad: wins) {
@@ -294,8 +294,8 @@ extension ElectQuestion {
     return script
   }
 
-  /// Keeps only the solutions that are least likely to lose entries. If several solutions just deliver one message of the same kind on the
-  /// same link, as happens after a retransmission, only the first is kept.
+  /// Keeps only the solutions that are least likely to lose entries, and removes duplicates caused by retransmission. Two solutions are
+  /// duplicates if each delivers a single message, and the two messages have the same kind and link.
   private func leastHarmful(_ result: SearchResult) -> SearchResult {
     var kept: SearchResult = result
     kept.ways = []

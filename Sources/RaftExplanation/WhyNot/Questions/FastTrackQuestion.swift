@@ -34,7 +34,8 @@ struct FastTrackQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.flatMap { Claim.explicitJoint(leader: $0).holds(in: state) ? .leaveJoint : nil } }
 
-  /// Tries a proposal from each node on a copy of the cluster. If none commits on the fast track, explains the one that got the most votes.
+  /// Tries a proposal from each node on a copy of the cluster. If no proposal commits on the fast track, explains why the proposal with the
+  /// most votes did not reach a fast quorum.
   private func addMissingFastQuorum(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
     let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }

@@ -74,7 +74,8 @@ struct LagQuestion: Question {
     return .member(MemberChange(kind: match == nil ? .add : .remove, node: id))
   }
 
-  /// If the node needs a snapshot that the leader is not sending, adds that to the findings and searches for steps that get one sent.
+  /// If the node needs a snapshot that the leader is not sending, records this in `findings` and searches for steps that make the leader
+  /// send a snapshot.
   ///
   /// - Returns: Whether the search found such steps.
   private func addMissingSnapshot(from leader: SimulatedNode, to findings: inout Findings) -> Bool {

@@ -27,8 +27,8 @@ extension Question {
     }
   }
 
-  /// Explains why a voter has not been counted yet. Where possible, the explanation cites the messages that the search's solutions deliver,
-  /// so that it does not contradict those solutions.
+  /// Explains why a voter has not been counted yet. To stay consistent with the solutions that the search found, the explanation cites
+  /// messages from those solutions where possible.
   private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
     let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
@@ -60,7 +60,8 @@ extension Question {
     return item.map(claims(about:)) ?? (missing.isEmpty ? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)] : missing)
   }
 
-  /// Returns what keeps a voter's reply from reaching the receiver: the voter's own state, and faults on the links in both directions.
+  /// Returns the reasons why a voter's reply cannot reach the receiver. They cover the voter's own state, and faults on the link between
+  /// the two nodes in either direction.
   func obstacles(at voter: NodeID, _ quorum: Quorum, receiver: NodeID, term: Term) -> [Claim] {
     var needsDisk: Bool = true
     if case .confirmations = quorum { needsDisk = false }
@@ -72,8 +73,8 @@ extension Question {
       + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
   }
 
-  /// Returns a claim about the first entry that was sent to the follower but never arrived. Only entries up to the index that is waiting
-  /// for acknowledgements are considered.
+  /// Returns a claim about the first entry that was sent to the follower but never arrived. Ignores entries after the index for which
+  /// `quorum` counts acknowledgements.
   private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
     guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
     let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }

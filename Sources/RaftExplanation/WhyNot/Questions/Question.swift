@@ -84,7 +84,8 @@ extension Question {
     facts(cluster.replica(of: leader).map { .transferring(leader: leader, to: $0.transferee) })
   }
 
-  /// Returns claims that describe how a leader has been deposed without knowing it. Empty if it has not been deposed.
+  /// Returns claims showing that node `id` has been deposed, although it still considers itself the leader. Returns an empty array if the
+  /// node has not been deposed.
   func lostLeadership(of id: NodeID) -> [Claim] {
     guard let term = cluster.running(id)?.term else { return [] }
     let successor: NodeID? = cluster.leader == id ? nil : cluster.leader
@@ -93,7 +94,7 @@ extension Question {
       successor.flatMap { node in cluster.running(node).map { .leads(node: node, term: $0.term) } })
   }
 
-  /// Returns claims about the node's first unapplied membership change, if that change satisfies `matters`.
+  /// Returns claims about the node's first unapplied membership change, or no claims if the `matters` predicate is false for that change.
   func pendingChange(at id: NodeID?, where matters: (Entry, TrackerConfig) -> Bool) -> [Claim] {
     guard let id, let (entry, config) = cluster.pendingChange(at: id), matters(entry, config) else { return [] }
     let isCommitted: Bool = cluster.commits[entry.index]?.entry.data == entry.data
@@ -101,7 +102,7 @@ extension Question {
       + facts(.fault(fault: .pausedApplication(id)))
   }
 
-  /// Completes the findings for a question that needs a leader when the cluster has none.
+  /// Completes the findings when the goal requires a leader and the cluster has none.
   func leaderless(_ findings: Findings) -> Findings {
     var findings: Findings = findings
     findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections

@@ -18,8 +18,8 @@ struct CandidateSteps {
   /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     if cluster.isTooBusyToSearch { return [] }
-    // For each peer, track the cluster's state after all earlier steps that involve the peer, because an append may make progress only
-    // after the previous append has arrived.
+    // An append may have an effect only after the previous append has arrived. So for each peer, track the cluster's state after all
+    // earlier steps that involve that peer, and try each step in that state too.
     var later: [NodeID: Cluster] = [:]
     return writeSteps(effect)
       + cluster.network.messages.compactMap(step).compactMap { step in
@@ -53,8 +53,8 @@ struct CandidateSteps {
     return step
   }
 
-  /// Returns the disk-write steps that make progress toward the goal. A step completes a prefix of one node's write queue, and is included
-  /// only if the last write of that prefix changes the result of `effect`.
+  /// Returns the disk-write steps that make progress toward the goal. Each step completes the first n writes in one node's queue. A step is
+  /// included only if its nth write changes the value that `effect` returns.
   private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     cluster.nodes.filter(\.isWriting).flatMap { node -> [WhyNot.Step] in
       let link: Link = Link(from: node.id, to: receiver)
@@ -81,8 +81,8 @@ struct CandidateSteps {
     return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
   }
 
-  /// Returns one step for each deliverable message and for each node's queued writes. Each step also delivers all the messages that it
-  /// triggers. Steps that cannot affect `destination` are left out.
+  /// Returns one step for each deliverable message and one for each node that has queued writes. Each step also delivers all the messages
+  /// that are sent as a result. Steps that cannot affect `destination` are left out.
   static func followed(in cluster: Cluster, to destination: NodeID?) -> [WhyNot.Step] {
     var sources: [NodeID] = destination.map { [$0] } ?? cluster.nodes.map(\.id)
     while let next = cluster.nodes.map(\.id).first(where: { node in
@@ -112,8 +112,8 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Returns whether `other` is in this node's configuration or in one of its unapplied membership changes. Returns false if this node
-  /// sends no messages at all, because it is down, or because it is not a member and knows of no leader.
+  /// Returns whether `other` is in this node's configuration or in one of this node's unapplied membership changes. Always returns false
+  /// if this node is down, or is a non-member with no known leader, because such a node sends no messages.
   fileprivate func mayKnow(_ other: NodeID) -> Bool {
     guard let replica = raft?.replica, replica.leader != noNode || replica.tracker.progress[id] != nil else { return false }
     return replica.tracker.progress[other] != nil || logEntries(from: replica.log.applied + 1).contains { $0.changesMembership(of: other) }

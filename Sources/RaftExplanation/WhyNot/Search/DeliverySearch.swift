@@ -6,7 +6,7 @@ import RaftSimulation
 struct DeliverySearch {
   /// The maximum number of single deliveries and writes that the search tries.
   static let deliveryCountMax: Int = 6000
-  /// The search budget, in events, for cascading steps. Such a step delivers a message and all the messages that follow from it.
+  /// The maximum number of events spent on steps that deliver a message together with all the messages that it triggers.
   static let followedEventCountMax: Int = 600
   /// The maximum number of events spent on pre-vote steps, each of which may trigger a whole election.
   static let ballotEventCountMax: Int = 1500
@@ -116,9 +116,9 @@ extension StepTarget {
     return false
   }
 
-  /// Delivers a message and completes the disk writes that it causes. If the node already had writes queued, no writes are completed, so
-  /// that the search can try them as separate steps. The exception is a vote request, after which all queued writes are completed: an
-  /// earlier write can't decide an election by itself, so it isn't worth a separate step.
+  /// Delivers a message and completes the resulting disk writes. If the node already had writes queued, all of its writes stay queued, so
+  /// that the search can try them as separate steps. Vote requests are an exception: delivering one completes all queued writes. A write
+  /// queued before the request can't decide an election by itself, so a separate step for that write isn't worthwhile.
   private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
     let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
     take(.deliver(message))

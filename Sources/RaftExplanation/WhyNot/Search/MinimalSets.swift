@@ -6,7 +6,7 @@ struct MinimalSets {
   let start: Cluster
   let steps: [WhyNot.Step]
   let goal: (Cluster) -> Bool
-  /// The search budget. A single delivery or write costs 1. A step that also delivers the messages that it triggers costs 1 per event.
+  /// The search budget. A single delivery or write costs 1. A step that also delivers all the resulting messages costs 1 per event.
   let costMax: Int
 
   /// The minimal sets found so far. Each set is a list of indexes into `steps`.
@@ -44,8 +44,9 @@ struct MinimalSets {
     }
   }
 
-  /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. A pair of cascading
-  /// steps (`includesCascade`) is tried in both orders, because the earlier message may help only after the later one has deposed a leader.
+  /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. If the set has two
+  /// steps that also deliver the messages they trigger (`includesCascade`), both orders are tried, because the earlier message may help
+  /// only after the later one has deposed a leader.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))

@@ -21,8 +21,8 @@ struct Remedy: Hashable, Sendable {
   ///   - action: the next command for a cluster that has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // Try without undoing scheduled crashes first, because undoing one requires a restart, and a restarted node loses its pending reads and
-    // its leadership.
+    // First look for a remedy that leaves scheduled crashes in place. Cancelling a scheduled crash requires restarting the node, which then
+    // loses its pending reads and its leadership.
     let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
     var tried: [[Fault]] = []
     var cost: Int = 0

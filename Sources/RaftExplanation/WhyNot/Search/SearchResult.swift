@@ -11,7 +11,7 @@ struct SearchResult {
   /// Whether the search tried delivering all messages in order and still did not reach the goal. False if there is nothing to deliver.
   var isDeliveryInsufficient: Bool = false
 
-  /// What the safest solution may lose: 0 for nothing, 1 for uncommitted entries and 2 for committed entries.
+  /// The data loss risked by the safest of `ways`: 0 for none, 1 for uncommitted entries and 2 for committed entries.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
 
   /// Whether the goal can be reached neither by delivering messages nor by waiting.
@@ -30,8 +30,8 @@ extension Goal {
   /// Finds the minimal sets of steps that reach the goal once the `opening` inputs have been applied.
   ///
   /// - Parameters:
-  ///   - isBroad: whether to try everything else in flight if the candidate steps are not enough.
-  ///   - candidates: the steps that could reach the goal directly, given the state after the opening.
+  ///   - isBroad: whether to also try other in-flight messages and queued writes if the candidate steps do not reach the goal.
+  ///   - candidates: returns the steps that could reach the goal directly, given the cluster after the `opening` inputs.
   func ways(in cluster: Cluster, after opening: [Input] = [], isBroad: Bool = true, candidates: (Cluster) -> [WhyNot.Step] = { _ in [] })
     -> SearchResult
   {

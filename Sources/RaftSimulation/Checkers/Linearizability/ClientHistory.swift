@@ -1,7 +1,7 @@
 import Raft
 
 /// The history of reads and writes as observed by clients: when each was invoked and when the client's own node responded. If a write is
-/// rejected or the client's node crashes, the client never learns its outcome.
+/// rejected or the client's node crashes, the write's outcome remains unknown.
 public struct ClientHistory: Sendable {
   /// The operations, in invocation order. Reads are added only once they are answered.
   package private(set) var operations = PagedArray<ClientOperation>()

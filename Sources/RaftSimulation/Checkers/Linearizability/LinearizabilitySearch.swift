@@ -1,6 +1,6 @@
-/// Searches for a linearization of the operations on one key (Herlihy and Wing, Linearizability, 1990). It backtracks over the orders that
-/// real time allows and never revisits the same set of operations with the same value (Wing and Gong, Testing and verifying concurrent
-/// objects, 1993; Lowe, 2017).
+/// Searches for a linearization of the operations on one key (Herlihy and Wing, Linearizability, 1990). The search backtracks through the
+/// orderings that are consistent with real time. It skips any state that it has already visited, where a state is the set of linearized
+/// operations plus the key's value (Wing and Gong, Testing and verifying concurrent objects, 1993; Lowe, 2017).
 struct LinearizabilitySearch {
   private struct Reached: Hashable {
     let done: [UInt64]
