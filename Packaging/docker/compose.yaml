@@ -2,7 +2,8 @@
 name: fastraft
 
 x-node: &node
-  build: {context: ../.., dockerfile: Packaging/docker/Dockerfile}
+  image: fastraft-node
+  pull_policy: never
   restart: unless-stopped
   entrypoint:
     - fastraft-node
@@ -17,6 +18,8 @@ x-node: &node
 services:
   one:
     <<: *node
+    # Only this service builds the shared image. Without BuildKit, each service would otherwise compile the program itself.
+    build: {context: ../.., dockerfile: Packaging/docker/Dockerfile}
     command: [--id=1]
     ports: ["127.0.0.1:7101:7100"]
     volumes:
