@@ -71,7 +71,8 @@ public struct LogCell: Hashable, Sendable {
     case leaderApproved
     /// The entry is committed, and this node knows that it is.
     case committed
-    /// The entry differs from the committed entry at this index or, if none is committed, from the latest leader's entry.
+    /// The entry differs from the committed entry at this index. If the index is not committed yet, the entry is compared with the latest
+    /// leader's entry instead.
     case conflict
   }
 

@@ -107,8 +107,8 @@ extension SequenceRow {
     case fault
   }
 
-  /// Builds the rows of the sequence diagram. Groups the messages in the order in which they were sent, and interleaves the notes. Omits
-  /// groups of routine messages, such as heartbeats, once they are no longer pending.
+  /// Builds the rows of the sequence diagram. Messages are sorted in the order they were sent, grouped into rows, and interleaved with the
+  /// notes. A group of routine messages, such as heartbeats, is omitted once it is no longer pending.
   public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
     var outlines: [Outline] = []

@@ -1,8 +1,8 @@
 import CNcurses
 import TerminalUI
 
-/// Draws cell buffers with ncurses. Only the cells that changed since the last frame are passed on, and ncurses then sends its own diff to
-/// the terminal.
+/// Draws cell buffers with ncurses. The painter passes ncurses only the cells that changed since the last frame. ncurses then works out
+/// which updates to send to the terminal.
 struct Painter {
   /// The ncurses attributes and colour pair for a style.
   private struct Rendition {

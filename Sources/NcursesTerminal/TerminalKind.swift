@@ -31,8 +31,8 @@ struct TerminalKind {
     return names(for: type, ending: "-direct").lazy.compactMap(entry).first { $0.colors.isDirect }
   }
 
-  /// Finds the 256-colour entry for the same terminal. A direct-colour entry interprets colour numbers as RGB, so it can't be used at lower
-  /// depths.
+  /// Finds the 256-colour terminfo entry for the terminal type. A direct-colour entry interprets colour numbers as RGB values, so it can't
+  /// be used at lower colour depths.
   private static func paletteEntry(for type: String) -> (name: String, colors: ColorNumbers)? {
     names(for: type, ending: "-256color").lazy.compactMap(entry).first { !$0.colors.isDirect && $0.colors.count >= 256 }
   }

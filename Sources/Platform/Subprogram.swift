@@ -28,7 +28,8 @@ public final class Subprogram {
   ///
   /// - Parameters:
   ///   - files: The file descriptors for the child's standard input, output and error, in that order.
-  ///   - isIsolated: Whether the child gets its own process group, so that terminal signals do not reach it, and no other file descriptors.
+  ///   - isIsolated: If true, the child inherits only the file descriptors in `files`. It also runs in its own process group, so that
+  ///     terminal signals do not reach it.
   public init(
     _ program: String, _ arguments: [String], environment: [String: String] = ProcessInfo.processInfo.environment, files: [Int32],
     isIsolated: Bool = false

@@ -30,7 +30,8 @@ extension WireValue {
     return writer.bytes
   }
 
-  /// Encodes the value as plain protobuf, with no prefix. etcd/raft nodes can read the result, and skip the fast-track fields.
+  /// Encodes the value as plain protobuf, without the version and type tag. etcd/raft nodes can read the result, because they skip the
+  /// fast-track fields.
   public func protobufEncoded() -> [UInt8] {
     var writer = WireWriter(reservedBytes: wireByteCount)
     write(to: &writer)

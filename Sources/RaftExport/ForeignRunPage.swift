@@ -36,8 +36,8 @@ enum ForeignRunPage {
       if let milestone = milestones[current], milestone.kind != .commit { members.append(("milestone", milestone.text.json)) }
       return JSONText.object(members)
     }
-    // The diagram counts events from the start of the run, but the page counts from the first event that it includes. So the diagram is
-    // drawn only if the page starts at the beginning.
+    // The diagram numbers events from the start of the run, whereas the page numbers them from the first exported event. The numbers agree
+    // only if the export begins at the start of the run, so the diagram is drawn only in that case.
     let diagram: TimeDiagram = diagram(of: run, first: 1, last: last, times: first == 0 ? times : nil)
     let members: [(String, String)] = [
       ("events", JSONText.array(events)), ("parts", JSONText.array(encoder.parts)), ("axis", diagram.axis.json), ("diagram", diagram.json),

@@ -11,7 +11,7 @@ import TextFormats
 /// {"event":1,"time":0,"command":"campaign S1","lines":[{"label":"1","node":"S1","kind":"election","text":"…"}],"milestones":[]}
 /// ```
 ///
-/// Times are in microseconds. A line has a `rule` only if it cites one.
+/// Times are in microseconds. An element of `lines` has a `rule` field only if it cites a protocol rule.
 public enum JSONLinesExport {
   public static func text(of run: Run, names: MessageNames = .etcd) -> String {
     var replay: RunReplay = RunReplay(run)

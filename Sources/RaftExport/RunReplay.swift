@@ -4,7 +4,8 @@ import RaftSimulation
 
 /// Replays the events of a run's current branch in order.
 struct RunReplay {
-  /// A replayed event. It deliberately omits the cluster, because a second reference would make every step copy the logs (copy-on-write).
+  /// A replayed event. It deliberately omits the cluster: holding a second reference to the cluster's copy-on-write logs would make every
+  /// step copy them.
   struct Event {
     var record: EventRecord
     var lines: [EventLine]

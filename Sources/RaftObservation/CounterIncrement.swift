@@ -41,6 +41,6 @@ struct CounterIncrement {
     self.amount = amount
   }
 
-  /// Returns the case name without its associated values, which would create a separate metric for every value.
+  /// Returns the name of an enum case. Associated values are omitted, because each distinct value would create a separate metric.
   private static func caseName(_ value: Any) -> String { Mirror(reflecting: value).children.first?.label ?? "\(value)" }
 }

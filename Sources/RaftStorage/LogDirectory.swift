@@ -71,7 +71,8 @@ final class LogDirectory: @unchecked Sendable {
     successor?.follow(record)
   }
 
-  /// Starts a replacement log for the snapshot at `index`. Every record appended from now on is also queued for the replacement.
+  /// Starts the compacted log that will replace the current log, given a snapshot at `index`. Every record appended to the current log
+  /// from now on is also queued for the new log.
   func beginSuccessor(for index: LogIndex) -> SuccessorLog {
     abandonSuccessor()
     return makeSuccessor(for: index, isSplit: false)

@@ -10,8 +10,8 @@ import Dispatch
 
 /// An append-only file. An append either succeeds or leaves the file unchanged.
 final class LogFile {
-  /// `appendPaced` syncs a large file once this many bytes are unsynced. Otherwise that data could delay a sync of the log, which may have
-  /// to wait for other files to be flushed too.
+  /// The number of unsynced bytes at which `appendPaced` syncs the file. Syncing the log may have to wait for other files to be flushed,
+  /// so a large file with a lot of unsynced data could delay the log.
   private static let unsyncedByteCountMax: Int = 4 << 20
   /// The number of bytes at the end of the file to keep in the page cache. They are kept because the next append writes to the last page.
   private static let cachedTailByteCount: Int = 64 << 10
@@ -118,7 +118,7 @@ final class LogFile {
   /// fresh pages.
   private func dropCachedPages() {
     #if canImport(Darwin)
-      // This platform has no equivalent call for a byte range.
+      // Darwin has no equivalent of `posix_fadvise` for evicting a byte range.
     #else
       posix_fadvise(descriptor, 0, off_t(byteCount - Self.cachedTailByteCount), POSIX_FADV_DONTNEED)
     #endif

@@ -52,8 +52,8 @@ enum LogFormat {
     return (payload, Int(synced))
   }
 
-  /// Whether the broken record at `offset` was one of the file's initial records (its image). Those records have a `synced` field of 0.
-  /// That field may itself be damaged, so this also tests whether the checksum matches when the field is set to 0.
+  /// Whether the broken record at `offset` is part of the file's image, that is, the records that the file was created with. Image records
+  /// have a `synced` field of 0. Because that field may itself be damaged, this also checks whether the checksum matches with `synced` = 0.
   static func isDamagedImageRecord(_ file: UnsafeRawBufferPointer, at offset: Int) -> Bool {
     let start: Int = offset + headerByteCount
     guard start <= file.count else { return false }

@@ -62,8 +62,9 @@ struct LogReader {
     return true
   }
 
-  /// Whether an invalid first record could be the result of an interrupted append to an empty log. Such a record's `synced` field is
-  /// missing, zero or equal to `offset`. Only the first record needs this extra check, because truncating it would empty the log.
+  /// Whether an invalid first record could be the result of an interrupted append to an empty log. If so, the record's `synced` field is
+  /// missing, zero or equal to `offset`. Only the first record needs this extra check, because treating it as a torn write would discard
+  /// the whole log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
     let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))

@@ -8,11 +8,11 @@ enum LogRecord {
   case snapshot(Snapshot)
   /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
-  /// A marker in the second file of a split log. One marker precedes the file's initial records, and another follows them.
-  /// `previousByteCount` is 0 in the first marker, and is the length of ``PreviousLog`` in the second.
+  /// A marker in the newer file of a log that was split to take a snapshot. One marker precedes the file's initial records, and another
+  /// follows them. `previousByteCount` is 0 in the first marker. In the second, it is the length of the older file (``PreviousLog``).
   ///
-  /// The initial records don't include the snapshot's data. Until a snapshot record is appended, recovery therefore skips the initial
-  /// records and reads the previous file instead.
+  /// The initial records don't include the snapshot's data, so recovery skips them and reads the older file instead, unless a snapshot
+  /// record has been appended since the split.
   case split(previousByteCount: Int)
 
   /// The first byte of an encoded ``split(previousByteCount:)``.

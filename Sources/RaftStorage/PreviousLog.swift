@@ -14,7 +14,7 @@ struct PreviousLog {
   let path: String
   /// The length of `log.previous`, or nil if recovery does not need that file.
   var byteCount: Int?
-  /// The index of the snapshot that will replace the file. It is nil after a restart, which cancels that snapshot.
+  /// The index of the pending snapshot that will replace the file. Nil after a restart, because a restart cancels the pending snapshot.
   var snapshotIndex: LogIndex?
 
   init(directory: String) { path = "\(directory)/log.previous" }

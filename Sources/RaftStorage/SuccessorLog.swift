@@ -17,7 +17,7 @@ final class SuccessorLog: @unchecked Sendable {
 
   /// The index of the snapshot that triggered the compaction.
   let index: LogIndex
-  /// Whether the log is being split into two files, of which this will be the newer. If so, the snapshot in this file has no data yet.
+  /// Whether this is the newer file of a log that is being split in two. If so, this file's snapshot is first written without its data.
   let isSplit: Bool
   private let path: String
   private let firstLine: [UInt8]
@@ -83,7 +83,9 @@ extension LogFile {
     for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }
 
-  /// Marks the end of the image (the file's initial records) by appending an empty write. A power failure can zero the header of the first
-  /// record after the image. Without the marker, that would look like a damaged image. The caller must sync the file before renaming it.
+  /// Marks the end of the image (the file's initial records) by appending an empty write record. A power failure can zero the header of the
+  /// next record to be appended. Without the marker, recovery would mistake that record for a damaged part of the image.
+  ///
+  /// The caller must sync the file before renaming it.
   func endImage() throws(SystemError) { try append(LogFormat.record(.write(StorageWrite()), at: byteCount, synced: byteCount)) }
 }

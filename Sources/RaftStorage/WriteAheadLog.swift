@@ -54,7 +54,7 @@ public struct WriteAheadLog: DurableStorage {
     for record in records {
       switch record {
       case .write(let write): try memory.write(write)
-      // A split log has this snapshot twice: first without its data, among the file's initial records, and later with its data.
+      // When the log is split into two files, the second file records this snapshot twice: first without its data, then with it.
       case .snapshot(let snapshot) where isSplit: memory.replaceSnapshot(by: snapshot)
       case .snapshot(let snapshot): try memory.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
       case .metadata(let bytes): metadata = bytes

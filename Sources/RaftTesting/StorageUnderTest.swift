@@ -19,8 +19,8 @@ public protocol StorageUnderTest {
   /// Simulates a crash and returns the reopened storage. The original instance is not used again.
   static func reopen(_ storage: Store, crash: StorageCrash) throws -> Store
 
-  /// Simulates a process crash during `write` and returns the reopened storage. Only the first `permille` / 1000 of the write
-  /// should reach the disk.
+  /// Simulates a process crash during `write` and returns the reopened storage. Only the beginning of the write should reach the disk.
+  /// `permille` gives the size of that part, in thousandths of the whole write.
   ///
   /// - Returns: Nil if this simulation is not supported, which is the default.
   static func reopen(_ storage: Store, killedWriting write: StorageWrite, permille: Int) throws -> Store?

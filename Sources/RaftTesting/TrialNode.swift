@@ -37,7 +37,8 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     if !latest.isEmpty { try install(latest, record) }
   }
 
-  /// Captures the current state. It is written as a snapshot later, once the stored commit index has reached the current applied index.
+  /// Captures the state machine's state at its applied index. The snapshot is written later, once the stored commit index has reached
+  /// that index.
   mutating func captureSnapshotDraft() {
     if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
   }

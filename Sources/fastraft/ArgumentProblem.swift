@@ -5,7 +5,7 @@ import TextFormats
 struct ArgumentProblem {
   let line: String
 
-  /// Joins ArgumentParser's message into one line, and adds the usage if the message doesn't say what is accepted.
+  /// Formats ArgumentParser's error message as one line. Appends the command's usage unless the message says which input is valid.
   init(_ error: any Error, arguments: [String]) {
     let message: String = Fastraft.message(for: error)
     if let typo: String = Self.typo(causing: message, in: arguments) {

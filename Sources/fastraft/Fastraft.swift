@@ -4,7 +4,7 @@ import ArgumentParser
 struct Fastraft: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft",
-    abstract: "See how Raft and Fast Raft work, break and recover: a live cluster in the terminal.",
+    abstract: "Watch a cluster in the terminal to see how Raft and Fast Raft work, fail and recover.",
     usage: """
       \(screenUsage)
       \(runUsage)

@@ -10,7 +10,7 @@ import RaftSimulation
 struct ManualCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "manual",
-    abstract: "Print the manual page in roff.",
+    abstract: "Print the manual page in roff format.",
     discussion: "Save it as fastraft.1 in your MANPATH, or read it directly: fastraft manual | man -l -")
 
   func run() throws { try Output.document(try Self.page().text) }

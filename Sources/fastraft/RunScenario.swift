@@ -9,7 +9,7 @@ import RaftVerification
 struct RunScenario: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Run scenarios without a screen, and check their expectations.",
+    abstract: "Run scenarios non-interactively, and check their expectations.",
     usage: Fastraft.runUsage,
     discussion: """
       Prints each event with its explanation. If an expectation or a safety property fails, it reports the first failure with its file and \
@@ -39,8 +39,8 @@ struct RunScenario: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      The format that --trace writes: etcd covers only classic Raft, and full covers every feature. (default: etcd if it supports the \
-      cluster, otherwise full)
+      The format that --trace writes: "etcd" covers only classic Raft, and "full" covers every feature. (default: "etcd" if that \
+      format supports the cluster, otherwise "full")
       """, valueName: "form"))
   var traceForm: TraceForm?
 
@@ -93,8 +93,8 @@ struct RunScenario: ParsableCommand {
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
-  /// Returns the run's trace in etcd/raft's format, which requires a bootstrapped cluster. If replaying the run's inputs on such a cluster
-  /// gives different results, runs the scenario's commands again and traces that run instead.
+  /// Returns the run's trace in etcd/raft's format. That format requires a bootstrapped cluster, so the run's inputs are replayed on one.
+  /// If the replay diverges from the run, this method runs the scenario's commands again and returns the trace of the new run.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .diverged = error else { throw error }

@@ -26,7 +26,7 @@ struct Subcommands: ParsableCommand {
     if let first = arguments.first, isName(first) { return try parseAsRoot(arguments) }
     let command = try Fastraft.parseAsRoot(arguments)
     guard let name = type(of: command).configuration.commandName, isName(name) else { return command }
-    // Move any options that precede the subcommand's name after it, so that the subcommand parses them.
+    // Move the subcommand's name to the front, so that the subcommand also parses the options that were typed before its name.
     guard let position = position(of: name, in: arguments) else { return command }
     return try parseAsRoot([name] + arguments[..<position] + arguments[(position + 1)...])
   }
@@ -50,7 +50,7 @@ struct Subcommands: ParsableCommand {
     var arguments: [String] = []
     for argument in typed {
       let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
-      // Sharing a run from the screen copies `fastraft TOKEN` to the clipboard, so the user may paste both words after typing `fastraft`.
+      // Sharing a run copies `fastraft TOKEN` to the clipboard. If the user types `fastraft` and then pastes, drop the extra `fastraft`.
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
       arguments.append(token ?? (arguments.contains("--") ? argument : respelledOption(argument)))
     }

@@ -40,9 +40,9 @@ import Testing
   @Test("A counterexample shows where it diverges from the run with all rules on") func contrast() throws {
     let files = try TemporaryFiles()
     let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
-    #expect(output.contains("A replay of the same commands with all rules enabled has no violation. The two runs diverge at event"))
+    #expect(output.contains("Replaying the same steps without the bug causes no violation. The two runs diverge at event"))
     #expect(
-      output.contains("The replay logs “S2 rejects ‘2x’: slot 2 already holds ‘2y’, so it votes for ‘2y’")
+      output.contains("The run without the bug has the line “S2 rejects ‘2x’: slot 2 already holds ‘2y’, so it votes for ‘2y’")
         && !output.contains("finds index 2 free"), "\(output)")
   }
 }

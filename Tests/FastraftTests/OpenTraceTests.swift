@@ -36,7 +36,7 @@ struct OpenTraceTests {
     #expect(result.status == 1 && object?["ok"] as? Bool == false && result.output.contains(#"n1.log","line":1"#))
   }
 
-  /// Expects the trace that a program printed to show the bug in Figure 8 of the Raft paper: a leader commits an entry of an older term.
+  /// Checks that a program's trace shows the bug from Figure 8 of the Raft paper, in which a leader commits an entry from an older term.
   private func expectFigure8(_ result: Invocation.Result) throws {
     #expect(result.status == 0, "\(result.errors)")
     let check = try Fastraft.run(["open", "--check"], input: result.output)

@@ -11,7 +11,7 @@ struct PlainTests {
     #expect(result.status == 0)
     #expect(result.output.hasPrefix("1  S1 is asked to start an election\n"))
     #expect(result.output.contains("  S2 is asked to propose ‘hello’\n"))
-    #expect(result.output.contains("  S1 commits ‘hello’ at index 2 on the fast track: 4 of 5 "))
+    #expect(result.output.contains("  S1 commits ‘hello’ at index 2 on the fast track: it has 4 of 5 votes"))
     #expect(!result.output.unicodeScalars.contains { $0.properties.generalCategory == .control && $0 != "\n" })
   }
 

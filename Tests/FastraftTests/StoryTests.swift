@@ -20,7 +20,7 @@ struct StoryTests {
     try screen.wait(for: #"\(x\)"#, inRowOf: "S2")
     try screen.step(until: "a fast commit at the leader") { try screen.row("S1").contains("xt1✓") }
 
-    // The leader crashes while it is the only node that knows of the commit. The value must survive.
+    // The leader crashes while it is the only node that knows about the commit. The value must survive.
     try terminal.press("K")
     try terminal.wait(for: "no leader")
     #expect(try screen.row("S1").contains("crashed"))

@@ -6,7 +6,7 @@ import Testing
     let all = try Fastraft.run(["why", "classic-commit"])
     #expect(all.status == 0 && all.errors == "" && !all.output.isEmpty)
     let broken = try Fastraft.run(["why", "break-m4"])
-    #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("which breaks rule R7"))
+    #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("That breaks rule R7"))
     let line = try Fastraft.run(["why", "fast-commit", "--at", "1.1"])
     #expect(line.output.hasPrefix("1.1  S1 becomes a candidate in term 1\n"))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1.1", "--json"])

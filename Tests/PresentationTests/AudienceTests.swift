@@ -57,9 +57,9 @@ import Testing
     #expect(driver.shows("export html race.html"))
     for _ in "race.html" { driver.press(.backspace) }
     driver.press(.enter)
-    #expect(driver.shows("the file name is missing"))
+    #expect(driver.shows("missing file name"))
     driver.type("l")
-    #expect(!driver.shows("the file name is missing"))
+    #expect(!driver.shows("missing file name"))
   }
 
   @Test("The tally that won an election stays visible", arguments: [true, false]) func elected(isFast: Bool) throws {

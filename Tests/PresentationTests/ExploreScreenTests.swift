@@ -44,7 +44,7 @@ import Testing
     driver.press(.escape)
     driver.command("explore states=40")
     runSearchToCompletion(driver)
-    #expect(driver.shows("Search incomplete: no violation in the first 40 states") && driver.shows("Enter continue to 160 states"))
+    #expect(driver.shows("Search incomplete: no violation in the first 40 states") && driver.shows("Enter try up to 160 states"))
     driver.press(.enter)
     runSearchToCompletion(driver)
     #expect(driver.shows("no violation in the first 160 states"))

@@ -56,7 +56,7 @@ import Testing
     for _ in 0..<3 { application.handle(.character("L")) }
     let page = picture(&application, width, height)
     #expect(page.contains(/report 2 x +·  ●  ●  ·  · +kept/) && page.contains(/empty +·  ·  ·  ·  ◆/), "\(page)")
-    #expect(page.contains("2 equal reports to require keeping it ✓"))
+    #expect(page.contains("2 equal reports to force the choice ✓"))
   }
 
   @Test("A candidate's own slot counts as its report") func ownReport() throws {
@@ -86,7 +86,7 @@ import Testing
       #expect(!played.picture(180, 50).contains(cover), "nothing is hidden during free play")
     }
     driver.type("b")
-    #expect(driver.picture(180, 50).contains("commits only with an entry of term 4"))
+    #expect(driver.picture(180, 50).contains("waits for a term 4 entry to commit"))
     driver.type("H")
     #expect(!driver.picture(180, 50).contains(cover), "it was answered")
   }

@@ -86,7 +86,7 @@ import Testing
   @Test("reports its lag and any missing input") func trouble() {
     follow([.takes([.tick])], lag: 2340, missing: 12)
     #expect(status.contains("live, 2.3 s late"), "\(status)")
-    #expect(driver.shows("missed 12 ticks, messages and requests"))
+    #expect(driver.shows("Missed 12 inputs (ticks, messages and requests)"))
   }
 
   @Test("keeps significant events visible while ticks and heartbeats arrive") func significantEvents() {

@@ -15,7 +15,7 @@ import Testing
     #expect(driver.block(2, 2) == "(x)")
     driver.type("7l")
     #expect(driver.block(1, 2) == "xt1✓")
-    #expect(driver.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes have it; a fast quorum needs 4."))
+    #expect(driver.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes have it; a fast quorum is 4."))
   }
 
   @Test("f switches proposals between the classic track and the fast track")
@@ -229,7 +229,7 @@ import Testing
     #expect(lines[0].contains("\"version\":2") && lines[0].contains("\"width\":100"))
     #expect(lines.contains { $0.contains("\"m\"") && $0.contains("election") })
     driver.command("export svg")
-    #expect(driver.shows("the file name is missing, as in: export svg run.svg"))
+    #expect(driver.shows("missing file name; try: export svg run.svg"))
     driver.command("export")
     #expect(driver.shows("Usage: export jsonl|shiviz|mermaid|html|trace|asciicast|svg|text [logs|votes|messages|race] FILE"))
   }
@@ -247,7 +247,7 @@ import Testing
     driver.command("export text logs")
     #expect(driver.effects() == [.picture(path: "logs", .text, of: nil)])
     driver.command("export asciicast votes votes.cast")
-    #expect(driver.effects() == [] && driver.shows("asciicast cannot show only the votes; use svg or text"))
+    #expect(driver.effects() == [] && driver.shows("asciicast cannot export the votes alone; use svg or text"))
     driver.command("export html race race.html")
     guard case .save("race.html", let page)? = driver.effects().first else {
       Issue.record("no page was to be saved")
@@ -287,7 +287,7 @@ import Testing
     driver.type("L")
     #expect(driver.application.run.cursor > marked)
     driver.type("g/")
-    driver.type("fast track: 4 of 5")
+    driver.type("fast track: it has 4 of 5")
     driver.press(.enter)
     #expect(driver.application.run.lines(of: driver.application.run.cursor).contains { $0.kind == .fastCommit })
     driver.type("u")

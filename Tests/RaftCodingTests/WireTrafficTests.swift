@@ -3,11 +3,11 @@ import RaftCoding
 import Testing
 
 @Suite("Bytes on the wire") struct WireTrafficTests {
-  /// The encoded bytes that five nodes exchange to commit ten 16 KB values from a follower.
+  /// Returns the number of encoded bytes that five nodes exchange to commit ten 16 KB values proposed by a follower.
   ///
   /// - Parameters:
   ///   - window: The number of values proposed at a time.
-  ///   - slowLink: A node that receives proposals after the leader's appends, and so rejects them.
+  ///   - slowLink: A node that receives each fast proposal only after the leader's append, and therefore rejects the proposal.
   private func byteCount(window: Int, slowLink: NodeID? = nil, configure: (inout Config) -> Void) throws -> Int {
     var nodes = try (NodeID(1)...5).map { id in
       var config = Config(id: id)

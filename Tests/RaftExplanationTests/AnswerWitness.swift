@@ -26,7 +26,9 @@ struct AnswerWitness {
       after.applySteps(way)
       if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
       if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
-      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost), !way.text.contains(" entries (") {
+      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost),
+        !way.text.contains(", ending with ")
+      {
         return "\(answer.opening) and \(way.text) loses \(lost), and does not say so"
       }
     }
@@ -38,7 +40,7 @@ struct AnswerWitness {
     }
     guard let ticks = answer.ticks else {
       counts["none", default: 0] += 1
-      // If the answer suggests commands to run and names no fault to remove, accept it as a solution.
+      // Accept the answer if its remedy consists only of commands to run, with no faults to remove.
       return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
     }
     counts["waits", default: 0] += 1
@@ -66,13 +68,14 @@ struct AnswerWitness {
     return nil
   }
 
-  /// Returns an uncommitted value that was in some log before the election and that the new leader replaced, if any.
+  /// Describes a value that the new leader replaced, and that was uncommitted in some node's log before the election. Returns nil if there
+  /// is no such value.
   private static func loss(by subject: WhyNot.Subject, _ before: Cluster, _ after: Cluster) -> String? {
     guard case .elect(let id) = subject, let log = after.node(id)?.raft?.replica.log else { return nil }
     let leading = leader(of: before)?.raft?.replica.log
     for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
       for index in own.committed + 1...own.lastIndex {
-        // Stop at the first conflict with the old leader's log, because the remaining entries would have been overwritten anyway.
+        // Stop at the first conflict with the old leader's log. The entries from here on would be overwritten even without the election.
         if !before.settings.fastPath, let theirs = leading?.entry(at: index), theirs.term != own.termOrZero(at: index) { break }
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
@@ -98,8 +101,8 @@ struct AnswerWitness {
     return nil
   }
 
-  /// Returns the entry that a "why is this index not committed" question is about: the leader's entry at that index. If there is no leader,
-  /// it returns the value that the nodes store at that index, provided that they all agree.
+  /// Returns the entry that a "why is this index not committed" question refers to. This is the leader's entry at that index. If there is
+  /// no leader, it is the entry that the nodes store at that index, provided that they all store the same value.
   private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
     guard case .commit(let index, nil) = subject else { return nil }
     if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }

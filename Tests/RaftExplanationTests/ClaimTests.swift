@@ -95,11 +95,12 @@ import Testing
       try Self.run("nodes=3 classic", "campaign 1; settle; propose 2 x").openQuestions(about: 1).first == .commit(index: 2, content: nil))
   }
 
-  /// Follows the answer's suggested remedy as a user would. Returns what went wrong, if anything.
+  /// Applies the remedy that `answer` suggests, as a user would. Returns a description of what went wrong, or nil if nothing did.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
     guard !answer.hasHappened, !answer.isImpossible, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
     guard let remedy = answer.remedy else {
-      // A pending read has no remedy if its node is scheduled to crash, because cancelling the crash restarts the node.
+      // No remedy is expected for a pending read on a node that is scheduled to crash. The only fix for a scheduled crash restarts the
+      // node, which loses the read.
       if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,
         answer.claims.contains(.fault(fault: .armedCrash(node)))
       {

@@ -147,7 +147,7 @@ import Testing
     let mutant = try #require(runner.run.settings.mutants.first)
     let event = try #require(runner.run.cluster.violations.first?.event)
     let line = try #require(runner.run.lines(of: event).last)
-    #expect(line.kind == .violation && line.text.contains("injected bug, \(mutant.title), which breaks rule R"), "\(line.text)")
+    #expect(line.kind == .violation && line.text.contains("That breaks rule R") && line.text.contains(mutant.title), "\(line.text)")
     let why = try #require(runner.run.explainWhy(event: event, part: line.part))
     #expect(why.rule == line.rule && why.rule?.name == mutant.rule && why.paragraph.contains(mutant.consequence))
   }

@@ -28,7 +28,9 @@ import Testing
   @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
-    #expect(why.paragraph.contains("That may not hold here. S3's disk was rolled back to its state at event 14 (see event 25)."))
+    #expect(
+      why.paragraph.contains("S3's disk was rolled back to its state at event 14 (see event 25). What follows is true of a correct cluster")
+    )
     #expect(throws: CommandFailure.self) { try story.perform("settle") }
     #expect(story.run.cursor < 20_000)
   }
@@ -37,13 +39,14 @@ import Testing
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\nsettle\ncrash all\nwipe 1\nwipe 2\nrestart all\ncampaign 1\ndeliver 1>2\ndeliver 2>1")
-    let line = try story.line { $0.hasPrefix("SAFETY BROKEN BY A DISK FAULT: one-leader") }
+    let line = try story.line { $0.hasPrefix("SAFETY BROKEN BY A DISK FAULT (one-leader)") }
     #expect(line.text.contains("S1's disk came back empty") && line.text.contains("S2's disk came back empty"))
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
-      elected.paragraph.hasPrefix(
-        "The usual argument is: “A quorum voted for S1 in term 1, so no other node can win that term.” "
-          + "That may not hold here. S2's disk came back empty (see event 27).")
+      elected.paragraph.contains(
+        "S2's disk came back empty (see event 27). "
+          + "What follows is true of a correct cluster, but may not be true here. A quorum voted for S1 in term 1, so no other node can win that term."
+      )
     )
   }
 
@@ -83,7 +86,7 @@ import Testing
         + "play 60")
     #expect(!story.texts.contains { $0.contains("entries are compacted") || $0.contains("malformed") })
     let stopped = try why(story, "halts: S3 has acknowledged 2, and this log ends at 1")
-    #expect(stopped.paragraph.hasPrefix("S1 reached a state that implies a broken rule or lost data"))
+    #expect(stopped.paragraph.hasPrefix("S1 reached a state that is possible only if a rule was broken or data was lost"))
   }
 
   @Test("A node rejects conflicting entries from a leader that was elected after a disk rollback") func committedDiffers() throws {
@@ -95,8 +98,8 @@ import Testing
     let why = try why(story, "rejects the entries from S2: it has a different entry committed at index 2; S2's disk")
     #expect(
       why.paragraph.contains(
-        "The usual argument is: “Every leader has all committed entries.” "
-          + "That may not hold here. S2's disk was rolled back to its state at event 14 (see event 22)."))
+        "S2's disk was rolled back to its state at event 14 (see event 22). "
+          + "What follows is true of a correct cluster, but may not be true here. Every leader has all committed entries."))
   }
 
   @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {

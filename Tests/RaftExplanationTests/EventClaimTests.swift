@@ -90,7 +90,7 @@ import Testing
       "campaign 1; settle; propose 2 x; \(isSlow ? "persist 2; " : "")drop all; propose 2 y; \(isSlow ? "persist 2; " : "")drop all; "
         + "propose 1 z; deliver 1>2 MsgApp")
     let texts = event.run.lines(of: event.record).map(\.text)
-    #expect(texts.contains("\(isSlow ? "prepares to send" : "sends") S1 its vote for index 3"), "\(texts)")
+    #expect(texts.contains("\(isSlow ? "prepares to send" : "sends") its vote for index 3 to S1"), "\(texts)")
     let isUnsent = event.holds(.voteNotSent(node: 2))
     #expect(isUnsent == isSlow)
   }
@@ -141,7 +141,8 @@ import Testing
     "A leader that does not wait for votes says why",
     arguments: [
       (
-        "eager", "deliver 2>1 MsgFastProp 2", "puts ‘x’ at index 2 at once, without waiting for a quorum of votes. Its own slot has ‘x’",
+        "eager", "deliver 2>1 MsgFastProp 2",
+        "puts ‘x’ at index 2 at once, without waiting for a quorum of votes. S1's own vote goes to ‘x’",
         Rule.e1
       ),
       (

@@ -8,11 +8,11 @@ extension EventContextTests {
     // The explanation of a tick or a delivery lists the messages that it sends.
     Case(
       lines: "campaign 1; settle; tick 1", line: "all clocks tick",
-      present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "No message"]),
-    Case(lines: "tick 1", line: "all clocks tick", present: ["No messages are sent in response."]),
+      present: ["S1 sends MsgHeartbeat to S2 and S3."], absent: ["run out", "sends no messages"]),
+    Case(lines: "tick 1", line: "all clocks tick", present: ["This event sends no messages."]),
     Case(
       lines: "campaign 1; settle; tick 1; deliver 1>2", line: "receives MsgHeartbeat",
-      present: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], absent: ["No message"]),
+      present: ["resets its election timer", "S2 sends MsgHeartbeatResp to S1."], absent: ["sends no messages"]),
     // Non-voters do not campaign.
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; crash 4; restart 4", line: "restarts",
@@ -102,7 +102,7 @@ extension EventContextTests {
       absent: ["S2 has written", "S2 has stored", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      present: ["That may not hold here", "S2's disk lost writes"]),
+      present: ["may not be true here", "S2's disk lost writes"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
@@ -111,16 +111,16 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
-      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["may not hold"]),
+      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["may not be true here"]),
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; crash 3; wipe 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
       line: "becomes the leader of term 2",
-      absent: ["may not hold"]),
+      absent: ["may not be true here"]),
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
-      present: ["That may not hold here"]),
+      present: ["may not be true here"]),
     // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
@@ -135,7 +135,7 @@ extension EventContextTests {
     Case(
       lines: "campaign 1; settle; remove 3; add 3", line: "replaces the membership change",
       present: ["an earlier change may still be pending"]),
-    // The explanation of a stale read says why the leader's lease did not protect it.
+    // The explanation of a stale read says why the leader's lease did not prevent the stale read.
     Case(
       cluster: "nodes=3 classic message=0 checkquorum lease-reads",
       lines: lease

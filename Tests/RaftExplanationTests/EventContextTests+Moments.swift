@@ -1,5 +1,5 @@
-/// Test cases for explanations that depend on the cluster's state at the event: votes, the leader, writes, applied entries and disabled
-/// rules.
+/// Test cases for explanations that depend on the state of the cluster at the time of the event, such as its votes, leader, writes,
+/// applied entries and disabled rules.
 extension EventContextTests {
   private static let uncontended = "campaign 1; settle; propose 2 x; "
 
@@ -9,12 +9,12 @@ extension EventContextTests {
       cluster: "nodes=3 fast slow-disks",
       lines: uncontended
         + "persist 2; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 2>3 MsgFastProp; persist 3; deliver 3>1 MsgFastVote",
-      line: "puts ‘x’ at index 2", present: ["2 of 3 voters have voted, enough to choose", "and its own slot has ‘x’", "2 ≥ 2"],
+      line: "puts ‘x’ at index 2", present: ["2 of 3 voters have voted, enough to choose", "and S1's own vote goes to ‘x’", "2 ≥ 2"],
       absent: ["3 of 3", "because of event 32"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver 2>1 MsgFastProp",
       line: "puts ‘x’ at index 4",
-      present: ["Its own slot has ‘x’"], absent: ["1 of 1"]),
+      present: ["S1's own vote goes to ‘x’"], absent: ["1 of 1"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver 2>1 MsgFastProp",
       line: "notes that it has ‘x’ at index 4", present: ["the configuration is joint, so it does not wait for votes"],
@@ -72,12 +72,12 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; crash 1; deliver 1>3 MsgApp",
-      line: "discards ‘b’", present: ["S1, the former leader of term 1, has put another value"],
+      line: "discards ‘b’", present: ["S1, the former leader of term 1, has chosen another value"],
       absent: [", the leader,", "S1 is the leader"]),
     // A duplicate append.
     Case(
       lines: "campaign 1; settle; propose 1 a; duplicate 1>2 MsgApp 2; deliver 1>2 MsgApp 2; deliver 1>2 MsgApp 2",
-      line: "already has index 2 from S1",
+      line: "already has the entry that S1 sent for index 2",
       present: ["The log does not change", "which the network duplicated"], absent: ["accepts"]),
     // Commands that do not apply to a leader.
     Case(
@@ -92,7 +92,9 @@ extension EventContextTests {
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues a disk write of the no-op at index 1",
-      present: ["The usual argument is: “A crash would lose this write", "That may not hold here"],
+      present: [
+        "What follows is true of a correct cluster, but may not be true here. A crash would lose this write", "may not be true here",
+      ],
       absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(
@@ -104,7 +106,7 @@ extension EventContextTests {
     // Automatic snapshots.
     Case(
       lines: "campaign 1; settle; snapshot 1; compact 1; add 4; settle", line: "takes a new snapshot at index 2",
-      present: ["because the membership has changed", "rejects one that does not list it as a member"]),
+      present: ["because the membership has changed", "rejects any snapshot that does not list it as a member"]),
     // Proposals for an index that is already taken.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>2 MsgFastProp",
@@ -127,7 +129,7 @@ extension EventContextTests {
       absent: ["A network may"]),
     Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
     // Membership changes are described by what they do.
-    Case(lines: "campaign 1; settle; remove 3", line: "appends the membership change (remove S3)"),
-    Case(lines: "campaign 1; settle; learner 2", line: "appends the membership change (make S2 a learner)"),
+    Case(lines: "campaign 1; settle; remove 3", line: "appends the membership change ‘remove S3’"),
+    Case(lines: "campaign 1; settle; learner 2", line: "appends the membership change ‘make S2 a learner’"),
   ]
 }

@@ -56,7 +56,8 @@ import Testing
       present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
     // Effects that the user did not request: retransmissions, discarded self-approved entries and data loss.
     Case(
-      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3",
+      line: "broadcasts its proposal again: ‘a’ for index 2",
       present: ["does not know yet what is committed at index 2"]),
     Case(
       cluster: "nodes=3 fast",
@@ -76,7 +77,7 @@ import Testing
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
       line: "receives MsgPreVoteResp", present: ["pre-vote refused in term 1"], absent: ["vote refused for"]),
-    // Vote counts when a safety rule is disabled.
+    // Tallies in runs that have a safety rule disabled.
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",

@@ -27,12 +27,12 @@ import Testing
       cluster: "nodes=5 fast message=0",
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
-      present: ["has received part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
+      present: ["has received part 1 of S2's 2-part reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
     // A snapshot arrives, but the response to it cannot be delivered.
     Case(
       lines: snapshot,
       present: [
-        "gets no confirmation of its snapshot from S3", "The snapshot covers all of them up to index 2",
+        "gets no confirmation of its snapshot from S3", "The snapshot covers the log up to index 2",
         "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
       ], absent: ["did not reach"]),
     // A follower commits only up to the last index at which its log is known to match the leader's.
@@ -48,7 +48,7 @@ import Testing
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      present: ["none was committed at this index. The value with the most reports wins, and ties go to the lowest content ID"]),
+      present: ["none was committed at this index. The most frequently reported value then wins, and ties go to the lowest content ID"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
@@ -66,7 +66,7 @@ import Testing
     // A membership change has no content ID, so the explanation must not look it up by ID.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; remove 3; propose 2 x; deliver 2>1 MsgFastVote",
-      present: ["S1 has already put the membership change (remove S3) at that index"], absent: ["‘none’"]),
+      present: ["S1 has already put the membership change ‘remove S3’ at that index"], absent: ["‘none’"]),
     // A snapshot replaces the whole log, including entries that conflict with it.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 a; drop all; campaign 2; play until commit 3 2; compact 2; heal; drop all; settle",

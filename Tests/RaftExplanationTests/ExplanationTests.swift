@@ -18,7 +18,7 @@ import Testing
   @Test("A fast commit gives its numbers and its rule") func fastCommit() throws {
     let lines = try log(["campaign 1", "settle", "propose 3 a", "settle"])
     let commit = try #require(find("commits ‘a’ at index 2 on the fast track", in: lines))
-    #expect(commit.text == "commits ‘a’ at index 2 on the fast track: 4 of 5 voters voted for it (4 needed)")
+    #expect(commit.text == "commits ‘a’ at index 2 on the fast track: it has 4 of 5 votes (4 needed)")
     #expect(commit.node == 1)
     #expect(commit.kind == .fastCommit)
     #expect(commit.rule == .r5)
@@ -34,7 +34,7 @@ import Testing
     var settings = ClusterSettings(nodeCount: 3, seed: 7)
     settings.hasSlowDisks = true
     let lines = try log(["campaign 1", "settle", "add 4"], settings: settings)
-    #expect(find("appends the membership change", in: lines)?.text == "appends the membership change (add S4) at index 2 (term 1)")
+    #expect(find("appends the membership change", in: lines)?.text == "appends the membership change ‘add S4’ at index 2 (term 1)")
   }
 
   @Test("A classic commit names the values that it commits") func classicCommit() throws {
@@ -49,7 +49,7 @@ import Testing
       "settle",
     ])
     let recovery = try #require(find("recovers ‘a’ at index 2", in: lines))
-    #expect(recovery.text.contains("3 of the 3 nodes that elected S5 reported it"))
+    #expect(recovery.text.contains("all 3 nodes that elected S5 reported it"))
     #expect(recovery.text.hasSuffix("so it must be kept"))
     #expect(recovery.kind == .recovery)
     #expect(find("reports 1 entry after index 1", in: lines)?.rule == .r9)
@@ -170,10 +170,10 @@ import Testing
       "crash 4 before write", "deliver 3>4 MsgFastProp", "restart 4", "fast off", "snapshot 1", "read 2 k", "settle",
     ])
     for text in [
-      "is dropped (content: ‘a’ at index 2", "is held back (content: ‘a’ at index 2", "is released", "cut: S1-S2",
+      "is dropped. Contents: ‘a’ at index 2", "is held back. Contents: ‘a’ at index 2", "is released", "cut: S1-S2",
       "link restored: S1-S2",
       "will crash before its next write",
-      "crashes before its write: the write is lost, and no message is sent", "restarts from its disk",
+      "crashes before writing to disk: the write is lost, and no message is sent", "restarts from its disk",
       "new proposals use the classic track",
       "takes a snapshot at index 1", "‘k’ has no value",
     ] {

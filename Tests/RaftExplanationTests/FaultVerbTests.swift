@@ -30,7 +30,7 @@ import Testing
       try story.line { $0.contains("lost writes that it had acknowledged") }.text.contains(
         "its last log index went from 2 to 1"))
     let line = try story.line { $0.contains("leader-completeness") }
-    #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT: leader-completeness") && line.text.contains("S2's disk"))
+    #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT (leader-completeness)") && line.text.contains("S2's disk"))
     #expect(story.run.cluster.violations.allSatisfy { $0.diskFault != nil })
   }
 
@@ -39,7 +39,7 @@ import Testing
       "nodes=3 classic break=logsNotCompared",
       "campaign 1\nsettle\ncrash 3\nwipe 3\nrestart 3\ncampaign 3")
     #expect(story.run.cluster.diskFaults.count == 1)
-    #expect(try story.line { $0.contains("one-vote") }.text.hasPrefix("SAFETY BROKEN: one-vote"))
+    #expect(try story.line { $0.contains("one-vote") }.text.hasPrefix("SAFETY BROKEN (one-vote)"))
   }
 
   @Test("A wiped disk forgets its vote, and no line mentions a nonexistent node") func forgottenVote() throws {
@@ -84,7 +84,7 @@ import Testing
 
   @Test("Commands can be sent to a deposed leader") func oldLeader() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nadd 4 at 1\ntransfer 3 from 1")
-    #expect(story.texts.contains { $0.hasPrefix("appends the membership change (add S4) at index 2 (term 1)") })
+    #expect(story.texts.contains { $0.hasPrefix("appends the membership change ‘add S4’ at index 2 (term 1)") })
     #expect(try story.line { $0.contains("transferring leadership to S3") }.node == 1 && story.run.cluster.leader == 2)
     let follower = try Story("nodes=3 classic", "campaign 1\nsettle\ntransfer 3 from 2")
     #expect(follower.run.cluster.leader == 1)
@@ -98,7 +98,7 @@ import Testing
     let lost = story.texts.filter { $0.hasSuffix("is lost: the link is lossy") }
     let again = try Story("nodes=3 classic", lines)
     #expect(!lost.isEmpty && lost == again.texts.filter { $0.hasSuffix("the link is lossy") })
-    #expect(lost.allSatisfy { $0.contains("S1>S3") } && story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 4)
+    #expect(lost.allSatisfy { $0.contains("from S1 to S3") } && story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 4)
     let healed = try Story("nodes=3 classic", lines + "\nheal\nsettle\nloss 1-2 100%\nloss 1-2 0")
     #expect(!healed.run.cluster.network.isImpaired)
   }

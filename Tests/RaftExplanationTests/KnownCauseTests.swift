@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// If an event shows its cause, the explanation names that cause and no alternatives.
+/// When the cause of an event is known, the explanation must name that cause rather than list possible causes.
 @Suite("Known causes") struct KnownCauseTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let lines: String
@@ -26,21 +26,21 @@ import Testing
       cluster: "nodes=3 classic prevote"),
     Case(
       lines: "campaign 1\nsettle\ncrash 2\nrestart 2", line: "now uses a configuration with voters S1, S2 and S3",
-      paragraph: "S2 loaded this configuration from its disk"
+      paragraph: "S2 loaded its configuration from disk"
     ),
     Case(
       lines: "campaign 1\nsettle\ntransfer 2\nadd 4", line: "now uses a configuration with voters S1, S2 and S3",
       paragraph: "S4 is new, so it starts with the cluster's initial configuration"),
     Case(
       lines: "campaign 1\nsettle\nadd 4\nsettle", line: "now uses a configuration with voters S1, S2, S3 and S4",
-      paragraph: "has applied the change"),
+      paragraph: "has applied a membership change"),
     Case(
       lines:
         "campaign 1\nsettle\nisolate 3\npropose 1 a\nsettle\ndrop all\ncompact 1\nheal\nplay until messages 1 MsgSnap\ndrop 1>3 MsgSnap",
       line: "MsgSnap", paragraph: "the transport reports the failure to S1"),
     Case(lines: "campaign 1\nsettle\npropose 1 a\ndrop 1>3 MsgApp", line: "MsgApp", paragraph: "S1 is not notified."),
     Case(
-      lines: "campaign 1\npersist 1", line: "has nothing new to write, and releases the replies",
+      lines: "campaign 1\npersist 1", line: "has nothing more to write, so it releases the replies",
       paragraph: "wait until all earlier writes are on disk",
       cluster: "nodes=3 classic slow-disks prevote"),
     Case(

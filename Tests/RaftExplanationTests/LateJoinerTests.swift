@@ -54,7 +54,7 @@ import Testing
   @Test("is blocked by the leader's stalled disk") func leaderStalled() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\nstall 1 on")
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.obstacles.first?.text.hasSuffix("reaches 3; has a stalled disk (fix: `stall 1 off`)") == true)
+    #expect(answer.obstacles.first?.text.hasSuffix("reaches 3. It has a stalled disk (fix: `stall 1 off`)") == true)
     #expect(answer.ways.isEmpty && answer.opening.isEmpty)
   }
 

@@ -56,7 +56,7 @@ import Testing
     Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "forwards the proposal to its leader, S1", .throughLeader),
     Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks its leader, S1, for a read index", .throughLeader),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum to confirm its leadership before serving the read at index 1",
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum to confirm its leadership before serving the read as of index 1",
       .readIndex),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nsnapshot 1\nsnapshot 1", "already has a snapshot at index 1 and has applied nothing since",

@@ -111,8 +111,8 @@ extension StateWitness {
     }
   }
 
-  /// The entry that a voter reported at `index` when granting its vote. For the candidate itself, this is its self-approved entry at
-  /// `index` before the event.
+  /// The entry at `index` that `voter` reported when it granted its vote. If `voter` is the candidate itself, this is the self-approved
+  /// entry that the candidate held at `index` before the event.
   private func report(of voter: NodeID, at index: LogIndex, _ context: Context) -> Entry? {
     if voter == context.node { return context.before.slots.entry(at: index) }
     return reported[Campaign(candidate: context.node, term: context.before.term)]?[voter]?.first { $0.index == index }
@@ -173,8 +173,8 @@ extension StateWitness {
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
-      // A rejection may have told the proposer that indexes up to `proposer.taken` are already in use. The proposer caps that index at the
-      // end of the fast-track window (L5).
+      // The proposer may have learned from a rejection that indexes up to `proposer.taken` are already in use. When choosing an index, it
+      // caps `proposer.taken` at the end of the fast window (L5).
       let taken = min(before.proposer.taken, before.log.lastIndex + before.config.fastWindow)
       return hold(
         "aimed", (index == max(held, taken) + 1, "it holds or has in flight all up to \(held), and heard that \(taken) is taken (L6)"))
@@ -227,7 +227,7 @@ extension StateWitness {
         (count.isReached && matching.isSuperset(of: count.agreeing), "only \(matching.sorted()) are known to have it (R6)"))
     case .frontiersLearned(_, let commit, let fast):
       guard let message = context.message, message.kind == .append || message.kind == .heartbeat else { return nil }
-      // A delayed message may advance only one of the two commit indexes, classic or fast.
+      // A delayed message might advance only the classic or only the fast commit index, so also allow the values that the node already had.
       let (knownCommit, knownFast) = (before.log.committed, before.log.fast)
       return hold(
         "learned",

@@ -19,56 +19,56 @@ import Testing
       name: "break-logs-not-compared",
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and S2's ends at index 2",
       paragraph: [
-        "The candidate's log is less up to date and may lack committed entries. The usual argument is: “",
-        "The usual argument is: “A node votes once per term, "
-          + "and never for a candidate whose log is behind its own.” "
-          + "That may not hold here. Because of an injected bug, ", ", which breaks the election restriction rule.",
+        "The candidate's log is less up to date and may lack committed entries.",
+        "What follows is true of a correct cluster, but may not be true here. A node votes once per term, "
+          + "and never for a candidate whose log is behind its own.",
+        "That breaks the election restriction.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "That may not hold here. Because of an injected bug, a node forgets its vote when it restarts, which breaks the one-vote-per-term rule.",
-        "The usual argument is: “A node votes once per term",
+        "This run has an injected bug: a node forgets its vote when it restarts. That breaks the one-vote-per-term rule.",
+        "What follows is true of a correct cluster, but may not be true here. A node votes once per term",
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "That may not hold here. Because of an injected bug, ", ", which breaks the read index rule.",
-        "The usual argument is: “A quorum confirmed",
+        "That breaks the read index rule.",
+        "What follows is true of a correct cluster, but may not be true here. A quorum confirmed",
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
       paragraph: [
-        "That may not hold here. Because of an injected bug, ", ", which breaks the joint consensus rule.",
+        "That breaks the joint consensus rule.",
         "A correct node would wait for 1 more acknowledgement from the old voters.",
       ]),
     Case(
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "That may not hold here. Because of an injected bug, ", ", which breaks the commit rule.",
-        "The usual argument is: “Entry 2 is from the leader's own term",
+        "That breaks the commit rule.",
+        "What follows is true of a correct cluster, but may not be true here. Entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
-        "That may not hold here. Because of an injected bug, ", ", which breaks rule R10.",
-        "The usual argument is: “A value that was committed on the fast track",
+        "That breaks rule R10.",
+        "What follows is true of a correct cluster, but may not be true here. If a value was committed on the fast track",
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
-        "That may not hold here. Because of an injected bug, voters do not report their entries to the candidate, which breaks rule R9.",
-        "The usual argument is: “None of the nodes that elected it (S2, S3 and S4)",
+        "This run has an injected bug: voters do not report their entries to the candidate. That breaks rule R9.",
+        "What follows is true of a correct cluster, but may not be true here. None of the nodes that elected S4",
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
-        "The usual argument is: “If no value has a majority, none was committed",
+        "What follows is true of a correct cluster, but may not be true here. If no value has a majority, none was committed",
         "a new leader keeps the old term on the entries that it recovers",
       ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
-      paragraph: ["injected bug, a newer proposal overwrites a slot, which breaks rule R2."]),
+      paragraph: ["injected bug: a newer proposal overwrites a self-approved entry. That breaks rule R2."]),
   ]
 
   @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func wording(_ reason: Case) throws {
@@ -78,7 +78,7 @@ import Testing
     let line = try #require(lines.last { $0.text.hasPrefix(reason.line) })
     let why = try #require(runner.run.explainWhy(event: line.event, part: line.part))
     for part in reason.paragraph { #expect(why.paragraph.contains(part), "\(why.paragraph)") }
-    #expect(why.paragraph.ranges(of: "Because of an injected bug, ").count == 1, "\(why.paragraph)")
+    #expect(why.paragraph.ranges(of: "This run has an injected bug").count == 1, "\(why.paragraph)")
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
 
@@ -97,8 +97,8 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("injected bug, exactly half of the voters is enough for a classic quorum, which breaks rule R1."))
-    #expect(why.paragraph.contains("The usual argument is: “Any two quorums share a voter"))
+    #expect(why.paragraph.contains("injected bug: a classic quorum needs only half of the voters. That breaks rule R1."))
+    #expect(why.paragraph.contains("What follows is true of a correct cluster, but may not be true here. Any two quorums share a voter"))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 
@@ -110,7 +110,7 @@ import Testing
     let line = try #require(run.lines(of: run.eventCount).last)
     let why = try #require(run.explainWhy(event: line.event, part: line.part))
     #expect(line.text.contains("breaks the one-change-at-a-time rule") && !line.text.contains("R14"), "\(line.text)")
-    #expect(why.paragraph.contains("This run has the injected bug") && !why.paragraph.contains("R14"), "\(why.paragraph)")
+    #expect(why.paragraph.contains("This run has an injected bug (") && !why.paragraph.contains("R14"), "\(why.paragraph)")
     #expect(!why.paragraph.contains("recovers"))
   }
 

@@ -65,7 +65,7 @@ private struct VoteWitness {
     }
     for candidate in tally.candidates {
       let own = known.filter { $0.value == candidate.content }.map(\.key).filter { $0 != leader }.sorted()
-      // Exclude the leader from the comparison, because the tally lists it under the chosen value even if it did not vote for that value.
+      // Exclude the leader from the comparison. The tally lists the leader under the chosen value even if the leader did not vote for it.
       if candidate.voters.filter({ $0 != leader }) != own {
         return "\(candidate.tag) is shown with \(candidate.voters), counted were \(own)"
       }

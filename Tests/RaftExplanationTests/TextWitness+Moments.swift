@@ -67,9 +67,11 @@ extension TextWitness {
     return hold("not applied", (now.isApplicationHeld || now.application.appliedIndex < known, "it has applied all"))
   }
 
-  /// Checks that a line says `accepts indexes 2–3` only if the append had new entries, and `already has index 2` only if it had none.
+  /// Checks that a line says `accepts indexes 2–3` only if the append had new entries, and `already has …` only if it had none.
   private mutating func accepted(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard let match = why.headline.firstMatch(of: Patterns.once(/^(accepts|already has) index(?:es)? (?:\d+–)?(\d+) from S\d+/)),
+    guard
+      let match = why.headline.firstMatch(
+        of: Patterns.once(/^(accepts|already has) (?:the entr\w+ that S\d+ sent for )?index(?:es)? (?:\d+–)?(\d+)/)),
       let last = LogIndex(match.2),
       let (was, now) = before.node(node)?.raft.flatMap({ was in after.node(node)?.raft.map { (was.replica.log, $0.replica.log) } })
     else { return nil }

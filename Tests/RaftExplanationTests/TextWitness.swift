@@ -16,7 +16,7 @@ struct TextWitness {
 
   /// Describes an error in the explanation of a delivery or a tick, or returns nil if there is none.
   mutating func objection(toReason reason: String, of message: Message?, after: Cluster) -> String? {
-    if reason.hasSuffix("No messages are sent in response."), let problem = silence(after) { return problem }
+    if reason.hasSuffix("This event sends no messages."), let problem = silence(after) { return problem }
     guard reason.contains("resets its election timer"), let message, let now = after.node(message.to)?.raft?.replica else { return nil }
     return hold(
       "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have passed"),
@@ -70,7 +70,7 @@ struct TextWitness {
     let counts = text.matches(of: Patterns.once(/(\d+) for, (\d+) against, (\d+) needed/)).map { match in
       (granted: Int(match.1) ?? 0, refused: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }
-    // A crash in the same event discards the in-memory configuration.
+    // If the candidate crashed during this event, it lost its in-memory configuration, so use the state from before the event.
     let halves = Self.halves(of: candidate, in: after.node(candidate)?.isAlive == true ? after : before)
     guard counts.count == halves.count else { return counts.isEmpty ? nil : "there are \(halves.count) halves" }
     let term = max(Self.state(candidate, in: before).term, 1)

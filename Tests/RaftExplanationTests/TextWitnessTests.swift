@@ -89,8 +89,8 @@ import Testing
     }
   }
 
-  /// Checks that the suggested solutions commit the next index. If there are no suggestions, checks that no short schedule can commit
-  /// that index.
+  /// Asks why the next index is not committed, and checks that the solutions suggested in the answer do commit it. If the answer suggests
+  /// none, checks that no short schedule can commit the index.
   private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
     let index = run.cluster.commits.lastIndex + 1
     let answer = run.whyNot(.commit(index: index, content: nil))

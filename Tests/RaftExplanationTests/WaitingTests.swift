@@ -93,7 +93,7 @@ import Testing
         "S1 has reached its flow-control limit for S3, with 1 unacknowledged append (5 bytes)",
       ]
     )
-    #expect(answer.obstacles.map(\.text) == ["MsgApp #14 S1>S3 (‘a’ at index 2) is in flight"])
+    #expect(answer.obstacles.map(\.text) == ["MsgApp #14 from S1 to S3 (‘a’ at index 2) is in flight"])
     #expect(answer.ways.first?.outcome == "S3 catches up with S1 through index 4")
   }
 
@@ -103,7 +103,7 @@ import Testing
       "nodes=3 classic", "campaign 1\nsettle\nisolate 3\npropose 1 a\npropose 1 b\nsettle\ndrop all\ncompact 1\nheal\ntick\n\(rounds)")
     let answer = story.run.whyNot(.lag(3))
     #expect(answer.needs.first?.text.hasPrefix("S1 is sending S3 a snapshot (match index 1") == true, "\(answer.lines)")
-    #expect(answer.obstacles.first?.text.contains("S1>S3 (up to index 3) is in flight") == true)
+    #expect(answer.obstacles.first?.text.contains("from S1 to S3 (up to index 3) is in flight") == true)
     #expect(answer.ways.first?.steps.first?.kind == .snapshot)
   }
 
@@ -127,7 +127,7 @@ import Testing
 
   @Test("A read is followed from the request to the answer") func read() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\nput 1 k v\nsettle\nread 2 k")
-    #expect(story.run.whyNot(.read(1)).headline.contains("S2>S1 is in flight"))
+    #expect(story.run.whyNot(.read(1)).headline.contains("from S2 to S1 is in flight"))
     try story.perform("deliver MsgReadIndex")
     let answer = story.run.whyNot(.read(1))
     #expect(answer.headline == "Read 1 has not been answered. S1 needs a quorum to confirm that it is still the leader.")

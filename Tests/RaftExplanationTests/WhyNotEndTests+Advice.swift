@@ -7,7 +7,7 @@ extension WhyNotEndTests {
     // In a healthy cluster, the advice is a leadership transfer, which works regardless of leases.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle", subject: .elect(2),
-      present: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
+      present: ["After `transfer 2`", "MsgTimeoutNow (S1→S2)", "lease has not expired"]),
     Case(
       cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), present: ["After `transfer 4`"]),
     // A node that has already voted can vote again in a later term, so a second campaign can succeed.
@@ -36,15 +36,15 @@ extension WhyNotEndTests {
   private static let prices = [
     Case(
       lines: "campaign 1; settle; propose 1 a", subject: .elect(2),
-      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["could be overwritten"]),
+      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["could overwrite"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
-      present: ["lacks ‘a’ at index 2, which could be overwritten", "After `deliver 13` and `campaign 2`"]),
+      present: ["does not have ‘a’ at index 2, and could overwrite it", "After `deliver 13` and `campaign 2`"]),
     // Held messages can be released, and then the leader can transfer leadership.
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; propose 1 d; hold all to 3; deliver all to 2; deliver all to 1",
-      subject: .elect(3), present: ["release", "transfer 3"], absent: ["could be overwritten"]),
+      subject: .elect(3), present: ["release", "transfer 3"], absent: ["could overwrite"]),
     Case(
       cluster: "nodes=3 classic break=logsNotCompared", lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal",
       subject: .elect(3), present: ["lacks the committed ‘x’ at index 2", "After `transfer 3`"]),
@@ -54,24 +54,25 @@ extension WhyNotEndTests {
       subject: .elect(3), present: ["lacks the committed ‘x’ at index 2, so safety is violated"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; cut 1 2; propose 1 a", subject: .elect(2),
-      present: ["S2 is elected. S2 then lacks ‘a’ at index 2"]),
+      present: ["S2 is elected. S2 does not have ‘a’ at index 2"]),
   ]
 
   private static let waysBack = [
     Case(
       lines: "campaign 1; settle; cut 1>2; cut 3>2", subject: .elect(2), isPossible: false,
       present: [
-        "S1 would grant S2 its vote for term 2; the link S1>S2 is cut (fix: `mend 1>2`)", "the link S3>S2 is cut (fix: `mend 3>2`)",
+        "S1 would grant S2 its vote for term 2. The link from S1 to S2 is cut (fix: `mend 1>2`)",
+        "link from S3 to S2 is cut (fix: `mend 3>2`)",
       ]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2), isPossible: false,
-      present: ["the link S1>S2 blocks MsgVoteResp (fix: `unblock 1>2 MsgVoteResp`)"]),
+      present: ["link from S1 to S2 blocks MsgVoteResp (fix: `unblock 1>2 MsgVoteResp`)"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 2>1 MsgVote; block 2>3 MsgVote", subject: .elect(2),
-      isPossible: false, present: ["pre-vote for term 2; the link S2>S1 blocks MsgVote"]),
+      isPossible: false, present: ["pre-vote for term 2. The link from S2 to S1 blocks MsgVote"]),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2),
-      isPossible: false, present: ["the link S1>S2 blocks MsgVoteResp"]),
+      isPossible: false, present: ["link from S1 to S2 blocks MsgVoteResp"]),
     // If a node ignores a vote request, the answer must not blame the network.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
@@ -84,13 +85,13 @@ extension WhyNotEndTests {
       lines:
         "campaign 1; settle; cut 1 2; propose 1 a; deliver S1>S3 MsgApp 2; campaign 2; deliver S2>S3 MsgVote; deliver S3>S2 MsgVoteResp",
       subject: .elect(2), isPossible: false,
-      present: ["has refused to vote for S2; has a more up-to-date log: it ends at index 2 (term 1), while S2's ends at index 1"]),
+      present: ["has refused to vote for S2. It has a more up-to-date log: it ends at index 2 (term 1), while S2's ends at index 1"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; campaign 3; deliver all; deliver all", subject: .elect(2),
-      present: ["has refused to vote for S2; voted for itself in term 2", "After `campaign 2`"]),
+      present: ["has refused to vote for S2. It voted for itself in term 2", "After `campaign 2`"]),
     // A link is not blamed for a message that was never sent.
     Case(
-      lines: "campaign 1; settle; loss 1 2 50", subject: .elect(2), present: ["the link S2>S1 loses 50% of its messages"],
+      lines: "campaign 1; settle; loss 1 2 50", subject: .elect(2), present: ["the link from S2 to S1 loses 50% of its messages"],
       absent: ["was lost"]),
   ]
 
@@ -101,30 +102,30 @@ extension WhyNotEndTests {
       present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "did not try every delivery order"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; joint add 4 remove 3 explicit; deliver all; deliver all; crash 1",
-      subject: .elect(4), isPossible: false, present: ["is a learner", "the membership change (add S4, remove S3)"]),
+      subject: .elect(4), isPossible: false, present: ["is a learner", "the membership change ‘add S4, remove S3’"]),
     // Many unrelated messages are in flight.
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; cut 1 3; cut 1>2; propose 1 b",
-      subject: .commit(index: 3, content: nil), isPossible: false, present: ["S2: the link S1>S2 is cut"]),
+      subject: .commit(index: 3, content: nil), isPossible: false, present: ["S2: the link from S1 to S2 is cut"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; joint add 4 explicit; settle; propose 2 x; deliver S2>S1 MsgFastProp",
-      subject: .commit(index: 4, content: nil), present: ["S2: MsgApp #37 S1>S2"]),
+      subject: .commit(index: 4, content: nil), present: ["S2: MsgApp #37 from S1 to S2"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; add 4; read 3 k", subject: .fastTrack,
-      present: ["S3: MsgApp #14 S1>S3"], absent: ["MsgReadIndex"]),
+      present: ["S3: MsgApp #14 from S1 to S3"], absent: ["MsgReadIndex"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 1; deliver S1>S2 MsgHeartbeat; deliver S2>S1 MsgHeartbeatResp",
       subject: .commit(index: 2, content: nil), present: ["S2 has not written ‘a’ at index 2 to disk yet"]),
     Case(
-      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp #14 S1>S3"],
-      absent: ["S1>S2", "MsgHeartbeat"]),
+      lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; tick 2", subject: .lag(3), present: ["MsgApp #14 (S1→S3)"],
+      absent: ["S1→S2", "from S1 to S2", "MsgHeartbeat"]),
     // A pending proposal is mentioned only in the answer about the index that it would occupy.
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 5, content: nil), isPossible: false, absent: ["‘d’"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; propose 2 d", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["MsgProp #13 S2>S1 (‘d’) cannot be delivered"]
+      present: ["MsgProp #13 from S2 to S1 (‘d’) cannot be delivered"]
     ),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; propose 1 b; deliver S1>S2 MsgApp 2",
@@ -141,7 +142,7 @@ extension WhyNotEndTests {
       present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),
     Case(
       lines: "campaign 1; settle; campaign 2; hold S2>S1 MsgVote; deliver S2>S3 MsgVote; drop S3>S2 MsgVoteResp",
-      subject: .commit(index: 2, content: nil), present: ["MsgVote #13 S2>S1 is held back", "has started an election"],
+      subject: .commit(index: 2, content: nil), present: ["MsgVote #13 from S2 to S1 is held back", "has started an election"],
       absent: ["not enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .commit(index: 2, content: nil),
@@ -160,7 +161,7 @@ extension WhyNotEndTests {
     ),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; block 3>1 MsgFastVote", subject: .fastTrack,
-      present: ["the leader would count only those of S1 and S2", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
+      present: ["only those from S1 and S2 would count", "S3: the link from S3 to S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; fast off", subject: .fastTrack,
       present: ["Fast proposals are switched off (fix: `fast on`)"]),

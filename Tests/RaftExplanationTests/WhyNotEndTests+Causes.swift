@@ -6,7 +6,7 @@ extension WhyNotEndTests {
     // Shrunk from classic seed 552: the append that lets S2 win overwrites an entry that only S2 has.
     Case(
       lines: "campaign 2; settle; propose 2 x; drop all; campaign 1; deliver 1>2; drop 2>1; deliver 1>3; deliver 3>1; deliver 1>3; crash 1",
-      subject: .elect(2), present: ["S2 is elected. S2 then lacks ‘x’ at index 2"]),
+      subject: .elect(2), present: ["S2 is elected. S2 does not have ‘x’ at index 2"]),
     Case(
       lines: settled + "propose 1 a; deliver all; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["S2 has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
@@ -48,6 +48,6 @@ extension WhyNotEndTests {
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3 is set to crash"], absent: ["S3 would grant"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,
-      present: ["S3 has moved past term 1 and is in term 2"]),
+      present: ["S3 has moved on from term 1 to term 2"]),
   ]
 }

@@ -2,26 +2,26 @@
 extension WhyNotEndTests {
   static let lookaheadCases = handovers + oldLeaders + changes
 
-  private static let abandonment = "S2 is elected. S2 then lacks ‘x’ at index 2, which could be overwritten"
+  private static let abandonment = "S2 is elected. S2 does not have ‘x’ at index 2, and could overwrite it"
 
   private static let handovers = [
-    // A transfer is preferred to a campaign, which would lose entries.
+    // The "why not" answer prefers a leadership transfer to a campaign, because a campaign could overwrite entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      present: ["MsgApp #13 S1>S2 and all resulting messages: S2 is elected"], absent: ["campaign 2", "could be overwritten"]),
+      present: ["MsgApp #13 (S1→S2) and all resulting messages: S2 is elected"], absent: ["campaign 2", "could overwrite"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
       present: ["S1 is transferring leadership to S2"],
       absent: ["campaign 2"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
-      present: ["after 1 tick with no delays on the working links, S2 is elected"], absent: ["campaign 2"]),
-    // If the node can only be elected by campaigning, the "why not" answer names the entries that could be overwritten.
+      present: ["if the cluster runs without network delays for 1 tick, S2 is elected"], absent: ["campaign 2"]),
+    // If the node must start an election to become leader, the "why not" answer warns about entries that it lacks and could overwrite.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),
     Case(
       cluster: "nodes=5 classic", lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: [abandonment]),
-    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), absent: ["could be overwritten"]),
+    Case(lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2), absent: ["could overwrite"]),
   ]
 
   private static let oldLeaders = [
@@ -38,7 +38,7 @@ extension WhyNotEndTests {
       present: ["is a stale leader"], absent: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      isPossible: false, present: ["is a stale leader"], absent: ["would count only", "would reach the leader and count", "is open"]),
+      isPossible: false, present: ["is a stale leader"], absent: ["only those from", "would reach the leader and count", "is open"]),
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
       present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 have moved past term 1"]),
@@ -61,24 +61,24 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; add 4", subject: .lag(4),
       present: [
-        "S4 is not a member of S1's configuration. Index 2, the membership change (add S4), is not committed yet",
-        "MsgApp #13 S1>S2 and all resulting messages",
+        "S4 is not a member of S1's configuration. Index 2, the membership change ‘add S4’, is not committed yet",
+        "MsgApp #13 (S1→S2) and all resulting messages",
       ]),
     Case(
       lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      present: ["is not a member of the cluster", "Index 2, the membership change (add S4)"]),
+      present: ["is not a member of the cluster", "Index 2, the membership change ‘add S4’"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
-      present: ["is a learner, and only voters can be elected", "Index 2, the membership change (add S4)"]),
+      present: ["is a learner, and only voters can be elected", "Index 2, the membership change ‘add S4’"]),
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; apply 1 off; add 4; settle", subject: .lag(4), isPossible: false,
       present: ["is committed, but S1 has not applied it yet", "`apply 1 on`"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5", subject: .lag(5),
-      present: ["the membership change (add S4, add S5)", "S5 catches up"]),
+      present: ["the membership change ‘add S4, add S5’", "S5 catches up"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
-      present: ["Index 3, the membership change (remove S3), is not committed yet"]),
+      present: ["Index 3, the membership change ‘remove S3’, is not committed yet"]),
     // A pending membership change at a lower index alters the quorum, and the answer must say so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),

@@ -5,7 +5,7 @@ extension WhyNotEndTests {
   static let predictionCases = [
     Case(
       cluster: "nodes=4 fast", lines: "campaign 1; settle; propose 2 x; deliver all MsgFastProp; deliver 2>1 MsgFastVote",
-      subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote #24 S3>S1 (a vote for ‘x’ at index 2) is in flight"],
+      subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote #24 from S3 to S1 (a vote for ‘x’ at index 2) is in flight"],
       absent: ["no proposal or vote"]),
     Case(
       cluster: "nodes=4 fast",
@@ -17,21 +17,21 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       present: [
         "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
-        "S3: once the messages in flight have arrived, S3 would refuse: its own log is more up to date. It ends at index 2 (term 1)",
+        "S3: once the messages in flight have arrived, S3 would refuse, because its own log is more up to date. S3's log ends at index 2 (term 1)",
       ],
-      absent: ["overwritten", "lost"]),
+      absent: ["overwrite", "lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 2; crash 3", subject: .fastTrack,
       present: ["would not commit on the fast track", "S2 is down", "S3 is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
-      present: ["has moved past term 1 and is in term 2", "`campaign 2` (3 times)"], absent: ["MsgVote 6"]),
+      present: ["has moved on from term 1 to term 2", "`campaign 2` 3 times"], absent: ["MsgVote 6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
-      present: ["would not commit on the fast track", "S3 cannot cast a fast vote", "the link S1>S3 blocks MsgApp"]),
+      present: ["would not commit on the fast track", "S3 cannot cast a fast vote", "link from S1 to S3 blocks MsgApp"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; propose 1 b", subject: .commit(index: 2, content: nil),
-      present: ["S2 is missing entry 2, because the append that carried it was lost", "(‘b’ at index 3) is in flight; would reject"]),
+      present: ["S2 is missing entry 2, because the append that carried it was lost", "(‘b’ at index 3) is in flight. S2 would reject"]),
     Case(
       lines:
         "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1; drop all; campaign 2; deliver 2>3 MsgVote; "

@@ -7,7 +7,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; crash 1; cut 3>2 MsgVoteResp; campaign 2; deliver all", subject: .elect(2), isPossible: false,
       present: [
-        "MsgVoteResp #15 S3>S2 (vote granted) cannot be delivered; the link S3>S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"
+        "MsgVoteResp #15 from S3 to S2 (vote granted) cannot be delivered. The link from S3 to S2 blocks MsgVoteResp (fix: `unblock 3>2 MsgVoteResp`)"
       ],
       absent: [") is in flight"]),
     Case(
@@ -16,17 +16,17 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
       subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["MsgAppResp #15 S2>S1 (an acknowledgement of index 2) cannot be delivered"]),
+      present: ["MsgAppResp #15 from S2 to S1 (an acknowledgement of index 2) cannot be delivered"]),
     // A read waits for a round of heartbeats, so the explanation names the links that block the heartbeats.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
-      present: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], absent: ["no heartbeat"]),
+      present: ["link from S1 to S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], absent: ["no heartbeat"]),
     Case(
       lines: "campaign 1; settle; block 2>1 MsgHeartbeatResp; block 3>1 MsgHeartbeatResp; read 1 k; deliver all", subject: .read(1),
       isPossible: false, present: ["cannot be delivered", "blocks MsgHeartbeatResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k", subject: .read(1), isPossible: false,
-      present: ["MsgReadIndex #13 S2>S1 is in flight", "the link S1>S2 blocks MsgReadIndexResp"]),
+      present: ["MsgReadIndex #13 from S2 to S1 is in flight", "link from S1 to S2 blocks MsgReadIndexResp"]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgReadIndexResp; read 2 k; deliver 2>1", subject: .read(1), isPossible: false,
       present: ["needs a quorum to confirm", "blocks MsgReadIndexResp"]),
@@ -35,16 +35,16 @@ extension WhyNotEndTests {
   private static let senders = [
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver all MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      present: ["S2: MsgAppResp #15 S2>S1", "S3: MsgAppResp #16 S3>S1"], absent: ["is down"]),
+      present: ["S2: MsgAppResp #15 from S2 to S1", "S3: MsgAppResp #16 from S3 to S1"], absent: ["is down"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; crash 2; crash 3", subject: .commit(index: 2, content: nil),
-      present: ["S2: MsgAppResp #15 S2>S1", "S3 is down"]),
+      present: ["S2: MsgAppResp #15 from S2 to S1", "S3 is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; deliver all; crash 3", subject: .elect(2),
-      present: ["S3: MsgVoteResp #15 S3>S2 (vote granted) is in flight"], absent: ["S3 is down"]),
+      present: ["S3: MsgVoteResp #15 from S3 to S2 (vote granted) is in flight"], absent: ["S3 is down"]),
     Case(
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
-      present: ["MsgHeartbeatResp #15 S2>S1 is in flight"],
+      present: ["MsgHeartbeatResp #15 from S2 to S1 is in flight"],
       absent: ["S2 is down"]),
     // A stalled disk is reported even if it has nothing to write yet.
     Case(
@@ -56,7 +56,7 @@ extension WhyNotEndTests {
     // A fast vote that was already cast counts, but a future vote counts only if it can reach the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
-      present: ["would not commit on the fast track: that takes 3 votes, and the leader would count only those of S1 and S3"]),
+      present: ["would not commit on the fast track. A fast commit needs 3 votes, and only those from S1 and S3 would count"]),
     // A candidate sends no vote requests until its own vote is persisted.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
@@ -68,7 +68,7 @@ extension WhyNotEndTests {
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all",
       subject: .lag(2), isPossible: false,
       present: [
-        "has reached its flow-control limit for S2, with 2 unacknowledged appends", "the append that carried it was lost", "after 1 tick",
+        "has reached its flow-control limit for S2, with 2 unacknowledged appends", "the append that carried it was lost", "for 1 tick",
       ],
       absent: ["(‘a’ at index 2) is in flight"]),
     Case(
@@ -78,7 +78,7 @@ extension WhyNotEndTests {
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all; cut 1>2 MsgHeartbeat", subject: .lag(2),
       isPossible: false,
-      present: ["the link S1>S2 blocks MsgHeartbeat"]),
+      present: ["link from S1 to S2 blocks MsgHeartbeat"]),
   ]
 
   private static let waits = [

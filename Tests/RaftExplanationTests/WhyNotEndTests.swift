@@ -13,7 +13,7 @@ import Testing
     let subject: WhyNot.Subject
     /// Whether some set of deliveries and writes reaches the goal.
     var isPossible = true
-    /// Phrases that must, and must not, appear in the answer.
+    /// Phrases that must appear in the answer. The phrases in `absent` must not appear.
     var present: [String] = []
     var absent: [String] = []
     var testDescription: String { "\(cluster); \(lines): \(subject)" }
@@ -49,13 +49,13 @@ import Testing
     // Entries in flight can bring a node's log up to date, so that it wins an election or completes a leadership transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
-      present: ["After `transfer 3`", "MsgApp #14 S1>S3"]),
+      present: ["After `transfer 3`", "MsgApp #14 (S1→S3)"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1", subject: .elect(3),
       present: ["After `deliver 14` and `campaign 3`"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
-      present: ["S1 is transferring leadership to S3", "S3: MsgApp #14 S1>S3 (‘x’ at index 2) is in flight"]),
+      present: ["S1 is transferring leadership to S3", "S3: MsgApp #14 from S1 to S3 (‘x’ at index 2) is in flight"]),
     // A solution includes all the queued disk writes that it needs.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
@@ -76,13 +76,13 @@ import Testing
       present: ["S2 answers that ‘k’ has no value"], absent: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      present: ["S2 has moved past term 1 and is in term 2"]),
-    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["after 1 tick"]),
+      present: ["S2 has moved on from term 1 to term 2"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["for 1 tick"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Time has to pass"]),
     // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
-      present: ["MsgHeartbeat #14 S1>S3"]),
+      present: ["MsgHeartbeat #14 (S1→S3)"]),
     // The answer takes into account the fast commits that a node knows of.
     Case(
       cluster: "nodes=3 fast",
@@ -93,7 +93,7 @@ import Testing
       subject: .lag(2), absent: ["has not caught up"]),
     Case(
       lines: "campaign 1; settle; cut 3>1; propose 1 x; deliver 1>3 MsgApp", subject: .lag(3), isPossible: false,
-      present: ["S1 has not received its acknowledgement", "the link S3>S1 is cut"], absent: ["between"]),
+      present: ["S1 has not received its acknowledgement", "link from S3 to S1 is cut"], absent: ["between"]),
   ]
 
   @Test(

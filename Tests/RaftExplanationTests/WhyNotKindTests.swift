@@ -56,7 +56,7 @@ import Testing
       "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
       .commit(index: 2, content: nil))
     #expect(
-      commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (an acknowledgement of index 2) is in flight") == true,
+      commit.obstacles.first { $0.node == 2 }?.text.contains("from S2 to S1 (an acknowledgement of index 2) is in flight") == true,
       "\(text(commit))")
   }
 
@@ -94,7 +94,9 @@ import Testing
       "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; heal; crash 1; campaign 2; deliver 2>3 MsgVote; deliver 3>2"
     #expect(try works("nodes=3 classic", retry, .commit(index: 3, content: nil)))
     let commit = try answer("nodes=3 classic", retry, .commit(index: 3, content: nil))
-    #expect(commit.obstacles.first { $0.node == 3 }?.text.contains("S2>S3 (the no-op at index 3) is in flight") == true, "\(text(commit))")
+    #expect(
+      commit.obstacles.first { $0.node == 3 }?.text.contains("from S2 to S3 (the no-op at index 3) is in flight") == true, "\(text(commit))"
+    )
     #expect(try works("nodes=3 classic", "campaign 1; settle; propose 2 x", .commit(index: 2, content: nil)))
   }
 
@@ -103,13 +105,13 @@ import Testing
   @Test("A link that blocks one kind of message is named") func blockedKind() throws {
     let lines = "campaign 1; settle; block 1>2 MsgApp; block 1>3 MsgApp; propose 1 x"
     let commit = try answer("nodes=3 classic", lines, .commit(index: 2, content: nil))
-    #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link S1>S\($0) blocks MsgApp (fix: `unblock 1>\($0) MsgApp`)" })
+    #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link from S1 to S\($0) blocks MsgApp (fix: `unblock 1>\($0) MsgApp`)" })
     #expect(
       try answer("nodes=3 classic", lines, .lag(3)).obstacles.map(\.text) == [
-        "the link S1>S3 blocks MsgApp (fix: `unblock 1>3 MsgApp`)"
+        "the link from S1 to S3 blocks MsgApp (fix: `unblock 1>3 MsgApp`)"
       ])
     let elect = try answer("nodes=3 classic", "block 1>2 MsgVote; campaign 1", .elect(1))
-    #expect(elect.obstacles.first?.text == "the link S1>S2 blocks MsgVote (fix: `unblock 1>2 MsgVote`)")
+    #expect(elect.obstacles.first?.text == "the link from S1 to S2 blocks MsgVote (fix: `unblock 1>2 MsgVote`)")
   }
 
   @Test("A paused application is named") func heldApplication() throws {
@@ -132,7 +134,7 @@ import Testing
     #expect(before.headline.hasSuffix("S1 needs a quorum to confirm that it is still the leader.") && before.rule == .readIndex)
     let after = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k; campaign 2; deliver 2>3; deliver 3>2", .read(1))
     #expect(after.headline.hasSuffix("S2 is the leader of term 2.") && after.rule == .readIndex)
-    #expect(after.obstacles.map(\.node) == [2, 3] && after.obstacles.allSatisfy { $0.text.contains("the link between S1 and") })
+    #expect(after.obstacles.map(\.node) == [2, 3] && after.obstacles.allSatisfy { $0.text.contains("link between S1 and") })
     let lost = try answer("nodes=3 classic", "campaign 1; settle; read 1 k; crash 1", .read(1))
     #expect(lost.headline == "Read 1 was lost when the node that received it crashed.")
     #expect(try answer("nodes=3 classic", "", .read(1)).headline == "There is no read 1.")
@@ -217,7 +219,7 @@ import Testing
 
   @Test("An undeliverable request or an unknown leader keeps a read waiting") func requests() throws {
     let down = try answer("nodes=3 classic", "campaign 1; settle; crash 1; read 2 k", .read(1))
-    #expect(down.headline.contains("S2>S1 cannot be delivered. S1 is down"), "\(text(down))")
+    #expect(down.headline.contains("from S2 to S1 cannot be delivered. S1 is down"), "\(text(down))")
     let unknown = try answer("nodes=3 classic", "campaign 1; settle; forget-leader 2; read 2 k", .read(1))
     #expect(unknown.headline.contains("S2 does not know of a leader"), "\(text(unknown))")
   }

@@ -116,7 +116,7 @@ import Testing
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(!answer.obstacles.contains { $0.node == 4 })
     // S2 has neither voted nor acknowledged the entry, so delivering the proposal to S2 would help.
-    #expect(answer.obstacles.first { $0.node == 2 }?.text.hasSuffix("S3>S2 (‘x’ at index 2) is in flight") == true)
+    #expect(answer.obstacles.first { $0.node == 2 }?.text.hasSuffix("from S3 to S2 (‘x’ at index 2) is in flight") == true)
     #expect(answer.ways.allSatisfy { way in way.steps.allSatisfy { $0.link.to != 4 } })
   }
 
@@ -190,8 +190,8 @@ import Testing
     return nil
   }
 
-  /// Delivers subsets of the in-flight messages, whatever their kind, and the immediate replies to the leader. Checks that every subset
-  /// that commits `index` contains one of the solutions in `answer`.
+  /// Delivers subsets of the in-flight messages of any kind. After each delivery, also delivers any resulting replies to the leader.
+  /// Checks that every subset that commits `index` contains one of the solutions in `answer`.
   private func checkAnyDeliveries(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let deliverable = start.cluster.network.messages.filter { start.cluster.network.status(of: $0) == .inFlight }

@@ -30,7 +30,7 @@ import Testing
       why.paragraph
         == "S1, S3, S4 and S5 have ‘x’ at index 2. The leader knows that from their votes in this term. A fast quorum is 4 of the 5 "
         + "voters. All earlier indexes are already committed. Any later leader hears from at least 3 voters, and at least 2 of those "
-        + "will report ‘x’. 2 of 3 is a majority, so that leader will recover the value."
+        + "will report ‘x’. That is a majority, so that leader will recover the value."
     )
     #expect(why.arithmetic == ["4 ≥ 4", "2·2 > 3"])
     #expect(why.rule == .r5)
@@ -48,7 +48,7 @@ import Testing
   @Test("A recovery is explained by the reports and the messages that carried them") func recovery() throws {
     let run = try run("leader-dies-after-fast-commit")
     let why = try why(run) { $0.text.hasPrefix("recovers") }
-    #expect(why.paragraph.contains("S3, S4 and S5 reported ‘x’. A majority of the 3 reports is 2."))
+    #expect(why.paragraph.contains("Each reported ‘x’. A value must be kept if at least 2 of them report it."))
     #expect(why.causes.filter { $0.text.contains("reported ‘x’ at index 2") }.count == 3)
     for cause in why.causes where cause.text.contains("reported") && !cause.text.hasPrefix("S5") {
       let number = try #require(cause.message)

@@ -63,7 +63,7 @@ import Testing
     #expect(rest.text.contains("value60") && !rest.text.contains("‘value1’"))
   }
 
-  /// Mermaid 11.6 agrees with the tests below on which diagrams are valid, except where `MermaidChecker` is stricter.
+  /// Mermaid 11.6 accepts and rejects the diagrams below just as `MermaidChecker` does, except for some that only the checker rejects.
   private static let two = "participant A\nparticipant B\n"
   static let accepted = [
     two + "A->>B: hello", two + "A-->>B: hello\nA-xB: lost\nA--xB: lost\nA-)B: async\nA--)B: async\nA->B: line\nA-->B: dotted",

@@ -49,7 +49,9 @@ import Testing
       run.checkout(0, at: next.event)
       let answer = try run.answer(question.query)
       run.checkout(0, at: stop.event)
-      #expect(try run.answer(question.query) != answer || question.text.contains(" will ") || stop.event == next.event, "\(question.text)")
+      #expect(
+        try run.answer(question.query) != answer || question.text.lowercased().contains(" will ") || stop.event == next.event,
+        "\(question.text)")
       #expect(run.cluster.network.messages.allSatisfy { !$0.message.reject }, "\(question.text)")
     }
   }

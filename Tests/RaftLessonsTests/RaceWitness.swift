@@ -3,8 +3,9 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// Checks the results shown for one of the two clusters in a race between the classic and fast tracks. It recomputes them from the nodes'
-/// recorded commits and the messages that carried each proposal, without using the race's results or the simulation's commit history.
+/// Checks the results shown for one of the two clusters in a race between the classic and fast tracks. The check recomputes the results
+/// independently, from the commits that the nodes recorded and the messages that carried each proposal. The recomputation uses neither
+/// the race's own results nor the simulation's commit history.
 struct RaceWitness {
   /// A proposal's outcome, derived from the commits that the nodes themselves recorded.
   struct Fate {
@@ -22,7 +23,8 @@ struct RaceWitness {
   private typealias Path = (request: RequestID?, delay: Int)
 
   private(set) var fates: [RequestID: Fate] = [:]
-  /// The chain of messages that led to each event. Messages that the event sends extend the chain by one message delay.
+  /// For each event, the request that caused it and the number of message delays since that request. Delivering a message adds one delay
+  /// to the count of the event that sent the message.
   private var paths: [Int: Path] = [:]
   private var live: Set<NodeID>
   private var frontiers: [NodeID: LogIndex] = [:]

@@ -73,10 +73,10 @@ import Testing
     let event = run.cursor
     #expect(
       run.lines(of: event)[0].text
-        == "is asked to make S4 a voter and remove S2, using joint consensus, with an explicit step to leave it")
+        == "is asked to make S4 a voter and remove S2, using a joint configuration that ends only on request")
     try run.perform(line: "settle")
     let told = (event...run.cursor).flatMap { run.lines(of: $0) }.map(\.text)
-    #expect(told.contains("now uses a joint configuration: new voters S1, S3 and S4; old voters S1, S2 and S3"))
+    #expect(told.contains("now uses a joint configuration: new voters S1, S3 and S4, and old voters S1, S2 and S3"))
     try run.perform(line: "leave")
     #expect(run.lines(of: run.cursor)[0].text == "is asked to leave the joint configuration")
   }

@@ -12,7 +12,7 @@ import Testing
     return run
   }
 
-  /// Runs commands and returns one line for each thing that happens to a message.
+  /// Runs commands and returns a log of the resulting network events, such as deliveries and drops, with one line per event.
   private func log(_ lines: String..., steps: Int = 0) throws -> [String] {
     var run = try run()
     let start = run.cursor

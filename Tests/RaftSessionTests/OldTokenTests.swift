@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Tokens of behaviour version 1, and the scenarios that they were made from.
+/// Tests share tokens that were created with behaviour version 1 against the scenarios that they were created from.
 @Suite("Share tokens from an earlier version") struct OldTokenTests {
   struct Shared: Sendable, CustomTestStringConvertible {
     var scenario: String

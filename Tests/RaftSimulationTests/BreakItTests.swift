@@ -39,8 +39,8 @@ import Testing
     var settings = scenario.settings
     settings.mutants = []
     var run = Run(settings: settings)
-    // With the rule restored, some commands no longer apply, such as delivering a message from a node that is no longer elected. Skip
-    // those.
+    // With the rule enabled again, some commands fail and are skipped. For example, a command may deliver a message from a node that now
+    // does not win its election.
     let orders = scenario.steps.filter { $0.command.claim == nil }
     let impossible = orders.filter { (try? run.perform($0.command)) == nil }
     // At most a third of the commands may fail, except in the scenarios of mutant M26. In those, restoring rule R18 delays the first vote

@@ -12,8 +12,8 @@ import Testing
   /// The number of elections to measure for each case. Override it with, for example, `FASTRAFT_ELECTIONS=20000`.
   private static let trialCount = ProcessInfo.processInfo.environment["FASTRAFT_ELECTIONS"].flatMap(Int.init) ?? 60
 
-  /// Returns a leaderless cluster of four followers with etcd's default settings. If `differs` is true, the logs have four different
-  /// lengths and only S1 and S2 can be elected. Otherwise they are identical.
+  /// Returns a leaderless cluster of four followers with etcd's default settings. If `differs` is true, each log has a different length,
+  /// and only S1 and S2 can be elected. Otherwise the logs are identical.
   private func leaderless(seed: UInt64, fast: Bool, differs: Bool) throws -> Cluster {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: seed, fastPath: fast))
     var lines = ["campaign 1", "settle", "fast off"]

@@ -112,7 +112,8 @@ import Testing
   }
 
   /// A scenario for mutant M23 (rule R16). S2 recovers the writes k = a and k = b, which have already been acknowledged to S5's client. The
-  /// recovered entries reach S3 and S4 in separate messages, so S2 commits an entry of its own term before it has committed all of them.
+  /// recovered entries reach S3 and S4 in separate messages, so S2 commits an entry of its own term while a recovered entry is still
+  /// uncommitted.
   private func readAfterRecovery(_ settings: String) -> String {
     """
     cluster nodes=5 seed=3 fast message=0 \(settings)

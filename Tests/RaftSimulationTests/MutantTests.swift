@@ -24,8 +24,8 @@ import Testing
     #expect(scenario.settings.mutants.map(\.name) == ["M9", "M2", "severalVotesInTerm"])
   }
 
-  /// Returns the mutant that disables one reason for rejecting a vote request. The exhaustive switch forces every new reason to have a
-  /// mutant.
+  /// Returns the mutant that disables the given reason for rejecting a vote request. The switch is exhaustive, so adding a reason without
+  /// a mutant is a compile error.
   private func mutantDisabling(_ refusal: VoteRefusal) -> BrokenRule {
     switch refusal {
     case .votedFor, .leaderKnown: .severalVotesInTerm

@@ -20,7 +20,8 @@ import Testing
     return run
   }
 
-  /// Settles the cluster as at the end of a random schedule. Returns whether it settled, and the operator's interventions.
+  /// Lets the cluster settle, as a random schedule does after its last event. Returns whether the cluster settled, and the inputs that the
+  /// simulated operator applied to help it.
   private func settle(_ run: inout Run, withHelp: Bool) -> (isSettled: Bool, interventions: [Input]) {
     var settling = Settling()
     var supervisor = Operator()
@@ -94,8 +95,8 @@ import Testing
     #expect(end.isSettled && end.interventions == [.leaveJoint], "\(end.interventions)")
   }
 
-  /// Regression seeds from soak runs. With the first seed, S1 has an outdated configuration and campaigns until its term exceeds the
-  /// leader's, although the leader needs S1 for its quorum. With the second seed, the cluster never leaves a joint configuration.
+  /// Regression seeds from soak runs. With the first seed, the leader needs S1 for its quorum, but S1 has an outdated configuration and
+  /// campaigns until its term exceeds the leader's. With the second seed, the cluster never leaves a joint configuration.
   @Test("Clusters that once stalled in a soak now settle", arguments: [(74837, 4), (12470, 5), (52555, 7)])
   func foundBySoaks(seed: UInt64, nodeCount: Int) {
     var schedule = RandomSchedule(seed: seed, nodeCount: nodeCount, fastPath: false)

@@ -59,7 +59,7 @@ import Testing
     return records
   }
 
-  /// Opens a log with these bytes. Returns nil if it is refused, after checking that the file is untouched.
+  /// Writes `bytes` to a log file and opens the log. If the file is rejected, checks that it was not modified and returns nil.
   private func open(_ bytes: [UInt8], node: NodeID = 1, in directory: TemporaryDirectory) throws -> WriteAheadLog? {
     let url = URL(filePath: "\(directory.path)/log")
     try Data(bytes).write(to: url)

@@ -14,7 +14,7 @@ extension BrokenRules {
 extension RawNode {
   /// Creates a node that checks its invariants after every step.
   ///
-  /// - Parameter mutants: The rules to disable, for tests that expect the checks to catch the result.
+  /// - Parameter mutants: The rules to disable. Use this to test that the invariant checks detect the resulting violation.
   init(underTest config: Config, storage: Store, mutants: BrokenRules = []) throws {
     let broken = mutants.union(.underTest)
     try self.init(config: config, storage: storage, broken: broken, checksItself: mutants.isSound ? nil : true)

@@ -53,7 +53,7 @@ struct RuleTests {
   func broken(text: String, expected: [String]) throws { #expect(try Self.check(text) == expected) }
 
   private static let correctTraces: [String] = [
-    // The program prints its whole state after every assignment.
+    // The traced node prints its whole state each time it sets a field, so the trace includes intermediate states.
     #"0 state role:"leader" term:1 vote:0; 1 state role:"leader" term:2; 0 state role:"leader" term:2 vote:0; "#
       + #"0 state role:"follower" term:2 vote:0; 0 state role:"follower" term:2 vote:-1; 0 state role:"follower" term:2 vote:1; 0 send id:1 to:1"#,
     // A restart loses a term, a vote and an entry. This is safe because the node has not sent any message that depends on them.

@@ -4,8 +4,8 @@ import TestSupport
 import Testing
 
 @Suite("Nodes pass their invariant checks after every transcript step") struct CheckedTranscriptTests {
-  /// Transcripts that deliberately misuse a node, with the expected halt reason. They either inject a snapshot without a term or compact
-  /// uncommitted entries.
+  /// Maps each transcript that deliberately misuses a node to the expected halt reason. Each of these transcripts either injects a snapshot
+  /// without a term or compacts uncommitted entries.
   private static let misuses = [
     "interaction/snapshots_without_a_term.txt": "its term fell from 1 to 0",
     "random/minimal/d5-term0.txt": "its term fell from 1 to 0",
@@ -13,7 +13,8 @@ import Testing
     "random/interaction/interaction-7700236.txt": "its term fell from 2 to 0",
   ]
 
-  /// Runs a transcript with and without invariant checks. Returns the first halt reason that differs, as reported with the checks on.
+  /// Runs a transcript with and without invariant checks. As soon as a node's halt reason differs between the two runs, returns the reason
+  /// from the checked run.
   private func haltReason(_ path: String, in directory: URL) throws -> String? {
     let file = try TranscriptFile(parsing: String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8), name: path)
     guard file.kind == .interaction else { return nil }

@@ -5,7 +5,8 @@ import Testing
 
 @Suite("Searching from any state of a cluster")
 struct OnwardTests {
-  /// Runs a built-in scenario up to `count` events before its violation. The mutant is enabled only if `isBroken` is set.
+  /// Runs a built-in scenario and stops `count` events before its first violation. The scenario's mutants are enabled only if `isBroken`
+  /// is true.
   private func run(_ name: String, eventsBefore count: Int, isBroken: Bool = true) throws -> Run {
     let builtIn = try #require(BuiltInScenario.named(name))
     let scenario = try Scenario.parse(builtIn.text, file: name)
@@ -180,8 +181,8 @@ struct OnwardTests {
     bounds.termsMax = 0
     var search = OnwardSearch(from: run, bounds: bounds)
     while search.search(transitions: 1_000) {}
-    // There are three possible first steps: deliver a, deliver b, or persist a write on S2. A delivery can be followed by the other
-    // delivery, or by persisting a write on S2 or S3. A write can also be followed by S2's second write.
+    // There are three possible first steps: deliver `a`, deliver `b`, or persist S2's first write. After a delivery, the next step is the
+    // other delivery or a write on S2 or S3. After S2's first write, the next step is either delivery or S2's second write.
     #expect(search.report.isExhausted)
     #expect(search.report.states == 1 + 3 + 7)
   }

@@ -6,9 +6,9 @@ import Testing
 @Suite("Scenarios that break a rule, read as schedules")
 struct ScheduleReaderTests {
   private static let names = BuiltInScenario.all.filter { $0.group == .breakIt }.map(\.name)
-  /// The scenarios whose violation cannot be expressed as a sequence of `MacroStep`s. Some involve membership, reads, content IDs or
-  /// settings. In the others, the simulation reports a violation before a search would, because the simulation checks more properties and
-  /// inspects every message.
+  /// The scenarios whose violation cannot be reproduced by a sequence of `MacroStep`s. Some depend on membership, reads, content IDs or
+  /// settings. In the others, the simulation detects the violation earlier than the model checker would, because the simulation checks more
+  /// properties and inspects every message.
   private static let beyond = [
     "break-m3", "break-m10", "break-m15", "break-m18", "break-m19", "break-m20", "break-m21", "break-m22c", "break-m23", "break-m24",
     "break-m25", "break-m26", "break-m26-fast", "break-m26-two-lives",

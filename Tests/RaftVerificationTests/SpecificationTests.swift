@@ -23,8 +23,8 @@ import Testing
     return rows.compactMap { row in row.last.map { (row[0], $0) } }
   }
 
-  /// The mutants that the TLA+ specification lacks. M26 reorders actions that the specification models as one atomic step, so trace
-  /// validation catches M26 instead.
+  /// The mutants that the TLA+ specification does not model. M26 reorders actions that form one atomic step in the specification, so M26 is
+  /// caught by trace validation instead of model checking.
   private static let missing: Set = ["M26"]
 
   /// The mutants of rules E1 to E3, which are identified by name rather than by number.

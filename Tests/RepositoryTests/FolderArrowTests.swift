@@ -10,7 +10,8 @@ import Testing
     #expect(arrows.circle == nil)
   }
 
-  /// Many modules have only one folder, so the test above would pass even if no references were found.
+  /// Checks that dependencies between folders are detected at all. `foldersHaveNoCycles` cannot require this, because many modules have
+  /// only one folder.
   @Test func realDependenciesAreFound() throws {
     #expect(try FolderArrows(module: "RaftSimulation").arrows["Cluster"]?.contains("Network") == true)
   }

@@ -40,8 +40,9 @@ struct FolderArrows {
     arrows = found.mapValues { $0.sorted() }
   }
 
-  /// Returns the folder that a file is assigned to. The top level of a module counts as a folder. In the core, `FastTrack` extends
-  /// `Replica` and is treated as part of it. The subfolders of `Instrumentation` stay separate, because they belong to different layers.
+  /// Returns the folder that a file is assigned to. The top level of a module counts as a folder. In the Raft core, `FastTrack` counts as
+  /// part of the `Replica` folder, because it extends `Replica`. Each subfolder of `Instrumentation` counts as a separate folder, because
+  /// those subfolders belong to different layers.
   private static func folder(of path: String) -> String {
     if path.hasPrefix("Instrumentation/") { return path.split(separator: "/").prefix(2).joined(separator: "/") }
     let folder = path.contains("/") ? String(path.prefix { $0 != "/" }) : "."

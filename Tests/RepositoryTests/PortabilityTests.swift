@@ -49,7 +49,7 @@ struct PortabilityTests {
     for line in try SourceTree.text(file).split(separator: "\n").map({ $0.drop { $0 == " " } }) {
       if line.hasPrefix("#if") { open.append((line, !Self.isCondition(line))) }
       if line.hasPrefix("#el"), !open.isEmpty { open[open.count - 1].hasTwin = true }
-      // The import of FoundationXML needs no `#else`, because on other platforms it is part of Foundation.
+      // The import of FoundationXML needs no `#else`, because on other platforms Foundation itself provides the XML types.
       if line.hasPrefix("#endif"), let last = open.popLast() {
         #expect(last.hasTwin || last.condition.contains("FoundationXML"), "\(last.condition)")
       }

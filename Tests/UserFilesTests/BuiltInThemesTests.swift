@@ -10,8 +10,8 @@ struct BuiltInThemesTests {
   @Test("Each theme defines every role without inheriting", arguments: ThemeLibrary.builtInNames)
   func complete(name: String) throws {
     let text = try String(contentsOf: Self.directory.appendingPathComponent("\(name).toml"), encoding: .utf8)
-    // The mono theme omits every role that has a fallback. User themes inherit from mono by default, so a role that mono defined would be
-    // inherited instead of falling back to the user's own styles.
+    // The mono theme omits every role that has a fallback role. User themes inherit from mono by default. If mono defined such a role, a
+    // user theme would inherit mono's style instead of using its own style for the fallback role.
     let roles = StyleRole.allCases.filter { name != "mono" || $0.fallback == nil }
     for role in roles { #expect(text.contains("\n\(role.rawValue) = "), "\(name) does not define \(role.rawValue)") }
     #expect(!text.contains("\ninherits"))

@@ -39,7 +39,7 @@ enum FuzzTarget: String, CaseIterable {
     }
   }
 
-  /// Tries the input both as a scenario to generate a trace from and as a trace for the model checker.
+  /// Uses the input in two ways: as a scenario, from which it generates a state trace, and as a state trace for the model checker.
   private static func takeTrace(_ text: String) {
     if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
     let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
@@ -70,7 +70,7 @@ enum FuzzTarget: String, CaseIterable {
     }
   }
 
-  /// Checks that a valid share token round-trips: encoding its run again reproduces the same run.
+  /// Checks that a valid share token round-trips: decoding it, re-encoding the run and decoding the new token yields the same run.
   private static func open(_ text: String) {
     guard let opened = try? ShareToken.open(text), opened.run.eventCount < 400, let token = try? ShareToken(opened.run) else { return }
     precondition((try? ShareToken.open(token.text))?.difference == nil, "the token does not round-trip")

@@ -1,5 +1,5 @@
-// Fuzzes the parsers of untrusted input. A normal build replays input files, printing each name first so that a crash can be traced to its
-// file. When built by `Tools/Fuzzing/fuzz`, it generates inputs with libFuzzer.
+// Fuzzes the parsers of untrusted input. In a normal build, this program replays input files. It prints each file's name first, so that a
+// crash can be traced to the file that caused it. When built by `Tools/Fuzzing/fuzz`, the program generates inputs with libFuzzer.
 //
 // Usage: fuzz-inputs DIRECTORY       (one subdirectory of inputs per target)
 //        fuzz-inputs TARGET FILE …

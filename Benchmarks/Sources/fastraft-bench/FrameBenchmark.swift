@@ -33,8 +33,8 @@ struct FrameBenchmark: ParsableCommand {
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 4000.0)
 
-  /// The maximum ratio of the large cluster's frame time to the small cluster's. The ratio allows for drawing almost twice as many nodes,
-  /// but the large cluster's longer log must not increase the frame time.
+  /// The maximum ratio of the large cluster's frame time to the small cluster's. The large cluster may be slower to draw because it has
+  /// almost twice as many nodes, but its longer log must not add to the frame time.
   private static let ratioMax = 3.0
   /// The time allowed for recomputing a past state. This matches the limit in `JournalBenchmark`.
   private static let replayMillisecondsMax = 50.0

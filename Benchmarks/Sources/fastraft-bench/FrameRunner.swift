@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// Plays key scripts on a terminal and measures each key press.
+/// Runs scripted key presses in a pseudo-terminal and measures the cost of each one.
 enum FrameRunner {
   /// Returns one result per script. Every script starts at the end of the run.
   static func play(_ scripts: [FrameScript], on run: Run, size: Size) throws -> [FrameResult] {

@@ -23,7 +23,7 @@ struct FrameScript {
   /// The scripts that only navigate and create no events.
   static let scrollingNames = ["cursors and panes", "overlays"]
 
-  /// The scripts that jump in time, which recomputes states from a checkpoint.
+  /// The scripts that jump to other events in the run. Such a jump recomputes the state from a checkpoint.
   static let jumpNames = ["back and forth", "to the start and the end", "events of long ago"]
 
   private static func repeated(_ count: Int, _ text: String) -> [KeyEvent] {

@@ -32,11 +32,11 @@ struct JournalCase {
   /// The number of committed entries.
   var logLength: Int { Int(run.cluster.commits.lastIndex) }
 
-  /// Generates the run. Until the log is long enough, it proposes a burst of entries whenever the network is idle. It also crashes and
-  /// restarts a node occasionally. The rest of the time, it plays the next scheduled event.
+  /// Generates the run by playing scheduled events. Until the log is long enough, proposes a burst of entries whenever the network is
+  /// idle. Occasionally crashes and restarts a node.
   mutating func play(jumpCount: Int) throws {
     let randomness = Randomness(seed: 5)
-    // Sample the seek targets while generating the run, because the final number of events may exceed `eventCount`.
+    // Choose each event as a seek target with a fixed probability. The run's length isn't known in advance: it may exceed `eventCount`.
     let permille = UInt64(min(1000, max(1, jumpCount * 1000 / eventCount)))
     digests = [(0, run.stateDigest())]
     var clock = 0.0
@@ -97,7 +97,7 @@ struct JournalCase {
     return (isBranch ? 0 : 1) + (run.cursor == end ? 0 : 1) + (run.stateDigest() == digest ? 0 : 1)
   }
 
-  /// Releases the run to measure the memory used by its final state and, separately, by the journal and its checkpoints.
+  /// Measures memory use by deallocating the run. Returns one size for the final state and another for the journal and its checkpoints.
   mutating func measureMemory() -> (stateBytes: Int, journalBytes: Int) {
     let state = run.cluster
     let all = fastraft_bytes_in_use()

@@ -55,8 +55,8 @@ final class PseudoTerminal: @unchecked Sendable {
     Foundation.close(outputBefore)
   }
 
-  /// Reads the terminal's output until the last writer closes it. NUL bytes serve as markers and are counted separately. ncurses sends NUL
-  /// bytes only to terminals that need padding, so its output cannot be mistaken for a marker.
+  /// Reads the terminal's output until the last writer closes the terminal. NUL bytes are the markers written by `takeByteCount()`, and are
+  /// counted separately. They are unambiguous because ncurses sends NUL bytes only to terminals that need padding.
   private func readAll() {
     var chunk = [UInt8](repeating: 0, count: 65536)
     while true {

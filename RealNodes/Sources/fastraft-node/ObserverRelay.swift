@@ -7,7 +7,7 @@ struct ObserverRelay {
   var security: (any ConnectionSecurity)?
 
   /// Copies the recording to standard output until the node or the parent process disconnects. If the connection fails before any data has
-  /// arrived, it writes the error message instead.
+  /// arrived, the error message is written to standard output instead.
   func run() async throws {
     var hasBegun = false
     do {

@@ -73,7 +73,8 @@ package struct InputDecoder: Sendable {
   /// Decodes a chunk of input from a single read.
   package mutating func feed(_ piece: some Collection<UInt8>) {
     if didEscapeTimeOut && state == .ground && SequenceStart.isLikely(piece.prefix(256)) {
-      // The chunk continues an escape sequence that arrived late: its leading Escape has already timed out and been emitted as a key.
+      // This chunk is the rest of an escape sequence. It arrived after the timeout, so the sequence's leading Escape has already been
+      // reported as a key press.
       begin(.escape(before: 0))
     }
     didEscapeTimeOut = false

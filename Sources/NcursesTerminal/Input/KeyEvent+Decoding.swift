@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension KeyEvent {
-  /// Creates the key that sends the given scalar. Returns nil for control characters that no key sends.
+  /// Creates a key event from a Unicode scalar read from the terminal. Returns nil for control characters that don't correspond to a key.
   package init?(scalar value: UInt32) {
     switch value {
     case 0x09: self = .tab

@@ -3,11 +3,11 @@ import TerminalUI
 /// The terminal's responses to queries.
 package struct TerminalReports: Hashable, Sendable {
   package internal(set) var background: RGB?
-  /// Whether the terminal has answered the device attributes query. All terminals support that query and answer queries in order, so once
-  /// this is true, any earlier query that is still unanswered is unsupported.
+  /// Whether the terminal has answered the device attributes query. All terminals support this query, and they answer queries in order.
+  /// Once this answer has arrived, any earlier query that is still unanswered is therefore known to be unsupported.
   package internal(set) var hasAttributes = false
 
-  /// Whether the background query has been answered or is known to be unsupported.
+  /// Whether the terminal has reported its background colour or is known not to support that query.
   var isComplete: Bool { background != nil || hasAttributes }
 
   /// Parses an `OSC 11` response such as `11;rgb:ffff/ffff/ffff`. Each component has one to four hex digits.

@@ -35,7 +35,8 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat. The event list omits those events, so use its last line.
+    // In a live cluster the last event is nearly always a tick or a heartbeat. Use the last line of the event list instead, because the
+    // list omits those events.
     headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
     advice = context.run.isLive ? "" : Self.advice(context)
   }

@@ -20,7 +20,7 @@ struct CachedViewModel: Sendable {
 
   /// Computes the view model at the run's cursor.
   ///
-  /// - Parameter history: For a live cluster, the recent messages without heartbeats, which would otherwise crowd out all other messages.
+  /// - Parameter history: The recent messages of a live cluster. Heartbeats are excluded because they would crowd out all other messages.
   init(_ run: Run, _ source: Source, history: MessageHistory? = nil) {
     let view: ClusterView = run.clusterView(indexes: source.indexes, history: history)
     self.source = source

@@ -22,8 +22,8 @@ protocol Component: Sendable {
   var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The frequently changing values in the render context that this component reads, such as the selected node. Changes to the other
-  /// frequently changing values don't redraw the component.
+  /// The parts of the render context that this component reads, such as the selected node. Only frequently changing parts are listed. A
+  /// change to one of those parts redraws the component only if the part is in this set.
   static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -62,7 +62,7 @@ extension Component where Self: Equatable {
 /// The part of the main screen that stays readable under an overlay.
 enum Backdrop: Hashable, Sendable {
   case dimmed
-  /// The logs stay visible, because the overlay refers to them. The overlay is drawn below them.
+  /// The logs stay visible, because the overlay refers to them. The overlay occupies the rows below the logs.
   case logs
   /// The whole screen stays visible, because the overlay covers only the bottom lines.
   case visible
@@ -76,11 +76,11 @@ struct KeyPress: Sendable {
   /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// A read-only dialog's default response to this key, which is to close. Nil for the help key and for unbound keys, because the screen
-  /// handles those keys.
+  /// The default actions for this key in a read-only dialog: close the dialog. Nil for the help key and for unbound keys, which the screen
+  /// handles itself.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
-  /// The new repeat count after this key's digit is appended to `count`, or nil if the key can't be part of a repeat count.
+  /// The repeat count that results from appending this key's digit to `count`. Nil if the key is not a digit, or is a leading zero.
   var longerCount: Int? {
     guard let digit, digit > 0 || count != nil else { return nil }
     return min((count ?? 0) * 10 + digit, 1_000_000)

@@ -43,7 +43,8 @@ struct HitArea: Hashable, Sendable {
 }
 
 extension KeyActionHint {
-  /// Returns a clickable area for each key name in this hint, which is drawn at `place`. The last key's area also covers the label.
+  /// Returns a clickable area for each key name in this hint, given that the hint is drawn at `place`. The last key's area also covers
+  /// the hint's label.
   func hits(in place: Rect) -> [HitArea] {
     var hits: [HitArea] = []
     var column = 0

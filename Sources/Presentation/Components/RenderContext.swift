@@ -95,7 +95,7 @@ struct RenderContext: Sendable {
   /// nil.
   func refusal(of action: Action) -> [ScreenAction]? {
     guard self.isQuestionOpen else { return nil }
-    let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."
+    let text = "That would reveal the answer. Guess first, or press \(keys.name(of: .choose)) to see it."
     return [.showNotice(Notice(text: text, kind: .information))]
   }
 }

@@ -40,7 +40,7 @@ public enum RacePageExport {
     return JSONText.object([
       ("value", row.tag.json), ("node", nodeName(row.request.client).json), ("at", "\(row.proposedAt)"), ("fast", json(of: row.fast)),
       ("classic", json(of: row.classic)), ("verdict", (row.verdict ?? "").json),
-      ("reasons", fallBacks.jsonArray { "The fast track fell back: \($0.text).".json }),
+      ("reasons", fallBacks.jsonArray { "Fell back to the classic track: \($0.text).".json }),
     ])
   }
 

@@ -43,7 +43,8 @@ struct KeyHintSpec: Sendable {
     self.place = place
   }
 
-  /// A copy with `isInKeyTable` set. Use it for keys that keep their standard meaning in a pane, so that the help lists them only once.
+  /// A copy of this hint with `isInKeyTable` set. Use it for keys that have the same meaning in a pane as on the main screen, so that the
+  /// help does not list those keys twice.
   var listedInKeyTable: KeyHintSpec {
     var spec = self
     spec.isInKeyTable = true

@@ -15,7 +15,7 @@ extension KeyMap {
     return nil
   }
 
-  /// Returns the key to show for an action: the first of its keys that no earlier action in `keyHints` uses.
+  /// Returns the key to show for an action. This is the action's first key that is not also bound to an earlier action in `keyHints`.
   private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }
@@ -33,7 +33,7 @@ extension KeyMap {
 struct KeyActionHint: Sendable {
   var keyText: String
   var label: String
-  /// The key press to simulate when the user clicks a key name. There is one element for each space-separated name in `keyText`.
+  /// For each space-separated key name in `keyText`, the key press to simulate when the user clicks that name.
   var keys: [KeyEvent?]
 
   var text: String { "\(keyText) \(label)" }

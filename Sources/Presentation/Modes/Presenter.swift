@@ -16,7 +16,7 @@ struct Presenter: Hashable, Sendable {
 
   static let opener = KeyBinding(
     [.character("v")], .present, .program, "present",
-    "Toggle presenter mode, which shows each event in a banner, and the keys you press.")
+    "Toggle presenter mode, which shows the keys you press and a banner for each event.")
 
   var isOn = false
   /// The most recent keys, oldest first.

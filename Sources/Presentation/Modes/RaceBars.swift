@@ -25,7 +25,7 @@ struct RaceBars {
   private static let valueColumns: Int = 19
   private static let badgeColumns: ClosedRange<Int> = 18...32
 
-  /// Returns the lines for each of the most recent proposals that fit in `height`. The latest proposal is always included.
+  /// Returns one group of lines per proposal, for as many recent proposals as fit in `height`. The latest proposal is always included.
   func pairs(width: Int, height: Int) -> [[StyledText]] {
     let badge: Int = width >= 96 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
     let room: Int = max(width - Self.nameColumns - Self.valueColumns - badge, 4)

@@ -6,7 +6,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Draws one frame of race mode: a pane each for the fast-track and classic clusters, and the result of each proposal.
+/// Draws one frame of race mode. The frame shows the fast-track and classic clusters in separate panes, and the result of each proposal.
 struct RaceDrawing {
   var canvas: Canvas
   let mode: RaceMode
@@ -144,7 +144,9 @@ struct RaceDrawing {
   private var overallResultText: String {
     let standing = mode.race.standing
     guard standing.proposalCount > 0 else { return standing.text }
-    let counts = "committed: fast \(standing.fastCommitCount), classic \(standing.classicCommitCount) of \(standing.proposalCount)"
+    let counts =
+      "commits: fast \(standing.fastCommitCount)/\(standing.proposalCount), "
+      + "classic \(standing.classicCommitCount)/\(standing.proposalCount)"
     guard let lead = RaceLead(mode.race.rows, unit: mode.unit) else { return counts }
     guard let track = lead.track else { return "\(counts)   overall, a tie" }
     return "\(counts)   overall, \(track == .fast ? "fast" : "classic") leads by \(lead.amount)"
@@ -171,7 +173,7 @@ struct RaceDrawing {
     var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
     if rows.isEmpty {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both clusters.")]
+      lines = [StyledText("Press \(start) or \(step) to start. \(nodeName(mode.selectedNode)) will propose in both clusters.")]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width)

@@ -8,11 +8,11 @@ struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit
 
-  /// Sums the fast track's lead over the proposals that both clusters committed without waiting for an election or a retry. Returns nil if
-  /// there are no such proposals.
+  /// Computes the fast track's total lead. Only proposals that both clusters committed without waiting for an election or a retry are
+  /// counted. Returns nil if there are no such proposals.
   ///
-  /// If the number of message delays is unknown for any of those proposals, the lead is measured in time instead. Leaving such proposals
-  /// out of the sum would hide the worst losses.
+  /// If the number of message delays is unknown for any counted proposal, the total is measured in milliseconds instead. Omitting those
+  /// proposals would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
     let margins: [Int] = rows.compactMap(\.marginMilliseconds)
     let delays: [Int] = rows.compactMap(\.delaysAhead)
@@ -28,7 +28,7 @@ struct RaceLead {
     }
   }
 
-  /// Returns the winning track's lead on the most recent proposal. If several proposals were made at that time, uses the one with the
+  /// Returns the winning track's lead for the most recent proposal. If several proposals were made simultaneously, uses the one with the
   /// largest margin. Returns nil until both clusters have committed all of those proposals.
   static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
     let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }

@@ -14,17 +14,17 @@ struct RaceMode: Component {
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
     KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
-    KeyHintSpec(.contend, label: "two at once", help: "Make two followers propose at once in both clusters."),
+    KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
     KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
     KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race with different network latencies.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(
-      .eagerAppend, label: "eager", help: "Rerun the race with eager append (appending before votes arrive) on or off.", place: .help),
+      .eagerAppend, label: "eager", help: "Toggle eager append (appending before votes arrive) and rerun the race.", place: .help),
     KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both clusters."),
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
     KeyHintSpec(.changeLook, label: "ms/delays", help: "Show the results in milliseconds or in message delays."),
-    KeyHintSpec(.enlarge, label: "logs/messages", help: "Switch between the logs and the messages if only one of them fits."),
+    KeyHintSpec(.enlarge, label: "logs/messages", help: "Switch between logs and messages when there is no room for both."),
     KeyHintSpec(.start, label: "again", help: "Rerun the race from the start."),
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
     KeyHintSpec(.slower, .faster, label: "speed", help: "Play slower or faster."),
@@ -32,10 +32,10 @@ struct RaceMode: Component {
     KeyHintSpec(.race, label: "back", help: "Leave the race and return to your run.", place: .help), KeyHintSpec(.help, label: "help"),
   ]
   static let bindings = [
-    KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss."),
-    KeyBinding(onTop: [.character("n")], .nextNetwork, "In a race: rerun with different network latencies."),
+    KeyBinding(onTop: [.character("d")], .loseMore, "In race mode: rerun with more message loss."),
+    KeyBinding(onTop: [.character("n")], .nextNetwork, "In race mode: rerun with different network latencies."),
     KeyBinding(
-      onTop: [.character("f")], .eagerAppend, "In a race: switch eager append (the leader appends without waiting for votes) on or off."),
+      onTop: [.character("f")], .eagerAppend, "In race mode: toggle eager append (the leader appends without waiting for votes)."),
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
@@ -78,7 +78,7 @@ struct RaceMode: Component {
       count == 0
       ? (context.run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
-      : "skipped your \(count) action\(count == 1 ? "" : "s") on single messages; "
+      : "skipped your \(count) action\(count == 1 ? "" : "s") on specific messages; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 
@@ -139,7 +139,7 @@ struct RaceMode: Component {
     case .loseMore:
       script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }
       let loss: Int = script.options.lossPermille
-      notice = "race restarted: " + (loss == 0 ? "no messages are lost" : "\(loss / 10)% of all messages are lost")
+      notice = "race restarted: " + (loss == 0 ? "the network drops no messages" : "the network drops \(loss / 10)% of messages")
     case .nextNetwork:
       script.change { $0.network = Self.next(after: $0.network, in: Self.networks) }
       notice = "race restarted: " + (script.options.network?.title ?? "same network as your run")

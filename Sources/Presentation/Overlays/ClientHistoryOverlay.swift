@@ -80,6 +80,6 @@ struct ClientHistoryOverlay: Component {
     for (row, line) in lines.dropFirst(1 + firstRow).enumerated() { canvas.write(line, row: row, in: rows) }
     canvas.drawMore(first: firstRow, count: lines.count - 1, beside: rows)
     let more: String = (end > span ? "← earlier  " : "") + (end < drawing.width ? "later →  " : "")
-    canvas.write(StyledText(more, .warning) + StyledText("[ call  ] return  ..? no answer", .dim), row: room.height - 1, in: room)
+    canvas.write(StyledText(more, .warning) + StyledText("[ is a call, ] a return, ..? no answer", .dim), row: room.height - 1, in: room)
   }
 }

@@ -29,7 +29,7 @@ struct ExploreOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     if isRunning { return KeyHintSpec.close("stop") }
-    if canContinue { return [KeyHintSpec(.choose, label: "continue to \(statesNext) states")] + KeyHintSpec.close() }
+    if canContinue { return [KeyHintSpec(.choose, label: "try up to \(statesNext) states")] + KeyHintSpec.close() }
     return schedule.isEmpty ? KeyHintSpec.close() : Self.allKeyHints
   }
 
@@ -75,7 +75,7 @@ struct ExploreOverlay: Component {
 
   private static let rules =
     "Messages can arrive at any time, in any order, or never. Nodes can campaign, propose, crash and restart. Acknowledgements and votes "
-    + "arrive immediately. Clocks advance only as the bounds allow. Cut links, held messages and crashed nodes stay as they are."
+    + "arrive immediately. Clocks advance only within the search bounds. Existing link cuts, holds and crashes stay in effect."
 
   private var lines: [StyledText] {
     let report = search.report

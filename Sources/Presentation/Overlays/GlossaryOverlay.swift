@@ -2,7 +2,7 @@ import RaftExplanation
 import RaftSession
 import TerminalUI
 
-/// Lists the glossary terms, with the selected term's definition and links to related terms below.
+/// Lists the glossary terms. Below the list, it shows the definition of the selected term and links to related terms.
 struct GlossaryOverlay: ListComponent {
   static let place = "the glossary"
   static let allKeyHints =
@@ -66,7 +66,8 @@ struct GlossaryOverlay: ListComponent {
     return handleRow(filter.forList(press), context)
   }
 
-  /// Clicking a row selects the term without closing the list. A click on a related term is delivered as a digit key press instead.
+  /// Selects the term in the clicked row without closing the list. Clicks on related terms are not handled here, because they arrive as
+  /// presses of the corresponding digit key.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .choice(let row) = target { cursor.move(to: row, count: entries.count) }
     return []

@@ -29,7 +29,7 @@ package enum Legend {
       entries: [
         LegendEntry("▸", "The selected node. Your key presses act on it."),
         LegendEntry("━━━──", sign: "━", "The election timer. When it expires, the node campaigns."),
-        LegendEntry("stale", "A node that acts as leader but has already been replaced.", Style(.conflict, .bold)),
+        LegendEntry("stale", "A node that acts as leader although a newer leader exists.", Style(.conflict, .bold)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
     Group(
@@ -39,22 +39,22 @@ package enum Legend {
         LegendEntry("[ x t1 ]", sign: "[", "Leader-approved: appended by the leader of term 1.", Style(.leaderApproved, .reverse)),
         LegendEntry(
           " x t1 ✓ ", sign: "committed", "An entry that this node knows to be committed.", Style(.committedFast, [.bold, .reverse])),
-        LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed entry or the latest leader's log.", Style(.conflict, .reverse)),
+        LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with a committed entry or the latest leader's log.", Style(.conflict, .reverse)),
         LegendEntry("underlined", sign: "index", "An entry that was written in the current event.", Style(.text, .underline)),
-        LegendEntry("{ x t1 }", sign: "{", "Not written to disk yet. If it is self-approved: { x )."),
+        LegendEntry("{ x t1 }", sign: "{", "Not on disk yet. If self-approved, \"}\" is drawn as \")\"."),
         LegendEntry("--", sign: "in snapshot", "Compacted into a snapshot.", Style(.missing)),
-        LegendEntry("!!", "This entry breaks a safety property.", Style(.error, [.bold, .reverse])),
+        LegendEntry("!!", "This entry violates a safety property.", Style(.error, [.bold, .reverse])),
       ]),
     Group(
       title: "Messages",
       entries: [
-        LegendEntry("●───▶", sign: "received", "A received message. Each row shows one broadcast."),
+        LegendEntry("●───▶", sign: "received", "A received message. A broadcast is drawn on a single row."),
         LegendEntry("○┄┄┄▷", sign: "┄", "A message in flight."),
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
-        LegendEntry("×", "A lost message. In Votes: a voter that is down or cut off.", Style(.linkCut)),
+        LegendEntry("×", "A lost message. Votes pane: the voter is down or cut off.", Style(.linkCut)),
         LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
         LegendEntry("■", "A message that is held until you release it."),
-        LegendEntry("delay 2", sign: "delay", "The second network hop since a request or a timeout.", Style(.dim)),
+        LegendEntry("delay 2", sign: "delay", "Two message delays have passed since a request or timeout.", Style(.dim)),
         LegendEntry("⋮", "Older rows are hidden here.", Style(.dim)),
       ]),
     Group(
@@ -62,7 +62,7 @@ package enum Legend {
       entries: [
         LegendEntry("●", sign: "◆", "A vote or an acknowledgement that has been counted."),
         LegendEntry("◆", "The leader's or candidate's own vote."),
-        LegendEntry("·", "A voter that has not answered, or did not need to.", Style(.dim)),
+        LegendEntry("·", "A voter whose answer is missing or was not needed.", Style(.dim)),
       ]),
   ]
 }

@@ -26,7 +26,7 @@ extension ListComponent {
     return point(at: cursor.selected)
   }
 
-  /// The first click selects a row, and a second click chooses it.
+  /// Clicking a row selects it. Clicking the selected row closes the list and performs that row's action.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     guard case .choice(let row) = target, row < count(context) else { return [] }
     if row == cursor.selected { return [.close] + take(row, context) }

@@ -30,7 +30,7 @@ struct ListFilter: Hashable, Sendable {
     return true
   }
 
-  /// The key hints to show while the user is typing a filter, or nil otherwise. These keys can't be rebound.
+  /// Returns the key hints for editing the filter, or nil if the user is not typing. These keys can't be rebound.
   func keyHints(enter label: String) -> [KeyHintSpec]? {
     guard isTyping else { return nil }
     return [

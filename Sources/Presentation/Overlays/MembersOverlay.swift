@@ -27,7 +27,7 @@ struct MembersOverlay: ListComponent {
       let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
       choices += [
         (.joint(JointChange(both)), "add and remove in one joint change, then leave the joint configuration automatically"),
-        (.joint(JointChange(both, transition: .jointExplicit)), "the same, but you end the change with :leave"),
+        (.joint(JointChange(both, transition: .jointExplicit)), "a joint change that you end with :leave"),
       ]
     }
     choices += [

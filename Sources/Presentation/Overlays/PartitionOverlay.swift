@@ -9,7 +9,7 @@ import TerminalUI
 struct PartitionOverlay: Component {
   static let place: String = "the partition prompt"
   static let allKeyHints: [KeyHintSpec] = [
-    KeyHintSpec(fixed: "Enter", label: "split"), KeyHintSpec(fixed: "1-9", label: "choose a side's nodes"),
+    KeyHintSpec(fixed: "Enter", label: "split"), KeyHintSpec(fixed: "1-9", label: "add nodes to the side"),
     KeyHintSpec(fixed: "|", label: "next side"),
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
@@ -58,7 +58,7 @@ struct PartitionOverlay: Component {
   private func screenActions(_ context: RenderContext) -> [ScreenAction] {
     let sides: [[NodeID]] = sides
     guard sides.count > 1 else { return [.problem("A partition needs at least two sides.")] }
-    // The new partition replaces an earlier one, so links inside a side are healed first.
+    // The new partition replaces any earlier one, so first heal the cut links between nodes that are now on the same side.
     let inside: [Link] = context.run.cluster.network.cutLinks.filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }

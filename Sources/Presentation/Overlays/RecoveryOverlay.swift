@@ -15,7 +15,7 @@ struct RecoveryOverlay: Component {
       KeyHintSpec(.choose, label: "go to the end"),
     ] + KeyHintSpec.close(opener: .recovery)
   static let opener = Opener(
-    [.character("R")], .recovery, .view, "recovery", "Show how a new leader recovered entries from what its voters reported."
+    [.character("R")], .recovery, .view, "recovery", "Show how a new leader used its voters' reports to recover entries."
   ) { context in
     if let refusal = context.refusal(of: .recovery) { return refusal }
     let count = context.run.recoveries.count

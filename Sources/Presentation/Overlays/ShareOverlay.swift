@@ -7,7 +7,7 @@ struct ShareOverlay: Component {
   static let allKeyHints = KeyHintSpec.reading()
 
   private static let help =
-    "This command opens the same state in another terminal. It has been copied to the clipboard, if your terminal allows that. "
+    "This command opens the same state in another terminal. The command is now on the clipboard, if your terminal allows that. "
     + "It will also be printed on one line when you quit."
 
   let line: String

@@ -17,7 +17,7 @@ struct WhyNotOverlay: Component {
     ]
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not",
-    "Explain what is blocking a commit, an election or the opening of the fast track."
+    "Explain what is blocking a commit, an election or the fast track."
   ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
 
   private let subjects: [WhyNot]

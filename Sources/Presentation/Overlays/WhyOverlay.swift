@@ -13,7 +13,7 @@ struct WhyOverlay: Component {
       KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
     ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Explain this event: which rule applied, which values were compared and what caused it."
+    [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in open(at: context.run.cursor, context.run, context.keys) }
 
   private let whys: [Why]

@@ -12,7 +12,7 @@ extension LessonPane {
     let room = canvas.panel(.lesson, title, note: note, isFocused: context.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
-    // In the compact layout, use the row of key hints for lesson text instead. The footer shows the same hints.
+    // The compact layout omits the key hints to make room for one more row of lesson text. The footer shows the same hints.
     let hasHints: Bool = context.layout?.kind != .compact
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))

@@ -8,7 +8,7 @@ import TerminalUI
 struct LessonPane: Component, Hashable {
   static let place = "a lesson"
   static let allKeyHints = [
-    KeyHintSpec(.choose, label: "continue", help: "Play the events up to the next page. Press again to skip ahead."),
+    KeyHintSpec(.choose, label: "continue", help: "Play the events up to the lesson's next page. Press again to skip ahead."),
     KeyHintSpec(.forward, label: "one event"), KeyHintSpec(.back, label: "back"), KeyHintSpec.rows("scroll", place: .bar),
     KeyHintSpec(.nextMilestone, label: "next page", place: .help),
     KeyHintSpec(.previousMilestone, label: "previous page", place: .help),

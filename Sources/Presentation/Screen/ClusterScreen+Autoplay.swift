@@ -57,7 +57,7 @@ extension ClusterScreen {
 
   private mutating func stepRun() {
     guard !run.isAtHead else {
-      endAutoplay("end of the run; \(keyName(of: .autoplay)) plays it again, \(keyName(of: .playPause)) keeps the cluster running")
+      endAutoplay("end of the run; \(keyName(of: .autoplay)) replays it, \(keyName(of: .playPause)) continues the simulation")
       return
     }
     let record = showing { $0.stepForward() }

@@ -27,7 +27,7 @@ extension ClusterScreen {
     autosave.unsavedCount += 1
     bookmarks.undone = []
     showNewest()
-    let branch = leavesFuture ? "   started a new branch (press \(keyName(of: .branches)) to list them)" : ""
+    let branch = leavesFuture ? "   started a new branch (\(keyName(of: .branches)) lists all branches)" : ""
     notice = Notice(text: "Violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)
   }
 

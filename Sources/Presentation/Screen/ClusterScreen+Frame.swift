@@ -80,7 +80,7 @@ extension ClusterScreen {
     var context: RenderContext = context
     context.isFocused = pane == focus.pane
     context.uiState.hideAll(but: type(of: component).observedAspects)
-    // Animate the message in only one pane, so that the others can be served from the cache.
+    // If the cluster pane is visible, animate the message only there, so that the other panes can be drawn from the cache.
     if pane != .cluster && context.layout?[.cluster].isEmpty == false { context.travel = nil }
     let source: PaneCache.Source? = cache.viewModel.map {
       PaneCache.Source(component: component, rect: rect, viewModel: $0.source, uiState: context.uiState)

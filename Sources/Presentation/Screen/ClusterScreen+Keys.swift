@@ -67,9 +67,9 @@ extension ClusterScreen {
     perform(action, repeats: repeats, key: key)
   }
 
-  /// Sends a key to the topmost overlay. If it is the help key and the overlay doesn't handle it, opens the help.
+  /// Sends a key to the topmost overlay. Opens the help if the key is the help key and the overlay doesn't handle it.
   ///
-  /// - Parameter meant: The action to perform instead of looking `key` up in the key bindings. Used for mouse gestures.
+  /// - Parameter meant: If set, this action is used instead of the action that `key` is bound to. Used for mouse gestures.
   mutating func handleInOverlay(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
     if stack[top].isFullScreen { notice = nil }
@@ -209,7 +209,7 @@ extension ClusterScreen {
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
     var record = times > 1 ? run.apply(input) : showing { $0.apply(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
-    let branching = wasLive ? liveBranching : "   started a new branch (press \(keyName(of: .branches)) to list them)"
+    let branching = wasLive ? liveBranching : "   started a new branch (\(keyName(of: .branches)) lists all branches)"
     notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
     if input.isIntervention { autosave.unsavedCount += 1 }
     bookmarks.undone = []

@@ -111,7 +111,7 @@ extension ClusterScreen {
     let commands = stop.commands.map { ":\($0)" }.joined(separator: "  ")
     notice = Notice(
       text: commands.isEmpty
-        ? "Press \(keyName(of: .choose)) to continue. Other keys let you experiment; \(keyName(of: .choose)) resumes."
+        ? "Press \(keyName(of: .choose)) to continue, or experiment with other keys first."
         : commands, kind: .command)
     showNewest()
   }

@@ -23,7 +23,7 @@ extension ClusterScreen {
       discardOldEventsIfFull(&state, wasAway: false)
     }
     if run.isAtLiveHead { state.read(run) }
-    if missing > 0 { problem("The screen missed \(missing) ticks, messages and requests while it was disconnected.") }
+    if missing > 0 { problem("Missed \(missing) inputs (ticks, messages and requests) while disconnected.") }
     live = state
     if hasReturned || !steps.isEmpty { settle() }
     return hasReturned || !steps.isEmpty || liveText != textBefore
@@ -129,7 +129,7 @@ extension ClusterScreen {
   mutating func returnToCluster() -> Bool {
     guard run.isLive, run.branch != 0, run.isAtHead else { return false }
     run.checkout(0)
-    notice = Notice(text: "Back to the live cluster. Press \(keyName(of: .branches)) to find the simulated branch.", kind: .information)
+    notice = Notice(text: "Returned to the live cluster. Press \(keyName(of: .branches)) to list simulated branches.", kind: .information)
     return true
   }
 }

@@ -22,7 +22,7 @@ extension ClusterScreen {
   mutating func changeNames() {
     use(names == .paper ? .etcd : .paper)
     notice = Notice(
-      text: "Messages now use the names from \(names == .paper ? "the Raft paper" : "etcd/raft"), such as \(names.name(of: .append)).",
+      text: "Message names now follow \(names == .paper ? "the Raft paper" : "etcd/raft") (for example, \(names.name(of: .append))).",
       kind: .information)
   }
 

@@ -67,7 +67,7 @@ extension ClusterScreen {
       return false
     }
     guard words.count == 2 else {
-      problem("the file name is missing, as in: export \(name) run.\(name)")
+      problem("missing file name; try: export \(name) run.\(name)")
       return true
     }
     let (part, path): (ScreenPart?, String) = Self.partAndPath(words[1])
@@ -76,7 +76,7 @@ extension ClusterScreen {
     if name == ExportFormat.html.rawValue, part == .race || (part == nil && openRace != nil) {
       effects.append(.save(path: path, text: page(of: race.race)))
     } else if let part, PictureFormat(rawValue: name)?.hasParts != true {
-      problem("\(name) cannot show only the \(part.rawValue); use svg or text")
+      problem("\(name) cannot export the \(part.rawValue) alone; use svg or text")
     } else if let format = ExportFormat(rawValue: name) {
       let exported: ExportedText = format.export(run, title: scenarioTitle, names: names)
       exportWarning = exported.truncation?.warning

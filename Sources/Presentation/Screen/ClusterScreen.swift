@@ -90,7 +90,7 @@ public struct ClusterScreen: Sendable {
     return advancePlayback(milliseconds: milliseconds) || hasMoved
   }
 
-  /// The time until autoplay needs to update, in milliseconds. Presenter mode shows a countdown, so it updates every second.
+  /// The time until the next autoplay update, in milliseconds. In presenter mode there is an update every second, to redraw the countdown.
   private var autoplayPause: Int { presenter.isOn ? playback.autoplay.countdownMilliseconds : playback.autoplay.wakeAfterMilliseconds }
 
   private mutating func advancePlayback(milliseconds: Int) -> Bool {

@@ -16,7 +16,7 @@ extension ScreenKey {
       "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
     )
     .navigating { $0.stepForward($1 ?? 1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many.")
+    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many events.")
       .navigating { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
@@ -27,7 +27,7 @@ extension ScreenKey {
       [.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault."
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
-    KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number first to go to that event.")
+    KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")
       .navigating { $0.run.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .navigating { $0.goToEnd(or: $1) },
@@ -37,7 +37,7 @@ extension ScreenKey {
       .once { $0.changeSpeed(by: -1) },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .once { $0.changeSpeed(by: 1) },
-    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. Its events are kept, so you can redo it.")
+    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. You can redo it.")
       .navigating { screen, _ in screen.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigating { screen, _ in screen.redo() },
@@ -62,7 +62,7 @@ extension ScreenKey {
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
       .requesting { $0.readKeyPrompt },
     KeyBinding(
-      [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. It loses its memory but keeps its disk."
+      [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. Only its on-disk state survives."
     )
     .requesting { $0.crashOfLeader },
     KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
@@ -80,11 +80,12 @@ extension ScreenKey {
       [.apply(.tick(nil), times: $0.cappedRepeatCount)]
     },
     KeyBinding(
-      [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: deliver its oldest message or tick its clock."
+      [.character("S")], .stepNode, .cluster, "step node",
+      "Step only the selected node: deliver the oldest message addressed to it, or tick its clock."
     )
     .requesting { [.perform(.step($0.cappedRepeatCount, .id($0.selectedNode)))] },
     KeyBinding(
-      [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track."
+      [.character("f")], .fastSwitch, .cluster, "fast/classic", "Choose the fast track or the classic track for new proposals."
     )
     .requesting { $0.trackSwitch },
     .opening(RaceMode.opener),
@@ -105,8 +106,8 @@ extension ScreenKey {
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
       .handledByPane,
     KeyBinding(
-      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number N first for N times 10 ms.",
-      panes: [.messages]
+      [.character("+")], .delay, .network, "delay",
+      "Delay the selected message by 10 ms. Type a number N first to delay it by N times 10 ms.", panes: [.messages]
     )
     .handledByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
@@ -117,11 +118,11 @@ extension ScreenKey {
     KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Toggle full screen for the Messages pane.")
       .once { $0.focus.toggleEnlargedMessages() },
     KeyBinding(
-      [.character("Y")], .events, .view, "events", "Switch the lower pane to the event list and back. Large terminals always show it."
+      [.character("Y")], .events, .view, "events", "Toggle the event list in the lower pane. Large terminals always show the list."
     )
     .once { $0.focus.toggleEvents() },
     KeyBinding(
-      [.character("a")], .changeLook, .view, "unfold", "Switch between showing messages grouped, individually or in delivery order.",
+      [.character("a")], .changeLook, .view, "unfold", "Switch the message view: grouped, individual or in delivery order.",
       panes: [.messages]
     ).handledByPane,
     KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Zoom in to show messages in more detail.", panes: [.messages]).handledByPane,
@@ -158,7 +159,7 @@ extension ScreenKey {
       .once { $0.share() },
     KeyBinding(
       [.character("e")], .export, .program, "export",
-      "Export the run as a web page, JSON lines, ShiViz, Mermaid or asciicast, or the screen as SVG or text."
+      "Export the run (web page, JSON Lines, ShiViz, Mermaid, asciicast) or the screen (SVG, text)."
     )
     .once { $0.open(PromptOverlay(.command, text: "export ")) },
     KeyBinding(
@@ -169,7 +170,7 @@ extension ScreenKey {
     Presenter.opener.once { $0.present(!$0.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
-      "Play the recorded run automatically, pausing at important events. The play key pauses and resumes."
+      "Play the recorded run automatically, pausing at important events. You can still pause and resume it yourself."
     )
     .once { $0.autoplay(!$0.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
@@ -178,7 +179,7 @@ extension ScreenKey {
       .once { $0.openHelp() },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      "Close the current view, or quit from the main screen (Esc never quits). Asks first if there are unsaved changes."
+      "Close the current view. On the main screen, quit (except with Esc). Asks first if there are unsaved changes."
     )
     .performing { $0.leave(by: $1.key) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")

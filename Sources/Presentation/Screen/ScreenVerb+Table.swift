@@ -41,8 +41,8 @@ extension ScreenVerb {
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) },
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
-    faultVerb("pause", help: "Suspend a real node's process without losing its in-memory state."),
-    switching("present", help: "Turn presenter mode on or off. It shows each event in a banner, and the keys you press.") {
+    faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
+    switching("present", help: "Turn presenter mode on or off. It shows the keys you press and a banner for each event.") {
       $0.present($1 ?? !$0.presenter.isOn)
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },
@@ -62,7 +62,7 @@ extension ScreenVerb {
 
   private static let export = ScreenVerb(
     usage: "export \(exportFormats.joined(separator: "|")) [\(parts)] FILE",
-    help: "Export the run, or a picture of the screen or one of its parts."
+    help: "Export the run, or a picture of all or part of the screen."
   ) { $0.export($1) }
   .completing { typing in
     if typing.words.count == 2 && PictureFormat(rawValue: typing.words[0])?.hasParts == true {

@@ -56,7 +56,8 @@ public struct LiveState: Sendable {
     lastEvent = run.eventCount
   }
 
-  /// Returns sentences that say which track the followers propose on and why. Followers with identical reports share a sentence.
+  /// Describes which track each follower uses for its proposals, and why. Followers that report the same track and reason are grouped into
+  /// one sentence.
   func trackChoices(in run: Run, startingWith selected: NodeID) -> [String] {
     let followers: [NodeID] = trackReports.keys.filter { run.cluster.running($0)?.replica.role != .leader }.sorted()
     var seen: Set<TrackReport> = []

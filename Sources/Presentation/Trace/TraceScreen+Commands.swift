@@ -8,7 +8,7 @@ extension TraceScreen {
   private static let formats: [Completion] =
     ExportFormat.allCases.map { ("export \($0.rawValue) ", $0.help) } + PictureFormat.allCases.map { ("export \($0.rawValue) ", $0.help) }
   private static let commands: [Completion] = [
-    ("export ", "Export the run, or a picture of the screen, its logs, votes, messages or clients."), ("goto ", "Go to an event."),
+    ("export ", "Export the run, the screen or one part (logs, votes, messages or clients)."), ("goto ", "Go to an event."),
     ("line ", "Go to a line of the file."), ("run ", "Go to another run in the file."), ("theme ", "Switch to another theme."),
     ("mouse", "Turn mouse support on or off."), ("help", "List the keys."), ("quit", "Quit."),
   ]
@@ -55,7 +55,7 @@ extension TraceScreen {
     if part == .race {
       report(problem: "A race cannot be exported from a trace.")
     } else if (part != nil || isClients) && PictureFormat(rawValue: name)?.hasParts != true {
-      report(problem: "\(name) cannot show only part of the screen; use svg or text")
+      report(problem: "\(name) cannot export a part of the screen; use svg or text")
     } else if let format = ExportFormat(rawValue: name) {
       let exported: ExportedText = format.export(run, title: title, to: step)
       exportWarning = exported.truncation?.warning

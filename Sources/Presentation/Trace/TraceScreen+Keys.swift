@@ -17,7 +17,7 @@ extension TraceScreen {
     .events: "", .changeLook: "", .zoomIn: "", .zoomOut: "", .rowDown: "", .rowUp: "", .nextPane: "", .previousPane: "", .olderIndexes: "",
     .newerIndexes: "", .legend: "", .glossary: "", .search: "Search the events and their source lines in the trace file.", .searchNext: "",
     .searchPrevious: "", .inspect: "Inspect the event, the selected node and the selected message, with all their fields.",
-    .why: "Show the report: the rules that are broken, and the checks that could not run.", .clientHistory: "", .export: "", .command: "",
+    .why: "Show the report of rule violations and of checks that could not run.", .clientHistory: "", .export: "", .command: "",
     .present: "", .theme: "", .help: "", .leave: "Close the current view, or quit.", .quit: "Quit.",
   ]
 

@@ -65,7 +65,7 @@ public struct TraceScreen: ScreenModel {
       return showNotice("Press \(keyMap.name(of: .clientHistory)) to see the clients' operations.")
     }
     guard failed != nil else { return }
-    showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for details.")
+    showNotice("This is the first step that violates a rule. Press \(keyMap.name(of: .why)) for details.")
   }
 
   /// Moves to an event at the user's request. If that is the last event and the trace has no violations, the screen resumes following new
@@ -134,6 +134,6 @@ public struct TraceScreen: ScreenModel {
   public mutating func askToReplace(file path: String, with text: String) { stack.append(ConfirmationOverlay(replacing: path, with: text)) }
 
   public mutating func load(scenario text: String, from file: String) throws {
-    report(problem: "A trace cannot be replaced by a scenario.")
+    report(problem: "You cannot open a scenario while viewing a trace.")
   }
 }

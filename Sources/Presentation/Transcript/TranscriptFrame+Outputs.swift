@@ -30,7 +30,8 @@ extension TranscriptFrame {
     }
   }
 
-  /// The initial scroll position: the top, or just above the first difference if that would be off screen.
+  /// The initial scroll position. This is the top, unless the first difference would then be off screen. In that case, the view starts
+  /// a little above the first difference.
   private func start(of lines: [Line], height: Int) -> Int {
     guard let difference = lines.firstIndex(where: { !$0.isSame }), difference >= height else { return 0 }
     return difference - height / 3

@@ -4,7 +4,7 @@ public enum ProposalOutcome: Hashable, Sendable {
   case committed(LogIndex)
   /// A different entry was committed in its place, so the proposal will never commit.
   case lost
-  /// The outcome could not be determined, or timed out. The proposal may have committed, or may still commit later. Retry only if the state
-  /// machine detects duplicates (rule L2).
+  /// The outcome could not be determined, or the wait for it timed out. The proposal may have committed, or may still commit later. Retry
+  /// only if the state machine detects duplicates (rule L2).
   case unknown
 }

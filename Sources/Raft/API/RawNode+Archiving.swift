@@ -17,7 +17,7 @@ extension RawNode where Store == MemoryStorage {
   /// - Throws: ``ConfigError``.
   package init(config: Config, from archive: inout some StateArchive) throws {
     var blank = config
-    // The node starts on empty storage before it is restored, and a nonzero applied index would be invalid there.
+    // The node is first created with empty storage, which requires an applied index of 0, and is then restored from the archive.
     blank.applied = 0
     try self.init(config: blank, storage: MemoryStorage())
     serialize(with: &archive)

@@ -10,7 +10,7 @@ extension RawNode where Store == MemoryStorage {
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
-    // Raise the fast commit index to the classic commit index if it is lower, because the node behaves the same for any lower value.
+    // A fast commit index below the classic commit index has no effect on the node's behavior, so raise it to the classic commit index.
     replica.log.fast = replica.log.frontier
     // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
     // leader's entries.

@@ -85,7 +85,7 @@ public struct RawNode<Store: Storage>: Sendable {
 extension RawNode {
   /// Initializes a new cluster by appending a committed term-1 configuration change for each peer (etcd/raft's `Bootstrap`).
   ///
-  /// - Throws: ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not.
+  /// - Throws: ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or the storage is not empty.
   public mutating func bootstrap(peers: [Peer]) throws(RaftError) {
     defer { noteInput(.bootstrap(peers)) }
     if peers.isEmpty { throw .invalidBootstrap("must provide at least one peer to Bootstrap") }
@@ -188,9 +188,10 @@ extension RawNode {
     return replica.receiptForAppended(1)
   }
 
-  /// Applies a committed configuration change. Call this when applying its entry.
+  /// Applies a committed configuration change. Call this when applying the log entry that contains the change.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. The application should skip it.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. In that case, the application
+  ///   should skip the change.
   @discardableResult
   public mutating func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     defer {

@@ -20,9 +20,9 @@ public struct Ready: Hashable, Sendable {
   /// The outcomes of this node's fast proposals since the last `Ready`.
   public var fastOutcomes: [FastOutcome] = []
 
-  /// Set when a new member needs a snapshot but the latest snapshot was taken before the member joined. Snapshot the current state,
-  /// including the membership, and write it to storage as soon as the classic commit index has reached the snapshot's index (rule R12). The
-  /// request is not repeated.
+  /// Set when a new member needs a snapshot, but the latest snapshot was taken before the member joined. The application should take a
+  /// snapshot of its current state, including the membership. It should write that snapshot to storage as soon as the classic commit index
+  /// has reached the snapshot's index (rule R12). The request is not repeated.
   public var snapshotRequest: SnapshotRequest?
 
   /// Creates an empty `Ready`.

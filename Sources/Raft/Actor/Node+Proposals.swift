@@ -9,7 +9,7 @@ extension Node {
 
   typealias Proposing = @Sendable (inout RawNode<Store>) throws(RaftError) -> [ProposalReceipt]
 
-  /// The receipts of a proposal, and its tracking number if the caller wants the outcome.
+  /// The result of submitting a proposal: its receipts and, if the caller waits for the outcome, the number used to track the proposal.
   struct Proposed: Sendable {
     var receipts: [ProposalReceipt]
     var number: UInt64 = 0

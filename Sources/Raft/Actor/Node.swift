@@ -62,12 +62,13 @@ public actor Node<Store: Storage> {
 
   /// Starts a node in a new cluster whose initial members are `peers` (etcd/raft's `StartNode`).
   ///
-  /// Each peer becomes a committed configuration change at the start of the log, which the application applies like any other.
+  /// The log starts with one committed configuration change per peer. The application applies these changes like any others.
   ///
-  /// Pass `executor` to run the node on a specific executor, such as the event loop of its connections. By default it uses its own.
+  /// Pass `executor` to run the node on a specific executor, such as the event loop that handles its connections. By default, the node uses
+  /// its own executor.
   ///
-  /// - Throws: ``ConfigError`` if the configuration is invalid, ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not,
-  ///   or another ``RaftError`` if storage is unreadable or inconsistent with the configuration.
+  /// - Throws: ``ConfigError`` if the configuration is invalid, ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not
+  ///   empty, or another ``RaftError`` if storage is unreadable or inconsistent with the configuration.
   public static func start(
     config: Config, storage: Store, peers: [Peer], logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil

@@ -7,15 +7,17 @@ public struct Config: Hashable, Sendable {
   public var electionTicks: Int
   /// The number of ticks between heartbeats. Must be less than ``electionTicks``.
   public var heartbeatTicks: Int
-  /// The last index that the application has applied. Set this when restarting a node. It may exceed the stored commit index, which a crash
-  /// can roll back, but not the end of the stored log; see <doc:StorageAndAtomicWrites>.
+  /// The last index that the application has applied. Set this when restarting a node. It may exceed the stored commit index, because a
+  /// crash can roll back the commit index. It must not exceed the last index of the stored log. See <doc:StorageAndAtomicWrites>.
   public var applied: LogIndex = 0
   /// Whether storage work is delivered as messages to local threads instead of being acknowledged with ``RawNode/advance()``.
   public var asyncStorageWrites = false
-  /// With ``asyncStorageWrites``, whether vote requests are sent immediately, as in etcd/raft, instead of after the state they advertise is
-  /// durable (rule R18). This is unsafe: a candidate that crashes before the write can campaign again in the same term with a shorter log,
-  /// win with a vote granted before the crash, and overwrite a committed entry. Use it only for comparison with etcd/raft, never with the
-  /// fast track or in production.
+  /// Whether a candidate that uses ``asyncStorageWrites`` sends its vote requests immediately, as in etcd/raft. By default, it waits until
+  /// the state that the requests advertise is durable (rule R18).
+  ///
+  /// Sending immediately is unsafe: a candidate that crashes before the write completes can campaign again in the same term with a shorter
+  /// log, win with a vote granted before the crash, and overwrite a committed entry. Use this option only for comparison with etcd/raft,
+  /// never with the fast track or in production.
   public var sendsVoteRequestsBeforeDurable = false
   /// The maximum total size in bytes of the entries in one append message. 0 means one entry per message.
   public var sizePerMessageMax: UInt64
@@ -40,8 +42,8 @@ public struct Config: Hashable, Sendable {
   public var disableConfChangeValidation = false
   /// Whether a leader becomes a follower when it is removed or demoted.
   public var stepDownOnRemoval = false
-  /// Whether a node with a nonzero term accepts snapshots and acknowledgements from peers that carry no term, as etcd/raft does. Nodes
-  /// never generate such messages. This is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
+  /// Whether a node with a nonzero term accepts snapshot and acknowledgement messages that carry no term, as etcd/raft does. Nodes never
+  /// send such messages. Accepting them is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
   /// may vote twice in one term. Use this setting only for comparison with etcd/raft. It cannot be combined with the fast track.
   public var takesTermlessMessages = false
   /// Whether the leader sends its latest snapshot to a member that joined after the snapshot was taken, as etcd/raft does. Such a member
@@ -58,9 +60,9 @@ public struct Config: Hashable, Sendable {
   /// Fast track: the maximum distance, in indexes, between the last leader-approved entry and a new self-approved entry (rule L5). This
   /// bounds the memory that a faulty or greedy proposer can consume.
   public var fastWindow: UInt64 = 256
-  /// Fast track: the number of earlier votes, lowest indexes first, that each vote message repeats in case they were lost (rule L4). Must
-  /// be greater than 0. The leader decides indexes in order, so only the lowest undecided ones block progress. Each round trip recovers up
-  /// to this many lost votes, and the message size stays independent of ``fastWindow``.
+  /// Fast track: the maximum number of earlier votes that each vote message repeats in case they were lost (rule L4). Must be greater than
+  /// 0. The votes for the lowest indexes are repeated first, because the leader decides indexes in order and only the lowest undecided ones
+  /// block progress. Each round trip recovers up to this many lost votes, and the message size stays independent of ``fastWindow``.
   public var fastVoteRepeatsMax: Int = 4
   /// Fast track: the number of ticks after which the leader decides an index without a quorum of votes (rule L3). It should cover one round
   /// trip.
@@ -79,10 +81,12 @@ public struct Config: Hashable, Sendable {
   /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never
   /// slower than in classic Raft. Only the leader's setting matters, so it may differ between nodes. See <doc:TheFastTrack>.
   public var appendsEagerly = false
-  /// Fast track: whether the node works around faults that would delay a fast proposal but not a classic one. A lagging or removed proposer
-  /// learns the outcomes of its proposals from other nodes' rejections (rule E3), and sends new proposals through the leader. A leader
-  /// immediately fills any gap in its log below a proposal. Use this together with ``appendsEagerly``. The setting may differ between
-  /// nodes, but a proposer learns outcomes only from nodes that have it enabled. See <doc:TheFastTrack>.
+  /// Fast track: whether the node works around faults that would delay a fast proposal but not a classic one. If true, a proposer that is
+  /// lagging or has been removed learns the outcomes of its proposals from other nodes' rejections (rule E3), and sends new proposals
+  /// through the leader. Also, a leader immediately fills any gap between the end of its log and a proposal's index.
+  ///
+  /// Use this together with ``appendsEagerly``. The setting may differ between nodes, but a proposer learns outcomes only from nodes that
+  /// have it enabled. See <doc:TheFastTrack>.
   public var avoidsStalls = false
   /// Fast track: whether votes carry a content ID and a digest instead of the payload (rule E2). Nodes with different settings or older
   /// versions can be mixed, because a node omits payloads only if its leader has announced support. See <doc:TheFastTrack>.
@@ -92,7 +96,7 @@ public struct Config: Hashable, Sendable {
   /// fast-committed; the next append or heartbeat carries the new commit index. Merging works on either track and needs no support from
   /// peers. etcd/raft does not merge messages.
   public var mergesMessages: Bool = false
-  /// Whether the node replays a recording whose payloads were redacted, so that their digests cannot be computed.
+  /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
   public var fastProposalsMax: Int = 256

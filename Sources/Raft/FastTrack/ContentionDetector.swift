@@ -7,10 +7,10 @@
 /// consecutive quiet         0               0             1          1  →fast 2         2
 /// ```
 ///
-/// A proposal is *quiet* if no other node's entry was appended between proposing it and learning that it committed. The node uses the fast
-/// track after ``caution`` consecutive quiet proposals, initially one. That threshold doubles each time a proposal loses its index to
-/// another value, and each quiet fast commit lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only
-/// costs latency.
+/// A proposal is *quiet* if no entry from another node is appended between the time it is made and the time this node learns of its commit.
+/// The node uses the fast track after ``caution`` consecutive quiet proposals. This threshold starts at one and doubles each time another
+/// value wins a proposal's index. It decreases by one each time a quiet proposal commits on the fast track. The heuristic uses no clock and
+/// doesn't affect safety: a wrong guess only costs latency.
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Forwarded: Hashable, Sendable {
@@ -46,9 +46,9 @@ package struct ContentionDetector: Hashable, Sendable {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records an entry appended by the leader. A forwarded proposal gets its content ID from the leader, so this node cannot use the ID to
-  /// recognize its own proposal. Instead, entries whose content IDs were assigned by the leader are matched to the forwarded proposals in
-  /// order.
+  /// Records an entry appended by the leader. The leader assigns the content ID of a forwarded proposal, so this node cannot recognize
+  /// its forwarded proposals by ID. Instead, it assumes that each entry with a leader-assigned ID is the oldest forwarded proposal that
+  /// has not been appended yet.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {

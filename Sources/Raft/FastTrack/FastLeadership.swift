@@ -1,14 +1,15 @@
 /// The leader's volatile fast-track state.
 package struct FastLeadership: Hashable, Sendable {
-  /// The index of the leader's no-op. The fast track stays closed until it is classically committed (rule R3).
+  /// The index of the leader's no-op. The fast track stays closed until the no-op is classically committed (rule R3).
   package internal(set) var noop: LogIndex
   /// The index of the no-op that the leader appended after the last configuration change. The fast track stays closed until this index is
   /// classically committed (rule R14.3).
   package var barrier: LogIndex = 0
   /// The fast votes received in this term (rule R4).
   package var possibleEntries = PossibleEntries()
-  /// The index up to which the leader should fill its log. It is set to the end of the fast window when the leader rejects a proposal
-  /// beyond the window. That proposal cannot move to another index (rule L1), so the log must grow until the window reaches it.
+  /// The index up to which the leader should fill its log. When the leader rejects a proposal that is beyond the fast window, this is set
+  /// to the end of the window. The proposal cannot move to another index (rule L1), so the log must grow until the window includes the
+  /// proposal's index.
   package var wantedThrough: LogIndex = 0
   /// Tracks how long each undecided index has waited for votes, so that the leader can decide it after a timeout (rule L3).
   package var undecided = UndecidedClock()

@@ -10,7 +10,8 @@ package struct FastProposer: Hashable, Sendable {
     var ticks = 0
     /// The previous target index, at which another value was committed. Set only while the proposal is backing off.
     var lostAt: LogIndex?
-    /// The value of `ContentionDetector.foreignEntryCount` when the proposal was made. It counts appended entries from other nodes.
+    /// The value of `ContentionDetector.foreignEntryCount` (the number of appended entries that came from other nodes) when the proposal
+    /// was made.
     var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false
@@ -98,7 +99,7 @@ extension FastProposer {
     lastIndex = max(lastIndex, index)
   }
 
-  /// Makes a proposal that lost its index to another value wait for `ticks` ticks before it is retried.
+  /// Delays the retry of a proposal by `ticks` ticks, after the proposal has lost its index to another value.
   mutating func backOff(_ position: Int, ticks: Int) {
     inFlight[position].lostAt = inFlight[position].entry.index
     inFlight[position].ticks = ticks

@@ -74,7 +74,8 @@ package struct PossibleEntries: Hashable, Sendable {
 
   package func tally(at index: LogIndex) -> Tally? { counted.position(at: index).map { counted[$0] } }
 
-  /// Returns how many of `voters` voted at `index` for `content`, or for any value if it is nil. Avoids copying the tally.
+  /// Returns how many of `voters` voted for `content` at `index`, without copying the tally. If `content` is nil, counts votes for any
+  /// value.
   func voteCount(at index: LogIndex, for content: ContentID? = nil, among voters: NodeIDSet) -> Int {
     counted.position(at: index).map { counted[$0].voteCount(for: content, among: voters) } ?? 0
   }

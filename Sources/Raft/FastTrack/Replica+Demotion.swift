@@ -9,8 +9,8 @@ extension Replica {
     return entries.filter { $0.kind.isAllowedInSlot(broken) && $0.index > index }
   }
 
-  /// Keeps truncated entries as self-approved entries at the same indexes. They may be part of a fast quorum, so this node must still
-  /// report them to future candidates.
+  /// Keeps truncated entries as self-approved entries at the same indexes. This node's copy of such an entry may have counted toward a fast
+  /// quorum, so the node must still report the entry to future candidates.
   mutating func demote(_ entries: [Entry]) {
     for entry in entries {
       slots.insert(demoted: entry)

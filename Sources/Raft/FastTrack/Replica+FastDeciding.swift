@@ -55,8 +55,8 @@ extension Replica {
       voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
     {
     case .counted(let isNewValue):
-      // Check the payload of the first vote for a value against the leader's own entry. Later votes need no check here, because the tally
-      // compares them with the first vote. The leader's own vote needs none either, because it is a copy of that entry.
+      // On the first vote for a value, check the vote's payload against the leader's own entry. Later votes skip this check, because the
+      // tally compares them with the first vote. The leader's own vote skips it too, because that vote is a copy of the leader's entry.
       if isNewValue && voter != id, let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }
@@ -136,7 +136,8 @@ extension Replica {
     return true
   }
 
-  /// Immediately decides a proposal that was sent only to the leader, along with all earlier indexes, since no votes will arrive for it.
+  /// Handles a proposal that was sent only to the leader. No votes will arrive for such a proposal, so the leader immediately decides its
+  /// index and all earlier indexes.
   mutating func decideLeaderOnlyProposal(_ leadership: inout Leadership) {
     let last = log.lastIndex
     _ = decideAllHeld(cause: .askedAlone, &leadership)
@@ -249,13 +250,13 @@ extension Replica {
     return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
   }
 
-  /// Advances the per-index decision timers, and decides every overdue index even if it has no quorum of votes (rule L3). The timers pause
+  /// Advances the per-index decision timers, and decides every overdue index even without a quorum of votes (rule L3). The timers pause
   /// while a leadership transfer or the uncommitted size limit prevents the leader from deciding.
   ///
-  /// A proposal beyond the fast window also starts a timer. Such a proposal arises if the proposer chose the index under a previous leader
-  /// with a longer log. The proposal cannot move to another index (rule L1), so the log must grow until the window includes that index.
-  /// Unless other nodes propose, only the leader can extend the log. Each time the proposal is retransmitted, the leader therefore decides
-  /// every index in its window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any time
+  /// A proposal beyond the fast window also starts a timer. This happens if the proposer chose the index under a previous leader that had
+  /// a longer log. The proposal cannot move to another index (rule L1), so the log must grow until the window includes that index. If no
+  /// other node proposes, the leader has to extend the log itself. So each time the proposal is retransmitted, the leader decides every
+  /// index in its window and fills the unused ones with empty entries. This is safe because a leader may choose any value at any time
   /// (rule R4).
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }

@@ -1,10 +1,10 @@
 extension Replica {
   /// Proposes entries on the fast track if possible, and otherwise through the leader (rules L1, L2, L6).
   ///
-  /// The leader doesn't use the fast track for its own proposals, because it already broadcasts them in its append messages.
+  /// The leader doesn't use the fast track for its own proposals, because its append messages already broadcast those entries.
   ///
-  /// - Returns: The receipt of the first entry. If the receipt has an index or a content ID, the other entries are numbered
-  ///   consecutively from there.
+  /// - Returns: The receipt of the first entry. If the receipt has an index or a content ID, the remaining entries have the indexes or
+  ///   content IDs that follow it, in order.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
@@ -48,8 +48,8 @@ extension Replica {
     tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
   }
 
-  /// Returns the first index above every index that this node holds, has proposed for, or knows to be occupied (rule L6). It also skips one
-  /// index for each forwarded proposal that the leader has yet to append.
+  /// Returns the index for the next proposal (rule L6). The result is above every index at which this node holds an entry, has a proposal,
+  /// or knows of another entry. It also leaves room for the forwarded proposals that the leader has yet to append, one index for each.
   ///
   /// - Parameter base: The index after which the fast window starts. This is the end of the log, unless a later index is known to be
   ///   committed.
@@ -60,15 +60,15 @@ extension Replica {
 
   /// Chooses a new index inside the fast window for a proposal that lost its previous index to another value.
   ///
-  /// The first choice is ``nextTargetIndex(after:)``, but that index can stay outside the window indefinitely, for two reasons (rule L5).
-  /// It depends on the free indexes that other nodes suggest in their rejections, which cannot be trusted. Also, truncated entries that
-  /// were kept as self-approved entries can lie beyond the window.
+  /// The first choice is ``nextTargetIndex(after:)``, but its result can stay outside the window indefinitely, for two reasons (rule L5).
+  /// First, the result depends on the free indexes that other nodes suggest in their rejections, and those suggestions cannot be trusted.
+  /// Second, truncated entries that were kept as self-approved entries can lie beyond the window.
   ///
   /// The second choice is the next free index, ignoring the other nodes' suggestions. The last resort is the highest index in the window
-  /// that none of this node's proposals targets, preferably one with no self-approved entry. Proposing there makes the leader decide all
-  /// lower indexes, so the log and the window advance even if the proposal loses again.
+  /// for which this node has no proposal in flight, preferably an index with no self-approved entry. Proposing there makes the leader
+  /// decide all lower indexes, so the log and the window advance even if the proposal loses again.
   ///
-  /// - Returns: Nil if this node's proposals already target every index in the window. Those proposals will advance the window.
+  /// - Returns: Nil if this node already has a proposal in flight at every index in the window. Those proposals will advance the window.
   private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
     let first = base + 1
     let last = base + config.fastWindow
@@ -119,15 +119,15 @@ extension Replica {
       } else if retriesWithLeaderOnly && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
         sendToLeaderOnly(entry)
       } else {
-        // With `avoidsStalls`, even a proposal that has moved to a new index is retransmitted to every node, because any node may be able
-        // to report its outcome (rule E3).
+        // With `avoidsStalls`, retransmit the proposal to every node even if it has moved to a new index, because any node may be able to
+        // report the proposal's outcome (rule E3).
         record(.fastProposalRepeated(index: entry.index, content: entry.content))
         broadcastProposal([entry])
       }
     }
   }
 
-  /// Retries a proposal at a new index after another value took its previous one. Does nothing if the node cannot propose right now.
+  /// Retries a proposal at a new index after losing index `lostAt` to another value. Does nothing if the node cannot propose right now.
   ///
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
@@ -162,8 +162,8 @@ extension Replica {
     send(message)
   }
 
-  /// Immediately retries each proposal that just lost its index to another entry. Does nothing unless retries are sent only to the leader.
-  /// Such retries need no backoff, because the leader orders competing proposals.
+  /// Immediately retries each proposal whose index was just taken by another entry. Applies only when retries go to the leader alone
+  /// rather than to every node. Such retries need no backoff, because the leader orders competing proposals.
   private mutating func retryLostProposals(committed: LogIndex = 0) {
     guard retriesWithLeaderOnly else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
@@ -205,8 +205,8 @@ extension Replica {
       if message.index <= committed {
         settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
-        // Another value occupies the proposal's index but is not known to be committed yet. Retransmit on the next tick, because a lagging
-        // node learns the outcome only from the rejection of a retransmission.
+        // Another value occupies the proposal's index but is not known to be committed yet. Retransmit the proposal on the next tick: if
+        // this node is lagging, it learns the outcome only when a retransmission is rejected.
         proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
     }

@@ -98,7 +98,7 @@ extension Replica {
   /// that takes.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
-      // Forget where votes were last sent, so that the votes for all self-approved entries are sent once a leader is known.
+      // Clear the last vote target, so that the node sends its votes for all self-approved entries once it learns of a leader.
       lastVoteTarget = nil
       return
     }

@@ -18,9 +18,9 @@ extension Replica {
 
   /// Asks a voter to resend its votes with their payloads. The leader can't decide an index without the payload.
   ///
-  /// A vote can reach the leader before the proposal does, so the payload may still be on its way. The leader therefore waits until the
-  /// index is one vote (its own) short of a classic quorum, and then asks once. If the payload still doesn't arrive, the leader decides the
-  /// index after a timeout (rule L3).
+  /// A vote can reach the leader before the proposal does, so the payload may still be on its way. The leader therefore asks only once,
+  /// when its own vote would complete a classic quorum at that index. If the payload still doesn't arrive, the leader decides the index
+  /// after a timeout (rule L3).
   ///
   /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
   mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {
@@ -42,7 +42,8 @@ extension Replica {
     sendVotes(slots.entries(at: positions, 0..<0))
   }
 
-  /// Returns the values that the leader can append because it has their payloads, either from a vote or from its own self-approved entry.
+  /// Returns the values whose payloads the leader has, and which it can therefore append. A payload comes either from a vote or from the
+  /// leader's own self-approved entry.
   mutating func withPayloads(_ values: [Entry], slot: Entry?) -> [Entry] {
     guard values.contains(where: \.lacksPayload) else { return values }
     var complete: [Entry] = []

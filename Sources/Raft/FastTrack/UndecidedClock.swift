@@ -24,10 +24,10 @@ package struct UndecidedClock: Hashable, Sendable {
 
   init() {}
 
-  /// Advances the timers by one tick, given the highest index with a self-approved entry or a vote (`held`) and the last log index
-  /// (`last`).
+  /// Advances the timers by one tick. `held` is the highest index that is waiting for a decision, for example because it has a
+  /// self-approved entry or a vote. `last` is the last log index.
   ///
-  /// Complexity: linear in the number of steps, which is bounded by the decision timeout in ticks.
+  /// Complexity: linear in the length of `steps`, which is bounded by the decision timeout in ticks.
   mutating func tick(held: LogIndex, after last: LogIndex) {
     steps.removeAll { $0.through <= last }
     for position in steps.indices { steps[position].ticks += 1 }

@@ -80,8 +80,8 @@ extension MemoryStorage {
   /// Stores a hard state.
   public mutating func setHardState(_ state: HardState) { hardState = state }
 
-  /// Replaces the log with a snapshot. Self-approved entries are not affected; those that the snapshot covers are removed by the
-  /// ``SlotWrite`` values in the same write (rule R15).
+  /// Replaces the log with a snapshot. This method does not remove the self-approved entries that the snapshot covers. The ``SlotWrite``
+  /// values in the same storage write remove them (rule R15).
   ///
   /// - Throws: ``StorageError/snapshotOutOfDate`` if the snapshot is no newer than the stored one.
   public mutating func applySnapshot(_ snapshot: Snapshot) throws(StorageError) {

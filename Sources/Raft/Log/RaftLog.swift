@@ -50,8 +50,8 @@ extension RaftLog {
   @inline(__always)
   package var firstIndex: LogIndex { unstable.firstIndex ?? storage.firstIndex() }
 
-  /// The index of the last entry, called *lastLeader* in the fast-track rules. It needs no storage read: even an empty unstable log knows
-  /// the index at which the stored entries end.
+  /// The index of the last entry, called *lastLeader* in the fast-track rules. No storage read is needed, because the unstable log tracks
+  /// the last index even when it holds no entries.
   @inline(__always)
   package var lastIndex: LogIndex { unstable.lastIndex }
 

@@ -43,7 +43,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// The highest index that has a self-approved entry, or 0 if there is none.
   package var lastIndex: LogIndex { held.isEmpty ? 0 : held[held.count - 1].index }
 
-  /// The entry at `index`, if the slot is filled. Complexity: logarithmic.
+  /// Returns the self-approved entry at `index`, or nil if there is none. Complexity: logarithmic.
   package func entry(at index: LogIndex) -> Entry? { held.position(at: index).map { held[$0] } }
 
   @inline(__always)
@@ -116,8 +116,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// Clears all slots. Used only by mutants.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
-  /// Keeps an entry that was truncated from the log as a self-approved entry (rule R7). The `formerSlotContentWins` mutant restores the
-  /// earlier self-approved entry at that index instead.
+  /// Takes an entry that was truncated from the log and stores it as a self-approved entry (rule R7). The `formerSlotContentWins` mutant
+  /// instead restores the self-approved entry that was previously at that index.
   mutating func insert(demoted entry: Entry) {
     var kept = formerEntries.last { $0.index == entry.index } ?? entry
     kept.insertedBy = .self

@@ -6,7 +6,7 @@
 public struct ContentID: Hashable, Comparable, Sendable {
   /// The node that assigned the ID.
   public var node: NodeID
-  /// The node's persistent start count when it assigned the ID.
+  /// The number of times the node had started when it assigned the ID. This count persists across restarts.
   public var incarnation: UInt64
   /// The sequence number within that incarnation, starting at 1.
   public var sequence: UInt64

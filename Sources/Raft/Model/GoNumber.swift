@@ -1,4 +1,4 @@
-/// Parses values like Go's `strconv`, with the same error messages, because etcd/raft exposes them.
+/// Parses values as Go's `strconv` does. The error messages are the same too, because etcd/raft exposes those messages.
 package enum GoNumber {
   /// A parse error.
   package struct Problem: Error, CustomStringConvertible {

@@ -10,8 +10,8 @@ extension Message {
   /// with no `rejectHint`, whereas the rejection of a proposal always suggests a free index.
   package var isPayloadRequest: Bool { kind == .fastVote && reject && rejectHint == 0 }
 
-  /// Returns the message as a classic node would have sent it: without the fast commit index, the entries that a voter reports for
-  /// recovery, or content IDs.
+  /// Returns the message as a classic node would have sent it. This removes the fast commit index, the content IDs, and any entries
+  /// attached to a vote response for recovery.
   func withoutFastTrack() -> Message {
     var plain = self
     plain.fastPath = false

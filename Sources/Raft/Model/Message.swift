@@ -105,8 +105,8 @@ extension Message {
     set { attachments = attached.with(slotWrites: newValue) }
   }
 
-  /// Changes to self-approved entries are numbered in sequence. In the acknowledgement of a storage write, this is the number of the last
-  /// change that the write includes (rule R11).
+  /// In the acknowledgement of a storage write, the sequence number of the last change to self-approved entries that the write includes
+  /// (rule R11).
   public var slotSequence: UInt64 {
     get { attachments?.slotSequence ?? 0 }
     set { attachments = attached.with(slotSequence: newValue) }

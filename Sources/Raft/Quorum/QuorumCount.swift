@@ -1,5 +1,5 @@
-/// A tally of the voters that agree or disagree, for each half of the configuration (Raft thesis, section 4.3). There is only one half
-/// unless the configuration is joint.
+/// A tally of the voters that agree or disagree. A joint configuration has a separate tally for each of its two halves (Raft thesis,
+/// section 4.3). Any other configuration has a single tally.
 public struct QuorumCount: Hashable, Sendable {
   /// The tally for one half of a configuration.
   public struct Half: Hashable, Sendable {
@@ -50,6 +50,6 @@ public struct QuorumCount: Hashable, Sendable {
   /// The voters in either half that agree, sorted by ID.
   public var agreeing: [NodeID] { Array(Set(halves.flatMap(\.agreeing))).sorted() }
 
-  /// The voters in either half that disagree, sorted by ID.
+  /// The voters that voted no, sorted by ID. In a joint configuration, this includes both old and new voters.
   public var opposing: [NodeID] { Array(Set(halves.flatMap(\.opposing))).sorted() }
 }

@@ -9,7 +9,7 @@ public enum QuorumSize {
   @inlinable
   public static func fast(voters count: Int) -> Int { (3 * count + 3) / 4 }
 
-  /// The smallest strict majority of the reports that a new leader uses for recovery (rule R10). There is one report per granted vote.
+  /// The number of reports that make a strict majority during a new leader's recovery (rule R10). Each granted vote carries one report.
   @inlinable
   public static func reports(grants count: Int) -> Int { count / 2 + 1 }
 }

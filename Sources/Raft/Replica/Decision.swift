@@ -5,8 +5,8 @@ public enum Decision: Hashable, Sendable {
   case roleChanged(role: Role, term: Term, leader: NodeID?)
   /// The node started a campaign. `last` is the end of its leader-approved log (rule R8).
   case campaignStarted(term: Term, preVote: Bool, last: EntryPosition)
-  /// The node granted its vote. `hints` is the number of entries that it reported holding beyond the end of the candidate's log (rules R8,
-  /// R9).
+  /// The node granted its vote. `hints` is the number of entries beyond the end of the candidate's log that the node reported with its vote
+  /// (rules R8, R9).
   case voteGranted(candidate: NodeID, term: Term, preVote: Bool, candidateLast: EntryPosition, ownLast: EntryPosition, hints: Int)
   /// The node rejected a vote request.
   case voteRefused(
@@ -40,13 +40,13 @@ public enum Decision: Hashable, Sendable {
   case fastVoteCounted(index: LogIndex, voter: NodeID, content: ContentID, votesForContent: Int, votes: Int, voters: Int)
   /// The leader ignored a fast vote (rules R2, R14).
   case fastVoteIgnored(voter: NodeID, index: LogIndex, reason: FastVoteRefusal)
-  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the leader's self-approved value at that index, if the leader's
-  /// vote for it had not been counted yet. That value influences the choice but is not included in the vote counts.
+  /// The leader chose the value for an index (rules R4, L3). If the leader's own vote had not been counted yet, `ownSlot` identifies its
+  /// self-approved entry at that index. That entry influences the choice but is not included in the vote counts.
   case decided(
     index: LogIndex, content: ContentID, votesForContent: Int, votes: Int, ownSlot: ContentID, voters: Int, cause: DecisionCause)
-  /// An index committed on the fast track (rule R5). `holders` are the nodes that have the value, `quorum` is the number of holders
-  /// required, and `voters` is the total number of voters. Every holder voted for the value, except possibly the leader, which has it in
-  /// its log.
+  /// An index was committed on the fast track (rule R5). `holders` are the nodes that have the value, `quorum` is the number of holders
+  /// required, and `voters` is the total number of voters. The leader counts as a holder even if it did not vote for the value, because the
+  /// value is in its log. Every other holder voted for the value.
   case committedFast(index: LogIndex, content: ContentID, holders: [NodeID], votesForContent: Int, quorum: Int, voters: Int)
   /// The entries above index `from`, up to and including `to`, committed on the classic track (rule R6). `count` lists the voters that have
   /// replicated them.
@@ -174,7 +174,8 @@ public enum DecisionCause: Hashable, Sendable {
   case classicFollows
   /// The fast track is closed, so the leader doesn't wait for votes (rule R14.2).
   case fastTrackClosed
-  /// The proposal lost an earlier index to another value, and its retry was sent only to the leader. No votes will arrive for it (rule L1).
+  /// The proposal was retried after another value won its previous index. The retry was sent only to the leader, so no votes will arrive
+  /// for it (rule L1).
   case askedAlone
 
   /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (``Config/appendsEagerly``),

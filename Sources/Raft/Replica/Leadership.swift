@@ -10,8 +10,8 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
-  /// The index of a snapshot that is out of date because a member joined after it was taken. Set when the leader asks the application for a
-  /// newer snapshot, and 0 if there is no such request.
+  /// The index of the outdated snapshot that the leader has asked the application to replace, or 0 if no such request is pending. The
+  /// snapshot is outdated because a member joined after it was taken.
   var snapshotOutgrown: LogIndex = 0
   package var fast: FastLeadership
 

@@ -1,8 +1,8 @@
-/// The guarantee that a message gives its recipient, which determines the writes that must be durable before it is sent.
+/// The guarantee that a message gives its recipient. The guarantee determines which writes must be durable before the message is sent.
 ///
-/// With asynchronous storage writes, the node enforces this order by attaching dependent messages to the message for the append thread
-/// (``Message/responses``). Otherwise the application must send all messages after the write. To overlap disk and network I/O, it may send
-/// the ``Order/atOnce`` messages first.
+/// With asynchronous storage writes, the node enforces this order: it attaches the messages that depend on a write to the append thread's
+/// message (``Message/responses``). With synchronous writes, the application must complete the write before it sends the messages. The
+/// exception is ``Order/atOnce`` messages, which it may send first to overlap disk and network I/O.
 public struct MessagePromise: Hashable, Sendable {
   /// When a message may be sent.
   public enum Order: Hashable, Sendable {
@@ -16,7 +16,7 @@ public struct MessagePromise: Hashable, Sendable {
 
   /// When the message may be sent.
   public let order: Order
-  /// What the message guarantees, and why sending it as ``order`` specifies is enough to uphold that guarantee.
+  /// What the message guarantees, and why the ordering given by ``order`` is enough to uphold that guarantee.
   public let reason: String
   /// The rule or Raft thesis section that specifies the ordering.
   public let source: String

@@ -24,8 +24,8 @@ extension Replica {
     campaign(kind)
   }
 
-  /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart on the fast track,
-  /// `applied` may exceed the highest index known to be committed, in which case there is nothing to scan.
+  /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart with the fast track
+  /// enabled, `applied` may exceed the highest index known to be committed. In that case, there are no entries to check.
   private var hasUnappliedConfChanges: Bool {
     let last = min(log.frontier, log.lastIndex)
     var first = log.applied + 1
@@ -152,7 +152,7 @@ extension Replica {
         withLeadership { $0.broadcastAppend(&$1) }
       }
     case .lost:
-      // Pre-vote responses carry a future term, so keep the current one.
+      // Stay in this node's current term. Don't use the message's term, because a pre-vote response can carry a future term.
       becomeFollower(term: term, leader: noNode)
     case .pending: break
     }

@@ -18,7 +18,7 @@ extension Replica {
       note(
         .info,
         "\(name) [term \(term)] received MsgTimeoutNow from \(message.from.hexadecimalName) and starts an election to get leadership.")
-      // Skip pre-vote: the leader requested this election, so there is no need to check whether it is still alive.
+      // Skip pre-vote: the leader requested this election, so there is no need to check whether the leader is still alive.
       hup(.transfer)
     case .readIndex: forward(message, or: "dropping index reading msg")
     case .readIndexResponse: takeReadIndex(message)
@@ -108,8 +108,8 @@ extension Replica {
       let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
       raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
-    // Stop here if nothing new was committed. Raising the fast commit index to an index at or below the classic commit index commits
-    // nothing.
+    // Stop here if nothing new was committed. The fast commit index may have increased, but that commits nothing new unless it exceeds the
+    // classic commit index.
     guard (log.committed, log.frontier) != before else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
@@ -192,7 +192,7 @@ extension Replica {
     }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
-    // Rule R7: retain both the truncated entries and the self-approved entries after the conflict.
+    // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.
     if !broken.contains(.cutEntriesDropped) { demote(cut) }
     if broken.contains(.slotsAboveConflictDropped) && isConflict { slots.removeAll() }
   }

@@ -31,7 +31,7 @@ extension Replica {
     )
   }
 
-  /// Checks that the leader's last entry is from its own term and that no match index exceeds its log.
+  /// Checks that the leader's last entry is from the leader's term, and that no match index exceeds the leader's last log index.
   private mutating func checkLeader(_ leadership: Leadership) throws(BrokenInvariant) {
     try invariant(leader == id, "leads term \(term), but follows node \(leader)")
     let last = log.lastPosition
@@ -67,7 +67,8 @@ extension Replica {
       "commits index \(entry.index) fast, but only \(holders.count) voters hold its value, and \(quorum) are needed (R5)")
   }
 
-  /// Checks rule R10: a quorum granted its vote, and every value reported by more than half of those voters is recovered at its index.
+  /// Checks rule R10: a quorum voted for this node, and any value that more than half of those voters reported at an index was recovered at
+  /// that index.
   package func checkRecovery(_ recovered: [Entry], from candidacy: Candidacy) throws(BrokenInvariant) {
     try invariant(tracker.tally(candidacy.votes).result == .won, "leads term \(term) without a quorum of grants")
     let grants = tracker.voterNodes.filter { candidacy.votes.vote(of: $0) == true }

@@ -138,9 +138,9 @@ extension Replica {
     send(Message(kind: .appendResponse, to: id, index: last))
   }
 
-  /// Appends a recovered entry or a no-op in the leader's term. The entry is never rejected by the uncommitted size limit, but still counts
-  /// toward it (rule L3). A recovered entry that is already applied (rule R15) is not counted, because its size would never be subtracted
-  /// again.
+  /// Appends a recovered entry or a no-op in the leader's term. The entry counts toward the uncommitted size, but is appended even if that
+  /// size exceeds the limit (rule L3). The size is subtracted when the entry is applied, so a recovered entry that has already been applied
+  /// (rule R15) is not counted.
   mutating func appendUnlimited(_ entry: Entry, cause: AppendCause?, _ leadership: inout Leadership) {
     if log.lastIndex >= log.applied { leadership.increaseUncommittedSize(by: entry.payloadSizeInBytes) }
     let entry = stamped(entry, index: log.lastIndex + 1)

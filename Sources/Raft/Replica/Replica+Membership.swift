@@ -49,8 +49,8 @@ extension Replica {
       }
       return
     }
-    // Abort the leadership transfer if its target is no longer a voter. Do this first, so that the leader can decide the fast-track indexes
-    // that the transfer was blocking before it appends the barrier entry.
+    // Abort the leadership transfer if its target is no longer a voter. Do this before appending the barrier entry, because the leader must
+    // first decide any pending fast-track indexes, and a transfer blocks those decisions.
     if !tracker.config.voters.contains(leadership.transferee) { leadership.transferee = noNode }
     if fastPath { raiseBarrier(&leadership) }
     replicateToChangedMembers(&leadership)

@@ -169,8 +169,8 @@ extension Replica {
   mutating func handleHeartbeatResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].recentActive = true
     tracker.progress[at: position].messageAppendFlowPaused = false
-    // Send an append even if the in-flight window is full, since the messages in it may have been lost. The append is then empty, but its
-    // response frees the window.
+    // Send an append even if the in-flight window is full, since the in-flight messages may have been lost. In that case the append
+    // carries no entries, but the follower's response frees space in the window.
     if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe {
       sendAppend(position, &leadership)
     }

@@ -46,8 +46,8 @@ extension Replica {
     }
   }
 
-  /// Withholds a snapshot that was taken before the member joined, because the member would reject it on every retry. The leader asks the
-  /// application once for a newer snapshot, and checks whether that snapshot is available whenever the member responds.
+  /// Withholds a snapshot from a member that joined after the snapshot was taken, because the member would reject it on every retry. The
+  /// leader asks the application for a newer snapshot only once. Each time the member responds, the leader checks whether one is available.
   private mutating func withhold(_ snapshot: Snapshot, from position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].messageAppendFlowPaused = true
     if leadership.snapshotOutgrown == snapshot.index { return }

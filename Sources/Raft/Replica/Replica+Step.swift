@@ -73,8 +73,8 @@ extension Replica {
   private mutating func handleLowerTerm(_ message: Message) {
     switch message.kind {
     case .heartbeat where config.checkQuorum || config.preVote, .append where config.checkQuorum || config.preVote:
-      // The sender is a stale leader from an older term. Reply with the current term to make it step down. This node's vote requests would
-      // not make it step down: with `checkQuorum`, nodes ignore them during the leader's lease, and pre-vote requests never raise a term.
+      // The sender is a stale leader. Reply with the current term so that it steps down. Vote requests from this node would not have that
+      // effect: with `checkQuorum`, nodes ignore vote requests during the leader's lease, and pre-vote requests never raise a node's term.
       record(
         .messageIgnored(
           kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term), and it answers with its own"))
@@ -137,8 +137,8 @@ extension Replica {
 
   private mutating func handleStorageApplyResponse(_ message: Message) {
     guard let last = message.entries.last else { return }
-    // With synchronous writes, only one batch is being applied at a time. Its size need not be computed again: passing `.max` resets the
-    // count of bytes being applied to zero.
+    // With synchronous writes, only one batch is applied at a time, so no bytes are outstanding once that batch is done. Passing `.max`
+    // resets the count of bytes being applied to zero without recomputing the batch's size.
     let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
     log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
     withLeadership { replica, leadership in

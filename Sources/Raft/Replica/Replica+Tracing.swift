@@ -1,4 +1,4 @@
-/// Emits trace events. The events that etcd/raft also has are emitted at the same points as in etcd/raft built with the `with_tla` tag.
+/// Emits trace events. If etcd/raft (built with the `with_tla` tag) has the same event, it is emitted at the same point in the algorithm.
 /// Without a trace logger, each event costs only a nil check.
 extension Replica {
   /// Traces an event that involves no message.

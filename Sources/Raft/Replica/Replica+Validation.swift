@@ -88,7 +88,7 @@ extension Replica {
     try validateFastEntries(message, broken)
   }
 
-  /// Rule R2: a fast vote must carry a term. A rejection is not a vote and must not carry one.
+  /// Rule R2: a fast vote must carry a term. A message with `reject` set is not a vote, so it must not carry a term.
   private static func validateFastVote(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.reject == (message.term == 0), message, "carries \(message.reject ? "a" : "no") term (R2)")
     try validateFastEntries(message, broken)

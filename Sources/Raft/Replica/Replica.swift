@@ -128,7 +128,7 @@ package struct Replica: Sendable {
   }
 
   /// Returns the last stored entry that is not a configuration change. Such an entry has a content ID only if it was written with the fast
-  /// track enabled, so the entry shows how `Config.enableFastPath` was previously set.
+  /// track enabled. The caller can therefore use it to tell whether `Config.enableFastPath` was on when the storage was written.
   private func newestPlainEntry() throws(RaftError) -> Entry? {
     var index = log.lastIndex
     while index >= log.firstIndex {
@@ -203,7 +203,8 @@ extension Replica {
     note(.error, "\(name) stopped: \(reason)")
   }
 
-  /// Handles a failed storage read. A transient error pauses reads while the node keeps running; a permanent one halts the node.
+  /// Handles a failed storage read. After a transient error, the node keeps running but pauses storage reads. After a permanent error, the
+  /// node halts.
   mutating func handleReadFailure(_ what: String, _ error: StorageError) {
     guard error.isTransient else { return halt("cannot read \(what): \(error)") }
     if log.readPause.isActive { return }
@@ -277,8 +278,8 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Whether messages of this kind carry `acceptsVotesByID`. Such a message can trigger a fast vote or a rejection, so the recipient needs
-  /// to know whether that response may omit payloads (rule E2).
+  /// Whether messages of this kind carry `acceptsVotesByID`. The recipient may respond to such a message with a fast vote or a rejection,
+  /// so it needs to know whether it can omit payloads from the response (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.

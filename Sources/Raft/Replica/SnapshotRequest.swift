@@ -1,6 +1,6 @@
 /// The leader's request for the application to take a newer snapshot.
 ///
-/// A node that joined after the latest snapshot was taken is not in that snapshot's configuration, and would always reject the snapshot.
+/// If a node joined after the latest snapshot was taken, it is not in that snapshot's configuration and would always reject the snapshot.
 /// Instead of sending the snapshot, the leader makes this request once, then checks for a newer snapshot whenever the node responds.
 public struct SnapshotRequest: Hashable, Sendable {
   /// The node that needs the snapshot. The new snapshot's ``Snapshot/confState`` must include it.

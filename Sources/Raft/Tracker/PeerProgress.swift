@@ -90,8 +90,8 @@ extension PeerProgress {
     return true
   }
 
-  /// Lowers `next` after the peer rejects the append that follows index `rejected`. `matchHint` is the peer's guess at where the logs
-  /// match.
+  /// Lowers `next` after the peer rejects an append. `rejected` is the index just before the append's first entry, and `matchHint` is the
+  /// peer's estimate of the last index at which the logs match.
   ///
   /// - Returns: False if the rejection is stale, in which case nothing changes.
   package mutating func maybeDecrease(rejected: LogIndex, matchHint: LogIndex) -> Bool {

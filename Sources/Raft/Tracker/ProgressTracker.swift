@@ -70,7 +70,7 @@ extension ProgressTracker {
     return progress.countMatching(beyond: index) >= QuorumSize.classic(voters: config.voters.incoming.voters.count)
   }
 
-  /// Returns the highest index reached by a quorum of voters, using `index` to get each voter's value.
+  /// Returns the highest log index that a quorum of voters has reached. The `index` closure returns the log index that a voter has reached.
   @inline(__always)
   package func committedIndex(by index: (PeerProgress) -> LogIndex) -> LogIndex {
     // The incoming and outgoing voters are each queried in ID order, which is also the order of the progress map, so a cursor avoids a

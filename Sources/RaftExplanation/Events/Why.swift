@@ -17,7 +17,7 @@ public struct Why: Hashable, Sendable {
   public var part: Int
   /// The node that the line is about. Nil if it is about the whole cluster.
   public var node: NodeID?
-  /// The text of the explained line.
+  /// The text of the event log line that is being explained.
   public var headline: String
   public var paragraph: String
   /// The comparisons behind the decision, such as `4 ≥ 4`.

@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// The conditions under which an explanation's general statement about Raft is true: which rules must be enabled, and which disks must be
-/// reliable.
+/// The assumptions that an explanation relies on when it makes a general statement about Raft: which rules must be enabled, and which disks
+/// must be reliable.
 struct Assumptions: Hashable, Sendable {
   enum Disks: Hashable, Sendable {
     case none
@@ -18,7 +18,7 @@ struct Assumptions: Hashable, Sendable {
 
   init(_ rules: Rule..., disks: Disks = .none) { (self.rules, self.disks) = (rules, disks) }
 
-  /// Returns the conditions under which the general statement about Raft in the explanation of `fact` is true.
+  /// The explanation of `fact` may include a general statement about Raft. Returns the conditions under which that statement is true.
   ///
   /// - Parameter term: The term of the election, if `fact` is about counting votes in an election.
   static func of(_ fact: Fact, term: Term) -> Self {

@@ -8,7 +8,7 @@ extension Explainer {
     case .append: "\(valuesAt(message.entries)), \(frontiers(message))"
     case .appendResponse:
       message.reject
-        ? "rejected at index \(message.index), with a hint to probe \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
+        ? "rejected at index \(message.index), with a hint to retry from \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
         : message.index == 0 ? "term \(message.term)" : "acknowledgement of index \(message.index)"
     case .propose: list(message.entries.map { EntryValue($0).phrase })
     case .fastProposal: valuesAt(message.entries)
@@ -36,7 +36,7 @@ extension Explainer {
     guard message.reject else { return "\(values), term \(message.term)" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
     let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "the leader has already put \(values)"
-    return "a rejection, because \(state) (next free index \(message.rejectHint))"
+    return "a rejection, because \(state). The next free index is \(message.rejectHint)"
   }
 
   private func grant(_ message: Message) -> String {

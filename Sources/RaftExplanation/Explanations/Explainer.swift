@@ -44,15 +44,15 @@ struct Explainer: Sendable {
   func cited(_ rule: Rule?) -> Rule? { settings.fastPath ? rule : rule?.ofRaft }
 
   /// The phrase that explanations use for the log that voters compare in an election, such as `leader-approved log`.
-  var log: String { !settings.fastPath ? "log" : isOff(.slotsCountAsLog) ? "log, including its slots," : "leader-approved log" }
+  var log: String { !settings.fastPath ? "log" : isOff(.slotsCountAsLog) ? "log, counting self-approved entries," : "leader-approved log" }
 
   /// Returns a phrase such as ` on the fast track`, or an empty string if the cluster runs classic Raft only.
   func onTrack(_ track: CommitTrack) -> String { settings.fastPath ? " on the \(track == .fast ? "fast" : "classic") track" : "" }
 
-  /// Describes a mutant, as in `because of an injected bug, a newer proposal overwrites a slot, which breaks rule R2`.
+  /// Describes a mutant, as in `this run has an injected bug: fast votes from earlier terms are counted. That breaks rule R2`.
   func switchedOff(_ mutant: Mutant, rule: Rule? = nil) -> String {
     let broken: String? = (rule ?? mutant.switchedOff.compactMap(cited).first).map { $0.isOfRaft ? $0.phrase : "rule \($0.name)" }
-    return "because of an injected bug, \(mutant.title)" + (broken.map { ", which breaks \($0)" } ?? "")
+    return "this run has an injected bug: \(mutant.title)" + (broken.map { ". That breaks \($0)" } ?? "")
   }
 
   /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.
@@ -68,6 +68,6 @@ struct Explainer: Sendable {
       ("old voters", state.votersOutgoing), ("learners", state.learners), ("future learners", state.learnersNext),
     ]
     return (state.votersOutgoing.isEmpty ? "voters " : "a joint configuration: new voters ") + nodeNames(state.voters)
-      + groups.filter { !$0.nodes.isEmpty }.map { "; \($0.name) \(nodeNames($0.nodes))" }.joined()
+      + groups.filter { !$0.nodes.isEmpty }.map { ", and \($0.name) \(nodeNames($0.nodes))" }.joined()
   }
 }

@@ -30,7 +30,7 @@ func logEnd(_ position: EntryPosition) -> String { position.index == 0 ? "is emp
 /// consecutive, each value is listed with its own index.
 func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
   guard let first = values.first, let last = values.last else { return "no entries" }
-  if values.count > 4 { return "\(values.count) entries (from \(first.name) to \(last.name)) at \(indexRange(first.index, last.index))" }
+  if values.count > 4 { return "\(values.count) entries at \(indexRange(first.index, last.index)), ending with \(last.name)" }
   guard values.map(\.index).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
     return list(values.map { "\($0.name) at index \($0.index)" })
   }
@@ -49,18 +49,23 @@ func commands(_ inputs: [Input]) -> String {
   return list(
     runs.map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
-      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " (\(count) times)")
+      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
     })
 }
 
+extension Link {
+  /// The link's direction in words: `from S1 to S2`.
+  var phrase: String { "from \(nodeName(from)) to \(nodeName(to))" }
+}
+
 extension EntryValue {
-  /// The value as a noun phrase: `‘x’`, `the no-op`, `the membership change (remove S3)`.
+  /// The value as a noun phrase: `‘x’`, `the no-op`, `the membership change ‘remove S3’`.
   var phrase: String {
     switch self {
     case .noop: "the no-op"
     case .membership("leave"): "the exit from the joint configuration"
     case .membership(let changes) where changes.first.map("+-lu".contains) == true:
-      "the membership change (" + changes.split(separator: ",").map(Self.verb(forChange:)).joined(separator: ", ") + ")"
+      "the membership change ‘" + changes.split(separator: ",").map(Self.verb(forChange:)).joined(separator: ", ") + "’"
     case .membership: "a membership change"
     case .text, .put, .bytes: quoted
     }
@@ -95,13 +100,13 @@ extension FastTrackClosedReason {
 
 extension StorageWrite {
   /// Describes what the write persists, such as `‘a’ at index 2` or `its vote for S1 in term 2`.
-  var phrase: String {
+  func phrase(at node: NodeID) -> String {
     var parts: [String] = snapshot.map { ["the snapshot at index \($0.index)"] } ?? []
     if !entries.isEmpty { parts.append(valuesAt(entries)) }
     for case .insert(let entry) in slotWrites { parts.append("\(EntryValue(entry).phrase) in slot \(entry.index)") }
     guard parts.isEmpty else { return list(parts) }
-    guard let state = hardState else { return slotWrites.isEmpty ? "nothing new" : "the removal of old slots" }
-    if let vote = state.vote { return "its vote for \(nodeName(vote)) in term \(state.term)" }
+    guard let state = hardState else { return slotWrites.isEmpty ? "nothing new" : "the removal of old self-approved entries" }
+    if let vote = state.vote { return "its vote for \(vote == node ? "itself" : nodeName(vote)) in term \(state.term)" }
     if state.term > 0 { return "its new term (\(state.term))" }
     return state.incarnation > 0 ? "its incarnation number (\(state.incarnation))" : "its commit index"
   }
@@ -146,7 +151,7 @@ extension VoteRefusal {
     case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"
     case .leaderKnown(let leader): leader == voter ? "it is the leader of that term" : "it already follows \(nodeName(leader))"
     case .logNotUpToDate:
-      "its own log is more up to date. It \(logEnd(ownLast)), while \(nodeName(candidate))'s \(logEnd(candidateLast))"
+      "its own log is more up to date. \(nodeName(voter))'s log \(logEnd(ownLast)), while \(nodeName(candidate))'s \(logEnd(candidateLast))"
     case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
     case .leaseNotExpired: "the leader's lease has not expired"
     case .staleTerm: "it is already in a higher term"

@@ -22,34 +22,36 @@ extension Rule {
     case .r2:
       Text(
         "R2", "casting fast votes",
-        "a node votes only for the value in its slot, and only if its last leader-approved entry is from the current term.")
+        "a node votes only for the first value that it stored at an index, and only if its last leader-approved entry is from the current term."
+      )
     case .r3:
       Text("R3", "no-op first", "fast votes can commit an entry only after the leader's own no-op is committed on the classic track.")
     case .r4:
       Text(
         "R4", "choosing a value",
-        "once a classic quorum has voted, the leader appends the value with the most votes. It does so once per index and term.")
+        "once a classic quorum has voted, the leader appends the value with the most votes. It chooses only once per index and term.")
     case .r5:
       Text(
         "R5", "fast commit",
-        "an index commits once all earlier indexes have, and a fast quorum has voted in this term for the value that the leader chose.")
+        "an index commits once all earlier indexes are committed and a fast quorum has voted for the leader's chosen value in this term.")
     case .r6:
       Text(
         "R6", "classic commit",
-        "an entry from the leader's term commits once a majority of the voters have it, or earlier on the fast track.")
+        "an entry from the leader's term commits once a majority of the voters have it, unless the fast track commits it first.")
     case .r7:
       Text(
         "R7", "appending",
-        "logs are matched by index and term. A follower moves conflicting entries from its log into slots, and keeps any higher slots."
+        "logs are matched by index and term. Entries that a follower truncates from its log become self-approved entries."
       )
-    case .r8: Text("R8", "comparing logs", "candidates are compared by their last leader-approved entry only; slots do not count.")
+    case .r8: Text("R8", "comparing logs", "logs are compared by their last leader-approved entry; self-approved entries do not count.")
     case .r9:
       Text(
         "R9", "voters' reports", "when a node grants its vote, it also sends every entry that it has past the end of the candidate's log.")
     case .r10:
       Text(
         "R10", "recovery",
-        "a new leader re-appends, in its own term, each value reported by a majority of the nodes that elected it, and then a no-op.")
+        "a new leader keeps each value reported by a majority of the nodes that elected it. It appends these in its own term, then a no-op."
+      )
     case .r11: Text("R11", "durability", "a vote or an acknowledgement is sent only after everything that it depends on is on disk.")
     case .r12:
       Text(
@@ -57,7 +59,7 @@ extension Rule {
         "only applied entries up to the classic commit index are compacted. A voter refuses a candidate that lacks its compacted entries."
       )
     case .r13:
-      Text("R13", "classic track only", "a membership change is never put in a slot, reported with a vote or recovered.")
+      Text("R13", "classic track only", "a membership change is never self-approved, reported to a candidate or recovered.")
     case .r14:
       Text(
         "R14", "membership",
@@ -65,13 +67,13 @@ extension Rule {
     case .r15:
       Text(
         "R15", "two commit indexes",
-        "recovery can change an entry's term, so fast commits advance a separate index, the fast commit index.")
+        "a new leader can change the term of a fast-committed entry, so fast commits have a separate commit index.")
     case .r16:
-      Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index includes commits on both tracks.")
+      Text("R16", "reads", "a new leader serves no reads until its no-op is committed. The read index covers commits on either track.")
     case .r17:
       Text(
         "R17", "all nodes or none",
-        "all nodes have the same fast track setting, for the life of the cluster. The run-time switch only pauses new fast proposals."
+        "either all nodes support the fast track or none do, for the life of the cluster. A running cluster can only pause new fast proposals."
       )
     case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
     case .l1:
@@ -83,11 +85,11 @@ extension Rule {
     case .l3:
       Text(
         "L3", "decision timeout",
-        "the leader chooses a value without a quorum after a timeout, or when it has to append a later entry on the classic track.")
+        "the leader stops waiting for votes and chooses a value when a timeout expires, or when it has to append a later entry.")
     case .l4:
       Text(
         "L4", "repeated votes",
-        "a node sends all its votes to a new leader, repeats earlier votes with each new one, and votes again on a duplicate proposal.")
+        "a node sends all its votes to a new leader, repeats earlier votes with each new vote, and votes again on a duplicate proposal.")
     case .l5:
       Text(
         "L5", "proposal window",

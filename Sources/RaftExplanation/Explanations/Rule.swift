@@ -41,7 +41,10 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   public var heading: String { isOfRaft ? "\(modifier.asSentence) rule (\(title))" : phrase.asSentence }
 
   /// The rule as a noun phrase, such as `rule R3 (no-op first)` or `the majority rule`.
-  var phrase: String { isOfRaft ? "the \(modifier) rule" : "rule \(name) (\(title))" }
+  var phrase: String {
+    if self == .electionRestriction { return "the election restriction" }
+    return isOfRaft ? "the \(modifier) rule" : "rule \(name) (\(title))"
+  }
 
   /// The rule's name as a modifier, such as `one-vote-per-term` in "the one-vote-per-term rule".
   private var modifier: String {

@@ -4,8 +4,8 @@ extension Glossary {
   static let fastWords = [
     Entry(
       "fast track",
-      "The proposer sends its value directly to all nodes, and each node votes for the value that it has. A fast quorum of "
-        + "votes commits it after two message delays.",
+      "The proposer sends its value directly to all nodes, and each node votes for the value that it has stored at that index. "
+        + "A fast quorum of votes commits it after two message delays.",
       related: ["classic track", "fast vote", "fall-back"], rules: [.r2, .r4, .r5]),
     Entry(
       "classic track",
@@ -13,7 +13,7 @@ extension Glossary {
         + "acknowledges it. The classic track always runs alongside the fast track.", related: ["fast track"], rules: [.r6]),
     Entry(
       "self-approved",
-      "An entry that a node received directly from a proposer, and that no leader has placed yet. It is shown in parentheses: "
+      "An entry that a node received directly from a proposer, and that no leader has appended yet. It is shown in parentheses: "
         + "( x ).",
       related: ["leader-approved", "slot"], rules: [.r2]),
     Entry(
@@ -28,8 +28,8 @@ extension Glossary {
       related: ["self-approved", "window"], rules: [.r2]),
     Entry(
       "fast vote", aliases: ["MsgFastVote"],
-      "MsgFastVote, in which a node tells the leader which entry it has at an index in this term. It is sent once the entry is "
-        + "on disk. Only a node's first vote for an index counts.",
+      "MsgFastVote, a node's vote in the current term. It tells the leader which entry the node has at an index, and is sent "
+        + "once the entry is on disk. Only a node's first vote for an index counts.",
       related: ["tally"], rules: [.r2, .r11]),
     Entry(
       "fast proposal", aliases: ["MsgFastProp", "proposal"],
@@ -38,8 +38,8 @@ extension Glossary {
       related: ["slot"], rules: [.l1, .l6]),
     Entry(
       "tally", aliases: ["possible entries"],
-      "The votes that a leader has counted at an index, for each value. There are two thresholds: enough votes in total to "
-        + "decide, and enough votes for one value to commit it on the fast track.",
+      "The votes that a leader has counted at an index, for each value. Once a classic quorum has voted, the leader "
+        + "chooses a value. Committing that value on the fast track takes a fast quorum of votes for it.",
       related: ["decide"], rules: [.r4]),
     Entry(
       "decide", aliases: ["decision", "decided"],
@@ -52,8 +52,8 @@ extension Glossary {
         + "marks such an index FAST.", related: ["fast quorum"], rules: [.r5]),
     Entry(
       "eligible voter", aliases: ["gate", "voter's gate"],
-      "A node may store proposals and vote for them only while its last leader-approved entry is from its current term. That ensures that "
-        + "its log is a prefix of the leader's.",
+      "A node whose last leader-approved entry is from its current term, so its log is a prefix of the leader's. Only such a node may "
+        + "store proposals and vote for them.",
       related: ["open fast track"], rules: [.r2]),
     Entry(
       "open fast track", aliases: ["leader's gate"],
@@ -66,7 +66,7 @@ extension Glossary {
       related: ["fall-back"], rules: [.r4, .l1]),
     Entry(
       "fall-back", aliases: ["fallback"],
-      "A proposal that started on the fast track but committed on the classic track, because votes were split, lost or late. A "
+      "When a proposal starts on the fast track but commits on the classic track, because votes were split, lost or late. A "
         + "fall-back costs time, but never safety.",
       related: ["contention"], rules: [.l3]),
     Entry(
@@ -75,7 +75,7 @@ extension Glossary {
     Entry(
       "content identifier", aliases: ["content id"],
       "An entry's permanent identifier: the node that created it, that node's incarnation, and a sequence number. It does not "
-        + "change when the entry moves to a slot, is recovered or gets a new term.", related: ["incarnation"]),
+        + "change when the entry is stored as self-approved, is recovered or gets a new term.", related: ["incarnation"]),
     Entry(
       "incarnation",
       "The number of times a node has started. It is stored on disk so that the node never gives two entries the same "
@@ -86,27 +86,27 @@ extension Glossary {
   static let recoveryWords = [
     Entry(
       "recovery",
-      "A new leader's first task. Its voters have reported the entries that they have, and the leader keeps every value that "
-        + "may be committed, up to the first index with no reports. The recovery view shows this.", related: ["hint", "re-stamp"],
+      "A new leader's first task. The voters report their entries, and the leader keeps every value that may have been "
+        + "committed, up to the first index with no reports. The recovery view shows this.", related: ["hint", "re-stamp"],
       rules: [.r10]),
     Entry(
       "hint", aliases: ["report"],
-      "The report that a voter sends with its vote. It lists every entry that the voter has above the candidate's log, whether "
-        + "self-approved or placed by an earlier leader.",
+      "The report that a voter sends with its vote. It lists every entry that the voter has beyond the end of the candidate's log, "
+        + "whether self-approved or appended by an earlier leader.",
       related: ["recovery", "demotion"], rules: [.r9]),
     Entry(
       "re-stamp", aliases: ["restamp"],
-      "A recovered entry gets the new leader's term. Its value and identifier stay the same.", related: ["recovery"],
+      "A recovered entry gets the new leader's term but keeps its value and content ID.", related: ["recovery"],
       rules: [.r10]),
     Entry(
       "demotion", aliases: ["demoted"],
-      "An entry that conflicts with the leader's log is moved to a slot instead of being discarded. It may be part of a fast "
-        + "commit, so the node must still be able to report it.",
+      "An entry that conflicts with the leader's log is not discarded, but demoted to a self-approved entry. It may be part of "
+        + "a fast commit, so the node must still be able to report it.",
       related: ["hint"], rules: [.r7]),
     Entry(
       "up to date",
       "Voters compare two logs by their last leader-approved entries. The higher term wins. If the terms are equal, the higher "
-        + "index wins. Slots do not count.",
+        + "index wins. Self-approved entries do not count.",
       related: ["election"], rules: [.r8]),
   ]
 }

@@ -26,7 +26,8 @@ extension Glossary {
     Entry(
       "election",
       "How a cluster chooses its leader. A node that has not heard from a leader for a while moves to the next term, votes for "
-        + "itself and asks the others. A majority of votes makes it the leader.", related: ["vote", "classic quorum", "recovery"]),
+        + "itself and asks the others for their votes. A majority of votes makes it the leader.",
+      related: ["vote", "classic quorum", "recovery"]),
     Entry(
       "vote", aliases: ["grant"],
       "In an election, a node's support for one candidate. A node votes once per term and stores its vote on disk. On the fast "
@@ -37,11 +38,12 @@ extension Glossary {
       related: ["fast quorum"], rules: [.r1]),
     Entry(
       "fast quorum",
-      "Three quarters of the voters, rounded up: ⌈3n/4⌉. A fast quorum includes more than half of any classic quorum, so a new "
-        + "leader can recognize a value that was committed on the fast track.", related: ["classic quorum", "recovery"], rules: [.r1, .r5]),
+      "Three quarters of the voters, rounded up: ⌈3n/4⌉. A fast quorum includes more than half of any majority, so a "
+        + "new leader can recognize a value committed on the fast track.",
+      related: ["classic quorum", "recovery"], rules: [.r1, .r5]),
     Entry(
       "heartbeat",
-      "A message without entries that tells followers that the leader is alive and how far it has committed. The screen shows "
+      "A message that tells followers that the leader is alive and how far it has committed. It carries no entries. The screen shows "
         + "a heartbeat only while it is in flight.",
       related: ["election timeout"], rules: [.electionTimeout, .commitIndex]),
     Entry(
@@ -50,8 +52,8 @@ extension Glossary {
         + "two nodes rarely start at the same time.", related: ["election"]),
     Entry(
       "leadership transfer", aliases: ["transfer"],
-      "The leader hands its role to another node. It stops accepting proposals, brings that node's log up to date and tells it "
-        + "to start an election at once.", related: ["leader"], rules: [.leadershipTransfer]),
+      "To hand over its role, the leader stops accepting proposals, brings a successor's log up to date and tells "
+        + "that node to start an election at once.", related: ["leader"], rules: [.leadershipTransfer]),
     Entry(
       "check-quorum", aliases: ["checkquorum", "lease"],
       "A leader steps down if it has not heard from a majority for an election timeout. In addition, a node that has recently "
@@ -77,26 +79,26 @@ extension Glossary {
       related: ["open fast track"], rules: [.r3]),
     Entry(
       "committed", aliases: ["commit"],
-      "A committed entry is permanent: no later leader can have a different value at that index. The Logs pane marks it with ✓, "
-        + "and its header shows which track committed each index first.",
+      "A committed entry is permanent: no later leader can have a different value at that index. The Logs pane marks committed "
+        + "entries with ✓. The pane's header shows which track committed each index first.",
       related: ["commit index", "fast commit", "applied"],
       rules: [.commitRule]),
     Entry(
       "commit index", aliases: ["frontier", "classic frontier"],
-      "The highest index that a node knows to be committed. With the fast track, a node has two: this one counts classic "
-        + "commits, and the fast commit index also counts fast ones.",
+      "The highest index that a node knows to be committed. With the fast track, a node has two commit indexes. The classic "
+        + "commit index covers classic commits, and the fast commit index also covers fast commits.",
       related: ["fast commit index"], rules: [.r15]),
     Entry(
       "fast commit index", aliases: ["fast frontier"],
       "The highest index whose value a node knows to be committed on the fast track. It is separate from the commit index, "
-        + "because a fast commit fixes an entry's value but not its term.", related: ["commit index"], rules: [.r15]),
+        + "because a fast commit makes an entry's value final, but not its term.", related: ["commit index"], rules: [.r15]),
     Entry(
       "applied", aliases: ["apply"],
       "An entry is applied when the state machine has executed it. Each node applies committed entries in log order.",
       related: ["committed"]),
     Entry(
       "append", aliases: ["MsgApp"],
-      "MsgApp, the leader's message with new entries. A node accepts them only if its log has the entry just before them. Logs "
+      "MsgApp, the leader's message with new entries. A node accepts the entries only if its log has the preceding entry. Logs "
         + "that share an entry are identical up to it.", related: ["acknowledgement"], rules: [.durability, .r7]),
     Entry(
       "acknowledgement", aliases: ["MsgAppResp"],
@@ -110,27 +112,28 @@ extension Glossary {
       related: ["compaction"], rules: [.r12]),
     Entry(
       "compaction", aliases: ["compact"],
-      "A node removes log entries that a snapshot covers. It never compacts beyond the classic commit index, because a new "
-        + "leader may still need the node to report those entries.",
+      "A node removes log entries that a snapshot covers. It never compacts beyond the classic commit index, because it may "
+        + "still have to report later entries to a new leader.",
       related: ["snapshot"], rules: [.r12]),
     Entry(
       "vote request", aliases: ["MsgVote"],
-      "MsgVote, in which a candidate gives its term and the last entry of its log. It is sent only after both are on disk. "
-        + "Otherwise a candidate could crash and run again in the same term with a shorter log, as the scenario break-m26 shows.",
+      "MsgVote, in which a candidate states its term and identifies its last log entry. The term and the entry must be on disk "
+        + "before the request is sent. Otherwise a candidate could crash, restart with a shorter log and campaign again in the "
+        + "same term, as the scenario break-m26 shows.",
       related: ["candidate"], rules: [.r18]),
     Entry(
       "linearizable read", aliases: ["read", "read index"],
       "A read that sees every write that finished before it began. The leader notes its commit index and confirms that it is "
-        + "still the leader. The node answers once it has applied its log up to that index.", rules: [.r16]),
+        + "still the leader. The node that received the read answers once it has applied its log up to that index.", rules: [.r16]),
     Entry(
       "message kind", aliases: ["kind", "Msg"],
       "MsgVote and MsgPreVote ask for votes. MsgApp carries entries, MsgSnap a snapshot, MsgProp a proposal and MsgReadIndex a "
-        + "read. MsgHeartbeat prevents new elections, and MsgTimeoutNow tells a node to campaign. Names that end in Resp are "
-        + "replies. MsgFastProp and MsgFastVote belong to the fast track.", related: ["append", "heartbeat", "vote request"]),
+        + "read. MsgHeartbeat prevents new elections, and MsgTimeoutNow tells a node to campaign. The suffix Resp marks a "
+        + "reply. MsgFastProp and MsgFastVote belong to the fast track.", related: ["append", "heartbeat", "vote request"]),
     Entry(
       "message delay", aliases: ["delay"],
       "The time that one message takes from node to node. Delays are counted along the chain of messages that led to an event. "
-        + "For a follower's proposal, the leader knows of a fast commit after two delays, and of a classic commit after three.",
+        + "The leader commits a follower's proposal after two delays on the fast track, or three on the classic track.",
       related: ["fast track", "classic track"]),
   ]
 }

@@ -5,7 +5,7 @@ extension Glossary {
       "A node whose votes and acknowledgements count toward a quorum.", related: ["learner", "configuration"], rules: [.majority]),
     Entry(
       "learner",
-      "A node that replicates the log and may fill slots, but whose votes never count.",
+      "A node that replicates the log and may store self-approved entries, but whose votes never count.",
       related: ["voter"],
       rules: [.learners]
     ),
@@ -23,7 +23,8 @@ extension Glossary {
         + "so that old and new members agree on everything before it.", related: ["configuration", "fast track"], rules: [.r14]),
     Entry(
       "configuration change", aliases: ["conf change"],
-      "An entry that changes the set of members. It never uses the fast track, is never stored in a slot and is never recovered.",
+      "An entry that changes the set of members. It never uses the fast track: no node stores it as a self-approved entry, "
+        + "and a new leader never recovers it from the voters' reports.",
       related: ["configuration"],
       rules: [.r13, .r14]),
   ]
@@ -34,7 +35,8 @@ extension Glossary {
       "One input and everything that it triggered. For example, 41 is the input, and 41.1 and 41.2 are its effects.", related: ["branch"]),
     Entry(
       "branch",
-      "One timeline of events. Acting at an earlier event starts a new branch. The old branch is kept, and B lists them all.",
+      "One timeline of events. Going back and taking an action starts a new branch. The old branch is kept. Press B to list "
+        + "all branches.",
       related: ["event"]),
     Entry(
       "seed",
@@ -51,11 +53,12 @@ extension Glossary {
       related: ["mutant"]),
     Entry(
       "mutant", aliases: ["broken rule"],
-      "The protocol with one rule switched off, to show what the rule is for. Select it on the cluster line: cluster … break=M8.",
+      "The protocol with one rule switched off, to show what the rule is for. To use one, name it on a scenario's cluster line, "
+        + "for example: cluster … break=M8.",
       related: ["invariant"]),
     Entry(
       "partition", aliases: ["cut"],
-      "Links are cut so that two groups of nodes cannot reach each other.",
+      "A network fault in which two groups of nodes cannot reach each other.",
       related: ["classic quorum"]),
   ]
 }

@@ -50,8 +50,8 @@ struct RecoveryReporter {
     }
   }
 
-  /// Returns how many entries a voter reported with its vote. The candidate sends no message for its own vote, so its count comes from its
-  /// current state while the election is running, and from `election.recoveries` afterwards.
+  /// Returns how many entries a voter reported with its vote. The candidate sends no message for its own vote. Its entries are counted in
+  /// its current state during the election, and in `election.recoveries` after the election.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }

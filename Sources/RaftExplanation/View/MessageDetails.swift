@@ -23,7 +23,7 @@ public struct MessageDetails: Hashable, Sendable {
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.
   public var statusText: String? { text(of: status) }
 
-  /// Like ``statusText``, but ignoring whether the message is held.
+  /// Why the message couldn't be delivered even if the user weren't holding it back, or nil if it could be. Compare ``statusText``.
   public var obstacleText: String? { text(of: statusIfReleased) }
 
   private func text(of status: MessageStatus) -> String? {

@@ -20,7 +20,7 @@ public struct NodeRow: Sendable {
   public var leader: NodeID
   /// The commit index on the classic track.
   public var commit: LogIndex
-  /// The commit index on the fast track, which may be lower than ``commit``.
+  /// The fast commit index. It may be lower than ``commit``.
   public var fast: LogIndex
   /// The last index that the application has applied.
   public var applied: LogIndex

@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Cheap queries for use on every key press. Building a full ``ClusterDetails`` would format every message.
+/// Queries that are cheap enough to run on every key press. They avoid building a full ``ClusterDetails``, which formats every message.
 extension Run {
   /// The leader with the highest term, if any.
   public var leaderID: NodeID? { cluster.leader }

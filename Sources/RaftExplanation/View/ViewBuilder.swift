@@ -130,7 +130,7 @@ extension ViewBuilder {
   /// The leader's tallies, including the votes in flight.
   var tallies: [TallyView] { lazyTallies.map { $0.view() } }
 
-  /// The leader's tallies as closures that build them on demand, because building a tally scans every vote in flight.
+  /// One closure for each of the leader's tallies. A tally is built only on demand, because building it scans every vote in flight.
   var lazyTallies: [(index: LogIndex, view: () -> TallyView)] {
     guard let leader, let raft = leader.raft else { return [] }
     let votes = cluster.network.messages.filter {
@@ -147,7 +147,7 @@ extension ViewBuilder {
     }
   }
 
-  /// The uncommitted indexes, in ascending order, for which the leader has a self-approved entry or a vote is in flight to the leader.
+  /// Returns the uncommitted indexes that have either a self-approved entry on the leader or a vote in flight to it, in ascending order.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
     let announced = votes.flatMap { $0.message.entries.map(\.index) } + replica.slots.entries.map(\.index)
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()

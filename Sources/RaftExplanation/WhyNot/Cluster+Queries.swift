@@ -41,21 +41,22 @@ extension Cluster {
     return count.isOutOfReach ? count.opposing : []
   }
 
-  /// The node whose configuration "why not" answers treat as current: the leader, or else the running node with the most up-to-date log.
+  /// The node whose configuration is used to answer "why not" questions. This is the leader or, if there is no leader, the running node
+  /// with the most up-to-date log.
   var referenceNode: NodeID? {
     actingLeader ?? nodes.filter(\.isAlive).max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
   }
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
 
-  /// Returns the voters that can't vote for candidate `id`, if it can no longer win the election in its term. Otherwise returns an empty
+  /// If candidate `id` can no longer win the election in its term, returns the voters that can't vote for it. Otherwise returns an empty
   /// array.
   func opponents(of id: NodeID) -> [NodeID] {
     guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
     let count: QuorumCount = candidate.count { voter in
       if let vote = candidate.campaignVote(of: voter) { return vote }
-      // A voter can still vote for the candidate if its granted vote is already in flight. Otherwise, check only the voter's persisted
-      // state, because a crash can undo a vote that is not on disk.
+      // A voter can no longer vote for the candidate if its disk shows a higher term or a vote for another node, unless its vote for the
+      // candidate is already in flight. Only the disk matters, because a crash would erase a vote that is only in memory.
       let hasGranted: Bool = network.messages.contains {
         $0.link == Link(from: voter, to: id) && $0.message.kind == .voteResponse && !$0.message.reject && $0.message.term == candidate.term
       }
@@ -83,8 +84,8 @@ extension Cluster {
     return Array(entries.drop { entry in rival(of: entry).map { $0.term == entry.term } ?? true })
   }
 
-  /// Whether a proposal has committed or still can: it is in flight, or is stored on a node without a conflict. To be safe,
-  /// this also returns true while any node has a pending fast proposal, which may be this one.
+  /// Whether a proposal has committed or can still commit. It can still commit if it is in flight, or if a node stores it in an entry that
+  /// has no conflict. This also returns true, conservatively, while any node has a pending fast proposal, which may be this one.
   func isAlive(_ request: Request) -> Bool {
     func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
     if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }
@@ -125,7 +126,7 @@ extension Cluster {
     replica(of: leader).map { $0.role == .leader && $0.postponedReads.contains { $0.carries(read) } } ?? false
   }
 
-  /// The leader that has queued the read. It may have been deposed without knowing it.
+  /// The leader that has queued the read. That node may be a deposed leader that has not stepped down yet.
   func leader(queuing read: ReadRequest) -> NodeID? {
     nodes.map(\.id).first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
   }

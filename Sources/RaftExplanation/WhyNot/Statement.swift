@@ -22,7 +22,8 @@ public struct Statement: Hashable, Sendable {
     guard let payload else { return }
     let tuple: Mirror = Mirror(reflecting: payload.value)
     for (label, value) in tuple.displayStyle == .tuple ? Array(tuple.children) : [(nil, payload.value)] {
-      // Stores the value under its label. An unlabeled value is stored under `name`, the default for its type, unless `name` is taken.
+      // Stores the value under its label. If the value has no label, stores it under `name` (the default field name for its type), unless
+      // that field is already set.
       func add(_ value: Value, or name: String) {
         if let label, !label.hasPrefix(".") { fields[label] = value } else if fields[name] == nil { fields[name] = value }
       }

@@ -56,9 +56,9 @@ public struct WhyNot: Hashable, Sendable {
     var hasSlowDisks: Bool
 
     public var outcome: String { result.text }
-    /// False if another value commits instead of the expected one.
+    /// Whether waiting is enough to reach the goal. False if a different value commits instead of the expected one.
     public var isEnough: Bool { result.replaced == nil }
-    public var condition: String { "with no delays on the working links" + (hasSlowDisks ? " and disks" : "") }
+    public var condition: String { "if the cluster runs without \(hasSlowDisks ? "network or disk" : "network") delays" }
   }
 
   /// A condition that is not met yet, usually a quorum that has to be reached.
@@ -143,8 +143,8 @@ extension WhyNot {
       .asSentence
   }
 
-  /// One line of text per solution. If the solutions amount to "any n of these steps", there is instead one line per group of
-  /// interchangeable steps.
+  /// The solutions as text, normally one line each. If they can be summarized as "take any n of these steps", each line instead lists a
+  /// group of interchangeable steps.
   public var wayTexts: [String] { choice.map { $0.groups.map { $0.map(\.text).joined(separator: ", or ") } } ?? ways.map(\.text) }
 
   /// A compact form of the solutions: pick any `count` of the groups, and take one step from each. Nil if the solutions don't fit that

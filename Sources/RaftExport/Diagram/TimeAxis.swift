@@ -6,9 +6,9 @@ public struct TimeAxis: Hashable, Sendable {
     /// The simulated time, in microseconds.
     public var time: UInt64
     public var y: Int
-    /// Whether the stretch between the previous point and this one is not to scale.
+    /// Whether the axis has a break before this point. If so, the distance from the previous point is not to scale.
     public var followsBreak: Bool = false
-    /// The time formatted in milliseconds, or nil if this point is too close to the previous labelled point to have a label.
+    /// The time, formatted in milliseconds. Nil if there is no room for a label because the previous labelled point is too close.
     public var label: String?
   }
 

@@ -42,8 +42,8 @@ public struct TimeDiagram: Hashable, Sendable {
     public var ink: SemanticColor
     public var text: String
     public var event: Int
-    /// For a group of messages, the number of message delays (network hops) since the client request or timeout that started the exchange,
-    /// as text such as `delay 2`.
+    /// For a group of messages, a label such as `delay 2`. The number counts the message delays (network hops) since the client request or
+    /// timeout that started the exchange.
     public var delay: String = ""
     /// For a group of messages, the senders and receivers.
     public var route: String = ""
@@ -140,8 +140,8 @@ public struct TimeDiagram: Hashable, Sendable {
     addCaption(group.content.summary, toOneOf: added.sorted { abs($0.x2 - $0.x1) > abs($1.x2 - $1.x1) })
   }
 
-  /// Places a caption at the first spot on the arrows that doesn't overlap a recent caption. If there is none, omits the caption, since the
-  /// row's label also describes the messages.
+  /// Places a caption along one of the arrows, at the first position where it doesn't overlap a recently added caption. If no position is
+  /// free, the caption is omitted, since the row's label also describes the messages.
   private mutating func addCaption(_ text: String, toOneOf arrows: [Arrow]) {
     for arrow in arrows {
       for percent in [50, 28, 72] {

@@ -38,8 +38,8 @@ struct LogChanges {
     }
   }
 
-  /// The number of indexes at the end of the log that are always treated as changed after a safety violation. A violation can highlight
-  /// several entries.
+  /// After a safety violation, this many indexes at the end of the log are always treated as changed, because the violation can cause
+  /// several entries to be highlighted.
   private static let violationIndexCount: LogIndex = 24
 
   private var nodes: [NodeSummary] = []

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TextFormats
 
-/// Encodes the logs of a run as the history of each index, so that the page can show any index as of any event.
+/// Encodes a run's logs by recording how each log index changes over time, so that the web page can show any index at any event.
 struct LogEncoder {
   private static let valueLength: Int = 12
 
@@ -23,7 +23,7 @@ struct LogEncoder {
 
   init(base: LogIndex = 0) { self.base = base }
 
-  /// Records a new version of each log index in the view that has changed.
+  /// Records a new version for each log index whose contents in `view` differ from its last recorded version.
   mutating func add(_ view: ClusterView, event: Int) {
     for (offset, column) in view.columns.enumerated() {
       let latest: Version? = versions[column.index]?.last
@@ -32,8 +32,9 @@ struct LogEncoder {
     }
   }
 
-  /// The JSON members that describe the logs. `logs` has one list of versions for each index, starting at `firstIndex`. A version has the
-  /// form `[event, track, delays, cells]`. The separate `cells` member lists each distinct log cell once.
+  /// The JSON members that describe the logs. `cells` lists each distinct log cell once. `logs` has one list of versions for each index,
+  /// starting at `firstIndex`. A version has the form `[event, track, delays, positions]`, where `positions` locates each node's cell in
+  /// `cells`.
   var members: [(String, String)] {
     // Abbreviate all values at once, so that each value keeps the same label throughout the run.
     let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)

@@ -9,8 +9,8 @@ import TextFormats
 package struct PageEvents {
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// When more than this many messages are in flight, a view of the cluster is encoded for only some events, because each message makes the
-  /// view slower to build. For the other events, the page shows the most recent view and says which event that view belongs to.
+  /// When more than this many messages are in flight, some events get no view of the cluster, because each message makes a view slower to
+  /// build. For such an event, the page shows the most recent view, labelled with the event at which that view was built.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
@@ -64,8 +64,8 @@ package struct PageEvents {
     if isRoutine { members.append(("routine", "true")) }
     if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
-    // Under load, build a view only every few events. The interval grows quadratically with the load, so the average cost per event stays
-    // bounded.
+    // When many messages or writes are pending, build a view only every few events. The interval grows quadratically with `load`, so
+    // the average cost per event stays bounded.
     let load: Int = run.cluster.waitingCount / Self.busyMessageCount
     let distance: Int = record.number - lastShown
     if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
@@ -99,8 +99,8 @@ package struct PageEvents {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
     guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
     let count: Int = rows.reduce(0) { $0 + ($1.group?.messages.count { $0.endedIn ?? 0 >= start } ?? 0) }
-    // Keep one message that is older than the visible rows. Trimming also drops every note that precedes the oldest remaining message, and
-    // some of those notes may still be visible.
+    // Trimming drops every note that precedes the oldest remaining message. To preserve the notes that are still visible, keep one extra
+    // message that is older than the visible rows.
     history.trim(toMessageCount: max(count + 1, Self.rowCount))
   }
 

@@ -64,7 +64,7 @@ public struct Lesson: Hashable, Sendable {
 public struct LessonQuestion: Hashable, Sendable {
   public struct Option: Hashable, Sendable {
     public var text: String
-    /// Whether this is the correct answer. Running the lesson verifies it.
+    /// Whether this option is the correct answer. The flag is checked when the lesson runs.
     public var isRight: Bool
   }
 

@@ -2,10 +2,10 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// Heuristically checks the numbers and names in a lesson's prose that no `{TEXT|QUERY}` claim covers. It produces only warnings.
+/// Heuristically checks the numbers and names in a lesson's prose, except those covered by a `{TEXT|QUERY}` claim. Produces only warnings.
 ///
-/// It understands node names, indexes, terms, values at indexes, group sizes (`two of five`) and sums. Any other number must appear in a
-/// nearby command or claim. The prose may describe the past, so any value that an index has ever held is accepted.
+/// The check recognizes node names, indexes, terms, values at indexes, group sizes (`two of five`) and sums. Any other number must appear
+/// in a nearby command or claim. The prose may describe the past, so any value that an index has ever held is accepted.
 struct LessonNumbers {
   /// The values that each index has held on any node so far.
   private var valuesSeen: [LogIndex: Set<String>] = [:]
@@ -24,9 +24,10 @@ struct LessonNumbers {
     }
   }
 
-  /// Records the nodes, terms and values that the cluster has now, so that later text may mention them.
+  /// Records the cluster's current nodes, terms and values, so that the lesson's text may mention them from now on.
   ///
-  /// - Parameter groupSizes: The plausible sizes of groups, such as the voters and the quorums.
+  /// - Parameter groupSizes: The totals that the text may use in a phrase such as "2 of 5", for example the number of voters or a quorum
+  ///   size.
   mutating func look(at cluster: Cluster, groupSizes: Set<Int>) {
     self.groupSizes = groupSizes
     for node in cluster.nodes {
@@ -44,7 +45,7 @@ struct LessonNumbers {
 
   /// Describes the first statement in the text that doesn't match the run, or returns nil if there is none.
   ///
-  /// - Parameter sources: The commands and claims near the text.
+  /// - Parameter sources: The commands and claims that accompany `text` in the lesson.
   func problem(in text: String, beside sources: [String]) -> String? {
     let known = Set(sources.flatMap(LessonWord.words(of:)).flatMap(\.numbers))
     let words = LessonWord.words(of: text)

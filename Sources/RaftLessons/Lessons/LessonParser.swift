@@ -47,8 +47,8 @@ struct LessonParser {
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
-    // A text editor may turn the `-` that marks a wrong answer into a dash or a bullet, so accept those too. `*` counts as a bullet only
-    // after a question, because it can also precede a command.
+    // A wrong answer starts with `-`, but a text editor may turn that into a dash or a bullet, so accept those too. A command can also
+    // start with `*`, so treat `*` as a bullet only after a question.
     var isAfterQuestion: Bool { if case .question? = lesson.pages.last?.items.last { true } else { false } }
     let isBullet: Bool = line.first == "•" || line.first == "*" && isAfterQuestion && (try? Command.parse(rawLine)) == nil
     let marker: Unicode.Scalar? = isBullet ? "-" : keyword.unicodeScalars.first

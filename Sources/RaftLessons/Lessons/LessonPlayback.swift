@@ -135,8 +135,8 @@ extension LessonPlayback {
     proseWarnings.append(FileWarning(line: line, message: problem))
   }
 
-  /// Checks that the options of the pending question are correctly marked as right or wrong. The commands that follow the question have
-  /// run, so the answer is now known.
+  /// Checks that each option of the pending question is marked right or wrong according to the actual answer. The answer is known at this
+  /// point, because the commands after the question have already run.
   private mutating func checkPending() throws(ScenarioFailure) {
     guard let question = pending else { return }
     pending = nil
@@ -149,7 +149,7 @@ extension LessonPlayback {
     claimCount += 1
   }
 
-  /// For a question that is answered by selecting a node, marks that node's option as correct.
+  /// Marks the option that matches `answer` as correct. This is used for questions that the reader answers by selecting a node.
   private mutating func takeAnswer(_ answer: String, to question: LessonQuestion) throws(ScenarioFailure) {
     guard let right = question.options.firstIndex(where: { $0.text == answer }), let stop = stops.indices.last else {
       throw failure(

@@ -55,7 +55,7 @@ public enum LessonQuery: Hashable, Sendable {
   case grants
   /// `reports INDEX VALUE`: how many of the nodes that voted for the latest candidate reported the value at that index
   case reports(LogIndex, String)
-  /// `majority`: the size of a majority of the nodes that voted for the latest candidate
+  /// `majority`: the smallest number that is more than half of the votes that the latest candidate has received
   case majority
   /// `recovered INDEX`: the value that the new leader recovered at that index, or `nothing`
   case recovered(LogIndex)

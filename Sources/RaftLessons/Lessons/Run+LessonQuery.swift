@@ -67,8 +67,8 @@ extension Run {
 }
 
 extension Run {
-  /// The numbers that a lesson may use as the total in a phrase such as `two of five`. They are the quorum sizes and the numbers of nodes,
-  /// live nodes, voters, and votes granted in the last election.
+  /// The numbers that a lesson may use as the total in a phrase such as `two of five`: the quorum sizes, the counts of all nodes, live
+  /// nodes and voters, and the number of votes granted in the last election.
   var groupSizes: Set<Int> {
     let members = membership
     return [

@@ -114,7 +114,7 @@ extension RaceLane {
     return leader
   }
 
-  /// Returns whether every attempt has been lost and a new one could succeed.
+  /// Returns whether the client should retry: every attempt to propose the value has been lost, and a new attempt could succeed.
   private func needsRetry(_ submission: Submission) -> Bool {
     guard submission.committedAttempt == nil, let leader = leader(of: submission.node) else { return false }
     // The node retransmits its pending fast proposals itself.

@@ -1,8 +1,8 @@
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
   public var isCommitted: Bool
-  /// The number of message delays (network hops) from the proposal to its commit, or so far if it is uncommitted. Nil if the client had to
-  /// retry, or if the commit was triggered by a tick or another request instead of by this proposal's own messages.
+  /// The number of message delays (network hops) from the proposal until its commit, or until now if it is uncommitted. Nil if the client
+  /// had to retry, or if a tick or another request triggered the commit instead of this proposal's own messages.
   public var delays: Int?
   /// The time from the proposal until its commit, or until now if it is uncommitted.
   public var microseconds: UInt64

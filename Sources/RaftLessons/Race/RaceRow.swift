@@ -37,7 +37,8 @@ public struct RaceRow: Hashable, Sendable {
   /// Nil if either cluster waited for an election or a retry, or has not committed.
   public var marginMilliseconds: Int? {
     guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
-    // If both commits took the same number of message delays, the tolerance for a tie is the jitter multiplied by that number.
+    // A difference that jitter can explain is a tie. If both commits took the same number of message delays, allow for jitter in each of
+    // those delays. Otherwise, allow for jitter in only one.
     let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
     return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
   }
@@ -100,7 +101,8 @@ public struct RaceScore: Hashable, Sendable {
   public var proposalCount: Int
   public var fastCommitCount: Int
   public var classicCommitCount: Int
-  /// The number of proposals that have a message delay count in both clusters and did not wait for an election or a retry.
+  /// The number of proposals whose message delays can be compared: both clusters measured the delays, and the proposal did not wait for an
+  /// election or a retry.
   public var comparedCount: Int
   /// The total number of message delays that the fast track saved on the proposals counted in ``comparedCount``.
   public var delaysAhead: Int

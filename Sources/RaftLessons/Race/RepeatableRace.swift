@@ -1,15 +1,15 @@
 import RaftSession
 import RaftSimulation
 
-/// A race between a fast-track cluster and a classic cluster that records the user's commands. The commands can be replayed from the start,
-/// with the same or different ``RaceOptions``.
+/// A race between a fast-track cluster and a classic cluster. The race records the user's commands, so that they can be replayed from the
+/// start with the same or different ``RaceOptions``.
 public struct RepeatableRace: Sendable {
   private struct Step: Sendable {
     var command: Command
     /// The time since the previous command, in microseconds.
     var gap: UInt64
-    /// Whether both clusters were idle when the user gave the command. If so, a replay also waits until they are idle, which may take
-    /// longer on a different network.
+    /// Whether both clusters were idle when the user gave the command. If so, a replay waits for both clusters to become idle before it
+    /// runs the command. That wait may be longer with different network settings.
     var followedIdle: Bool
   }
 
@@ -28,7 +28,7 @@ public struct RepeatableRace: Sendable {
     lastStepTime = race.time
   }
 
-  /// Whether the race has no proposals, including any that are still to be repeated.
+  /// Whether the race has no proposals and no commands are waiting to be replayed.
   public var isEmpty: Bool { pending.isEmpty && race.rows.isEmpty }
   /// Whether all commands have been replayed and both clusters are idle.
   public var isFinished: Bool { pending.isEmpty && race.isAtRest }

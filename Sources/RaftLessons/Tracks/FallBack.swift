@@ -7,7 +7,7 @@ public struct FallBack: Hashable, Sendable {
     case notOpenToProposer
     /// Another value won the index, so the proposal was retried at a later one.
     case lostIndex
-    /// Votes went to several values, so that none had a fast quorum.
+    /// The votes were split among several values, and no value reached a fast quorum.
     case splitVote
     /// Too few votes arrived, because of crashes, partitions or message loss.
     case missingVotes

@@ -17,8 +17,8 @@ public struct ProposalResult: Hashable, Sendable {
   /// The number of message delays until the proposer learned of the commit. Nil if the proposer learned of it only because of a tick or
   /// another request.
   public var delaysAtProposer: Int?
-  /// The number of message delays until every live node learned of the commit. Nil if a node learned of it only because of a tick or
-  /// another request.
+  /// The number of message delays until every live node learned of the commit. Nil if any node learned of the commit only because of a
+  /// tick or another request.
   public var delaysEverywhere: Int?
   /// The time until the leader committed the value, in microseconds.
   public var microseconds: UInt64?

@@ -6,7 +6,7 @@ import RaftCoding
 struct RecordReader: StateArchive {
   /// The limit on the total original size of the hashed payloads in one record.
   private static let hashedBytesMax: UInt64 = 1 << 28
-  /// The largest snapshot data that is kept if `dropsLargeSnapshots` is set.
+  /// If `dropsLargeSnapshots` is set, snapshot data larger than this many bytes is discarded.
   private static let keptSnapshotBytesMax: Int = 1 << 20
 
   /// The first decoding error, if any.

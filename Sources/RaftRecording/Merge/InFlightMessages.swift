@@ -4,7 +4,7 @@ import Raft
 struct InFlightMessages: Sendable {
   /// The result of matching a received message against the sent messages.
   enum Arrival {
-    /// The received message matches a recorded send that had not been received yet.
+    /// The message was recorded as sent and was still in flight.
     case sent
     /// The message is a duplicate of one already received.
     case again

@@ -81,8 +81,8 @@ package struct RecordingMerge: Sendable {
       }
     }
     guard isWaiting else { return (best ?? waiting)?.position }
-    // A live node with no buffered records may still send an event that precedes `best`. Return nil if any such node's last record is
-    // earlier than `best`.
+    // A live node with no buffered records may still send an event that precedes `best`. This is possible if the node's last record is
+    // earlier than `best`, so return nil in that case.
     return best.flatMap { best in
       timelines.indices.contains { isQuiet($0) && timelines[$0].report.times.upperBound < best.time } ? nil : best.position
     }
@@ -116,8 +116,8 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// Stops requiring a recorded send for every message received from node `id`. Messages that the node sent during a gap in its recording
-  /// may still arrive.
+  /// Allows messages from node `id` to arrive without a matching send in its recording. The recording has a gap, and messages that the node
+  /// sent during that gap may still arrive.
   private mutating func forget(_ id: NodeID) { connectedPairs = connectedPairs.filter { $0[0] != id } }
 }
 

@@ -46,7 +46,7 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // A state that the encoder didn't request comes from a different or restarted node, so the existing observer streams must end.
+    // If the encoder didn't request this state, the node has restarted or been replaced, so end the existing observer streams.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
@@ -114,7 +114,7 @@ struct RecordEncoder {
     append(.snapshotRead(snapshot))
   }
 
-  /// Sends the node's report on its choice of track to the observers, if there are any.
+  /// Reports to any attached observers whether the node proposes on the fast or the classic track, and why.
   mutating func note(_ report: TrackReport) {
     if observers.isEmpty { return }
     writer.removeAll()

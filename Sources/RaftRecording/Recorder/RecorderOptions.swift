@@ -6,8 +6,8 @@ public struct RecorderOptions: Sendable {
   public enum Payloads: Sendable {
     /// Records payloads in full.
     case kept
-    /// Records only the length and a hash of each payload. A reader can see which payloads are equal, and can confirm a guessed payload,
-    /// but can't otherwise recover the contents.
+    /// Records only the length and a hash of each payload. Anyone with the recording can see which payloads are equal and can check whether
+    /// a guess matches a payload, but can't otherwise recover the contents.
     case hashed
   }
 

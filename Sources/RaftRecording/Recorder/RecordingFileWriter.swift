@@ -4,7 +4,7 @@ import Raft
 struct RecordingFileWriter {
   /// The number of inputs between attempts to resume recording after a failure.
   private static let inputsPerRetry: UInt64 = 4096
-  /// The maximum size of the record buffer. A larger buffer is flushed to the file.
+  /// The record buffer is flushed to the file when it grows beyond this many bytes.
   private static let bytesHeldMax = 1 << 16
   /// The largest node state that is written on the node's own thread. A larger one is written in the background, so that the node can keep
   /// sending heartbeats.
@@ -25,8 +25,8 @@ struct RecordingFileWriter {
   /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
   private var backlog: RecordBatch = RecordBatch()
-  /// The log's first index when the node's state was found to be too large to record, or nil otherwise. Only compaction can shrink the
-  /// state, so recording isn't retried until the first index changes.
+  /// If the node's state was too large to record, this is the log's first index at that time. Otherwise it is nil. Only compaction can
+  /// shrink the state, so recording isn't retried until the first index changes.
   private var oversizedFrom: LogIndex?
 
   init(directory: String, options: RecorderOptions) {
@@ -67,7 +67,7 @@ struct RecordingFileWriter {
     if records.bytes.count > Self.bytesHeldMax { flush() }
   }
 
-  /// Like ``stop(_:)``, but writes the buffered records first. Does nothing while a header is being written, to avoid blocking on it.
+  /// Like ``stop(_:)``, but writes the buffered records first. If a header is being written, does nothing rather than wait for that write.
   mutating func pause(_ reason: @autoclosure () -> String) {
     flush()
     if isRecording && next == nil { stop(reason()) }

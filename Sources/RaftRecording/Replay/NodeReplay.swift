@@ -39,9 +39,9 @@ package struct NodeReplay: Sendable {
     return difference.map { "after input \(inputCount) \($0)" }
   }
 
-  /// Compares the replayed node with the state in the header of its next recording.
+  /// Compares the replayed node's state with the state saved in the header of the node's next recording.
   ///
-  /// - Returns: A description of the first difference, or nil if they match.
+  /// - Returns: A description of the first difference, or nil if the two states match.
   package mutating func difference(from header: RecordingHeader) -> String? {
     var noted = header.node
     if let difference = difference(from: StateSummary(of: &noted.replica)) { return difference }
@@ -49,8 +49,8 @@ package struct NodeReplay: Sendable {
     return "after input \(inputCount) the state differs in a field outside the summary"
   }
 
-  /// Returns whether `other` is in the same state as the replayed node. Of the data in storage, only the log is compared, because the
-  /// replay learns about other stored data only when the node reads that data.
+  /// Returns whether `other` is in the same state as the replayed node. The log is the only part of storage that is compared, because a
+  /// recording includes the other parts only when the node reads them.
   package func isSame(as other: RawNode<MemoryStorage>) -> Bool {
     var copy = node
     copy.storage = other.storage

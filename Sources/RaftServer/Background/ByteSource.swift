@@ -1,7 +1,7 @@
 #if RealNodes
   /// Bytes that are produced piece by piece on a background thread, so that they are never all in memory.
   public struct ByteSource: Sendable {
-    /// Receives the next piece. It throws to stop the source.
+    /// A closure that receives each chunk of bytes in turn. It can stop the source by throwing an error.
     public typealias Sink = (ArraySlice<UInt8>) throws -> Void
 
     private static let chunkByteCount: Int = 1 << 20

@@ -6,7 +6,7 @@
   ///
   /// The node reads the log once at startup and then keeps a copy in memory. The node calls the storage from a single background thread.
   public protocol ServerStorage: DurableStorage {
-    /// The size of the log, which triggers snapshots.
+    /// The size of the log in bytes. The node uses this size to decide when to take a snapshot.
     var byteCount: Int { get }
 
     /// Whether writes fail until the storage is reopened.

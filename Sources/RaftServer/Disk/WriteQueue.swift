@@ -62,7 +62,8 @@
       backoff.failed(at: tick)
     }
 
-    /// Whether a write has been running since before `tick`. Snapshot writes are exempt, because restoring one can take arbitrarily long.
+    /// Whether a write has been running since before `tick`. Writes that contain a snapshot are excluded, because restoring a snapshot can
+    /// take arbitrarily long.
     func isHanging(since tick: Int) -> Bool { startedAt.map { $0 < tick } == true && batches[0].write.snapshot == nil }
   }
 

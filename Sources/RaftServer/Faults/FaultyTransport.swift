@@ -100,7 +100,8 @@
       if !passing.isEmpty { base.send(passing) }
     }
 
-    /// Drops a message. Only a dropped snapshot is reported, because the leader pauses replication until it learns the snapshot's outcome.
+    /// Drops a message. If the message is a snapshot, reports the failure to the sending leader, which pauses replication to the recipient
+    /// until it learns whether the snapshot was delivered. Other messages are dropped silently.
     private func lose(_ message: Message, _ state: State) {
       guard message.kind == .snapshot, let deliver = state.deliver else { return }
       Task { await dispatcher.run { deliver(.snapshotSent(message.to, succeeded: false)) } }

@@ -1,8 +1,8 @@
 #if RealNodes
   import NIOCore
 
-  /// Closes a channel at a deadline. Every request postpones the deadline several times, so postponing must be cheap and does not
-  /// schedule a new task.
+  /// Closes a channel at a deadline. Every request postpones the deadline several times. To keep this cheap, postponing the deadline does
+  /// not schedule a new task.
   ///
   /// Confined to the channel's event loop.
   final class IdleTimer {

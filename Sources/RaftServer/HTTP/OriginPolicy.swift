@@ -2,7 +2,8 @@
   import NIOCore
   import NIOHTTP1
 
-  /// Rejects requests that web pages send to a loopback port. It detects DNS rebinding from `Host`, and cross-site requests from `Origin`.
+  /// Rejects requests that web pages send to a loopback port. It checks the `Host` header to detect DNS rebinding, and the `Origin` header
+  /// to detect cross-site requests.
   struct OriginPolicy: Sendable {
     private let allowedHosts: Set<String>
     /// Caches the last accepted `Host` header, because a client repeats it in every request and parsing it is slow.

@@ -1,7 +1,7 @@
 #if RealNodes
-  /// What a node presents to a peer in a handshake: its own identity, and what it remembers of the peer.
+  /// What a node presents to a peer in a handshake: its own identity, and what it remembers about the peer.
   ///
-  /// The text form is hexadecimal numbers separated by colons. Later releases may append more.
+  /// Credentials are encoded as colon-separated hexadecimal numbers. Later releases may append more numbers.
   struct Credentials: Hashable {
     /// Identifies a node's storage and one run of the node. A run lasts from when the node starts until it stops.
     struct Identity: Hashable {
@@ -9,8 +9,8 @@
       var storageID: UInt64
       /// How many times the node has been started on this storage.
       var runNumber: UInt64
-      /// A random number chosen at each start. It distinguishes the original storage from a restored copy that has reached the same
-      /// `runNumber`.
+      /// A random number chosen each time the node starts. It distinguishes the original storage from a restored copy, even if both have
+      /// reached the same `runNumber`.
       var runID: UInt64
       var stateMachineVersion: UInt16
     }

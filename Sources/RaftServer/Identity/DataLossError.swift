@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// A node has found that acknowledged state is gone, and has stopped to keep the cluster consistent. Restarting it does not help.
+  /// A node detected the loss of acknowledged state and stopped in order to keep the cluster consistent. Restarting the node does not help.
   public struct DataLossError: Error, Hashable, Sendable, CustomStringConvertible {
     /// What happened and what to do about it.
     public let description: String
@@ -13,7 +13,7 @@
           + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory")
     }
 
-    /// The error for a node that finds that the leader lacks a committed entry.
+    /// The error that a node reports when the leader's log is missing an entry that the node has committed.
     static func clusterState(leader: NodeID, index: LogIndex) -> DataLossError {
       DataLossError(
         description:

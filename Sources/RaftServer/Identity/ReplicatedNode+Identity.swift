@@ -19,7 +19,7 @@
       }
     }
 
-    /// Reads the node's identity from storage, or creates one, and adds the current run (this start of the node) to its history.
+    /// Reads the node's identity from storage, or creates one. Then records this start of the node as a new run in the identity's history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
@@ -111,8 +111,8 @@
         if acknowledged <= last { return }
         stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
       } else if message.index <= storedCommit {
-        // Of the entries in the message, compare only the last one at or below this node's commit index with the local log. By the Log
-        // Matching Property, the earlier entries match if that one does.
+        // Find the message's last entry at or below this node's commit index, and compare only that entry with the local log. If it
+        // matches, the earlier entries also match, by the Log Matching Property.
         let last: Entry? = message.entries.last { $0.index <= storedCommit }
         let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
         let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)
@@ -132,7 +132,7 @@
     @discardableResult
     private func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
-      // Ignore a failure to save the evidence of data loss, because the peers will reject this node after a restart anyway.
+      // Save the evidence of data loss. A failed write can be ignored, because the peers will reject this node after a restart anyway.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
       let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
       fail(error)

@@ -24,7 +24,8 @@
     private var runs: [Run] = []
     private(set) var stateMachineVersion: UInt16 = 0
     private(set) var peers: [NodeID: Credentials.Memory] = [:]
-    /// Set once the storage is known to be outdated, so that the node refuses to restart even if the peer that reported the loss is down.
+    /// The evidence that this node's storage has lost acknowledged state, if any. It is persisted so that the node refuses to restart even
+    /// if the peer that reported the loss is down.
     var evidenceOfLoss: String?
 
     init() {}
@@ -47,8 +48,8 @@
       return "node \(peer) has a different data directory than before; an id cannot be reused, so add it with a new one"
     }
 
-    /// Compares this storage with what `peer` remembers of it. Returns the evidence that the storage was replaced or rolled back, or nil if
-    /// there is none.
+    /// Checks this node's storage against what `peer` remembers about this node. If the storage was replaced or rolled back, returns a
+    /// message that describes the mismatch. Returns nil if no mismatch is found.
     func loss(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
       if memory.identity.storageID != storageID { return "node \(peer) remembers this node with a different data directory" }
       let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)
@@ -73,7 +74,7 @@
       return true
     }
 
-    /// Raises the ``Watermark`` that this node remembers for the sender of `message`. Returns whether the watermark changed.
+    /// Updates the sender's stored ``Watermark`` if `message` implies a higher one. Returns whether the watermark changed.
     mutating func observe(_ message: Message) -> Bool {
       guard let proven: Watermark = Watermark(provenBy: message), let known: Watermark = peers[message.from]?.watermark, known < proven
       else {

@@ -13,7 +13,8 @@
       return Array("v\(version) \(String(hash, radix: 16))".utf8)
     }
 
-    /// The state machine version in an upgrade entry's `data`, or nil if `data` is not an upgrade entry that was proposed for `members`.
+    /// Decodes the state machine version from an upgrade entry's `data`. Returns nil if `data` is not an upgrade entry, or if the entry was
+    /// proposed for a membership other than `members`.
     static func version(in data: [UInt8], members: ConfState) -> UInt16? {
       let digits: ArraySlice<UInt8> = data.dropFirst().prefix { $0 != UInt8(ascii: " ") }
       guard let version: UInt16 = UInt16(String(decoding: digits, as: UTF8.self)) else { return nil }

@@ -85,7 +85,7 @@
       recentlyDecided = recentlyDecided.suffix(Self.requestCountMax - 1) + [request]
     }
 
-    /// Decides the pending requests, and proposes at most one change.
+    /// Admits, refuses or defers each pending request. Proposes at most one membership change.
     mutating func actions(in view: View, at tick: Int) -> [Action] {
       var actions: [Action] = []
       var remaining: [Request] = []

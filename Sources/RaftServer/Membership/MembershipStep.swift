@@ -3,7 +3,8 @@
 
   /// One step of a membership change.
   public enum MembershipStep: Hashable, Sendable {
-    /// Adds a voter, promotes a learner, or changes a voter's address. A new node is a learner until it has caught up.
+    /// Adds a voter, promotes a learner, or changes a voter's address. A new node joins as a learner and becomes a voter once it has
+    /// caught up.
     case add(NodeID, at: String)
     /// Adds a learner, or demotes a voter.
     case addLearner(NodeID, at: String)

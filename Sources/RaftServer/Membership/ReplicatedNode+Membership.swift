@@ -24,8 +24,8 @@
       }
     }
 
-    /// Sends this node's pending membership changes to the leader, whose ``MembershipGate`` checks that they are safe. If this node is the
-    /// leader, it also proposes or refuses the changes that have been checked.
+    /// Sends this node's pending membership changes to the leader, whose ``MembershipGate`` checks that the changes are safe. If this node
+    /// is the leader, it also proposes or refuses each change that the gate has checked.
     func submitMembershipChanges(leader: NodeID) {
       for change in changes.takeDue(at: now, interval: config.raft.electionTicks) {
         if leader == config.raft.id {
@@ -57,8 +57,8 @@
       }
     }
 
-    /// Handles a forwarded membership change or the leader's refusal of one. Neither message may be passed directly to Raft. Returns false
-    /// for any other message.
+    /// Handles a membership change that was forwarded to this node, or the leader's refusal of a change. These two kinds of message must
+    /// not be passed directly to Raft. Returns false for any other message.
     func interceptMembershipMessage(_ message: Message) -> Bool {
       if let (request, refusal) = MembershipRefusal.unwrap(message) {
         if request.session == session { changes.refuse(request.number, refusal) }

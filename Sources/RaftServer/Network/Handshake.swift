@@ -8,8 +8,8 @@
   /// fastraft 2 shop 2 1 10.0.0.2:7001 CREDENTIALS
   /// ```
   ///
-  /// In version 1, messages follow at once. In version 2, the receiver replies with its own handshake, and the sender confirms with an empty
-  /// frame. Either side may send a reason instead and close the connection.
+  /// In version 1, messages follow immediately. In version 2, the receiver replies with its own handshake, and the sender confirms with an
+  /// empty frame. Either side may instead reject the connection by sending the reason for the rejection and closing the connection.
   struct Handshake: Hashable, Sendable {
     static let byteCountMax: Int = 512
     static let timeoutSeconds: Int64 = 5

@@ -137,7 +137,7 @@
       }
       channel.closeFuture.whenComplete { [bound] _ in
         timeout.cancel()
-        // Keep backing off from a peer that closes every connection immediately.
+        // Reset the backoff only if the connection stayed open for a while, because a peer may close every connection immediately.
         if NIODeadline.now() - start > PeerLink.longestDelay { bound.value.delay = PeerLink.firstDelay }
         bound.value.reconnectLater(because: "the connection was closed")
       }

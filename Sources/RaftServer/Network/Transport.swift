@@ -29,8 +29,8 @@
     /// Does nothing by default. This is sufficient if the transport can never connect to a node of a different cluster.
     public func setFounders(_ founders: String) {}
 
-    /// Does nothing by default. Without a verifier, a node detects the loss of its data directory only from a leader's heartbeat, and the
-    /// state machine version is never upgraded.
+    /// Does nothing by default. Without a verifier, a node can detect that it has lost its data directory only when it receives a leader's
+    /// heartbeat. Also, the state machine version is never upgraded.
     public func setVerifier(_ verifier: any PeerVerifier) {}
   }
 

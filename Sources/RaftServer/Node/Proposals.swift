@@ -14,7 +14,7 @@
     }
 
     private var proposals: [UInt64: Proposal] = [:]
-    /// The proposals to submit, for the first time or again.
+    /// The request numbers of the proposals that are waiting to be submitted or resubmitted.
     private var queue: [UInt64] = []
     /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []

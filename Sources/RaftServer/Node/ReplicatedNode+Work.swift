@@ -18,8 +18,8 @@
       } catch { fail(error) }
     }
 
-    /// Whether the last known leader is no longer a voter. Followers still regard that node as the leader until their election timeouts
-    /// expire.
+    /// Whether the last known leader has stepped down because it is no longer a voter. Followers still regard that node as the leader until
+    /// their election timeouts expire.
     private func hasSteppedDown(_ leader: NodeID) -> Bool {
       let members: ConfState = state.members
       return config.raft.stepDownOnRemoval && !members.voters.isEmpty && !members.voters.contains(leader)
@@ -40,7 +40,7 @@
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"
       } else if hasSteppedDown(leader) {
-        // A proposal forwarded to a removed leader would be lost, and its caller could not know that.
+        // Don't forward proposals to a removed leader: they would be lost, and their callers would have no way to tell.
         proposals.lastRefusal = "the leader has been removed"
       } else if proposals.hasQueued {
         let (size, count): (Int, Int) = (Int(min(config.raft.sizePerMessageMax, 1 << 20)), proposals.count)
@@ -67,8 +67,8 @@
 
     private func process(_ ready: Ready) throws {
       send(ready.messages.filter { !$0.to.isLocalThread })
-      // Update the in-memory copy of the log before the disk. This is safe because Raft reads an entry from the copy only after the disk
-      // has acknowledged the write.
+      // Update the in-memory copy of the log before writing to disk. This is safe because Raft doesn't read an entry from that copy until
+      // the disk has acknowledged the write.
       try node.storage.write(ready.storageWrite)
       throttle.spend(ready.entries.reduce(0) { $0 + $1.data.count })
       proposals.update(from: ready)
@@ -97,8 +97,8 @@
     private func apply(_ entry: Entry) throws {
       if entry.term > appliedTerm {
         appliedTerm = entry.term
-        // Fail the proposals that were sent to earlier leaders, but only after one election timeout. A proposal can still commit if the old
-        // leader forwarded it to the new leader.
+        // Fail the proposals that were sent to earlier leaders. Wait one election timeout first, because a proposal can still commit if the
+        // old leader forwarded it to the new leader.
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
       if entry.kind != .normal { return applyConfChange(entry) }

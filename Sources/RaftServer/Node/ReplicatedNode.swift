@@ -59,7 +59,7 @@
     /// the log, and a corrupt last record is mistaken for a torn write and truncated.
     var hasUnsavedIdentity: Bool = true
     var isSavingIdentity: Bool = false
-    /// The peers whose new identity this node has not yet synced to disk. A peer's identity changes when it restarts, for example.
+    /// The peers that have a new identity, for example after a restart, which this node has not yet synced to disk.
     var unsavedPeers: Set<NodeID> = []
     /// The server protocol version (``Credentials/level``) of each peer that has connected with version 2 of the handshake.
     var peerLevels: [NodeID: UInt64] = [:]
@@ -86,11 +86,11 @@
     ///   - config: the settings.
     ///   - transport: the connection to the peers.
     ///   - storage: the node's log, empty for a new node.
-    ///   - stateMachine: the initial state. A snapshot in storage replaces it.
+    ///   - stateMachine: the initial state. If the storage holds a snapshot, the state is restored from the snapshot instead.
     ///   - logger: the logger.
-    ///   - recorder: records every input of the node, for `fastraft open`.
-    /// - Throws: `ConfigError`; `RaftError` or `StorageError` if the storage is unusable; ``DataLossError`` if an earlier run found it
-    ///   outdated; any error from restoring the state machine.
+    ///   - recorder: records every input to the node, for `fastraft open`.
+    /// - Throws: `ConfigError` if the settings are invalid, `RaftError` or `StorageError` if the storage is unusable, or ``DataLossError``
+    ///   if the node previously detected that it had lost acknowledged state. Also rethrows any error from restoring the state machine.
     public init(
       config: ServerConfig, transport: any Transport, storage: Store, stateMachine: Machine, logger: Logger = Logger(label: "raft"),
       recorder: FlightRecorder? = nil
@@ -146,8 +146,8 @@
     /// Runs the node until the task is cancelled, its service group shuts down, or the node fails. A leader transfers leadership before it
     /// stops.
     ///
-    /// - Throws: ``DataLossError``, which a restart does not fix. Also throws if the disk fails or the node halts. In those two cases, the
-    ///   node can be recreated from its storage.
+    /// - Throws: ``DataLossError``, which a restart does not fix, or another error if the disk fails or the node halts. After a disk
+    ///   failure or a halt, the node can be recreated from its storage.
     public func run() async throws {
       guard phase == .new else { throw ServerError.notRunning }
       phase = .running

@@ -5,7 +5,7 @@
   public struct ServerConfig: Sendable {
     /// The settings of the Raft node. If its seed is 0, the server picks a random one. Storage writes are always asynchronous.
     public var raft: Config
-    /// The founding members and their addresses, identical on all of them. Empty for a node that joins later.
+    /// The founding members and their addresses. Every founding member must be given the same list. Empty for a node that joins later.
     ///
     /// This list is used to bootstrap empty storage. After that, the membership comes from the log, and an address listed here is tried
     /// only when the address in the log is unreachable.
@@ -13,11 +13,11 @@
     /// The length of a tick. The election timeout is 10 to 20 ticks. If a disk write takes more than 100 ticks, the node pauses until the
     /// write completes.
     public var tick: Duration = .milliseconds(50)
-    /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not
-    /// rewritten constantly.
+    /// The log size that triggers a snapshot. If two thirds of the state machine's size is larger, that value is the threshold instead, so
+    /// that a large state is not rewritten constantly.
     ///
-    /// While another node is taking a snapshot, this node postpones its own until the log reaches 1.5 times the triggering size. While a
-    /// follower is catching up, the leader postpones its snapshot until the log reaches three times that size.
+    /// While another node is taking a snapshot, this node postpones its own until the log reaches 1.5 times the threshold. While a
+    /// follower is catching up, the leader postpones its snapshot until the log reaches three times the threshold.
     public var snapshotThresholdBytes: Int = 64 << 20
     /// How many of the entries covered by a snapshot stay in the log, for followers that lag slightly. Their total size is also limited to
     /// a quarter of ``snapshotThresholdBytes``.

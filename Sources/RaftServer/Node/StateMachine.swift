@@ -32,9 +32,9 @@
     /// Captures the current state and returns a byte source for its ``snapshot``. A background thread reads the source while the node
     /// continues to apply commands.
     ///
-    /// The default implementation serializes the state immediately, on the thread that sends heartbeats, which is too slow for more than a
-    /// few megabytes. A state machine with value semantics can return `ByteSource { try $0(self.snapshot[...]) }` instead. A very large
-    /// state machine should write its snapshot in chunks.
+    /// The default implementation serializes the state immediately, which blocks the thread that sends heartbeats. This takes too long if
+    /// the state is larger than a few megabytes. A state machine with value semantics can return
+    /// `ByteSource { try $0(self.snapshot[...]) }` instead. A very large state machine should write its snapshot in chunks.
     func captureSnapshot() -> ByteSource
 
     /// Restores the state from a ``snapshot`` that is read piece by piece. The default reads all of it and calls ``init(restoring:)``.

@@ -18,7 +18,7 @@
   public struct ObservationPort: Service {
     /// The settings of a port.
     public struct Options: Sendable {
-      /// Encrypts connections and requires a certificate. If this is nil, the port must listen on a loopback address.
+      /// Encrypts connections and requires each observer to present a certificate. If nil, the port must listen on a loopback address.
       public var security: (any ConnectionSecurity)?
       /// The maximum number of concurrent observers.
       public var observersMax = 8

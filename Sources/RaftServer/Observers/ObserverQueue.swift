@@ -36,7 +36,7 @@
       if served == nil && !isPausing { serveNext() }
     }
 
-    /// Called when an observer has received the state or has disconnected.
+    /// Removes an observer from the queue after it has received the node's state or disconnected.
     func leave(_ observer: ObserverHandler) {
       waiting.removeAll { $0 === observer }
       guard served === observer else { return }

@@ -36,8 +36,8 @@
       throttle.tick(bytesPerTick: hasLaggingFollower ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil)
     }
 
-    /// Whether proposals must wait for the write throttle. Throttling stops once the queue of forwarded proposals is half full, so that the
-    /// queue does not overflow and drop them.
+    /// Whether proposals must wait for the write throttle. Throttling stops once the queue of forwarded proposals is half full, because
+    /// proposals would be dropped if the queue overflowed.
     var isThrottled: Bool { throttle.isExhausted && !heldProposals.isHalfFull }
 
     private var hasLaggingFollower: Bool {

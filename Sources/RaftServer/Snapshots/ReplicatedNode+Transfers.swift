@@ -4,8 +4,8 @@
 
   /// The snapshot files that a node is sending or receiving.
   ///
-  /// The leader's `MsgSnap` carries only a reference. The follower holds that message back, fetches the file in chunks, and passes the message
-  /// to Raft once the file is durable.
+  /// The leader's `MsgSnap` carries only a reference to the snapshot file. The follower fetches the file in chunks, and passes the message
+  /// to Raft only once the file is durable.
   struct SnapshotTransfers {
     struct Incoming {
       /// Distinguishes a download from an earlier one of the same file.
@@ -85,7 +85,8 @@
 
   /// Receiving snapshots, on a follower.
   extension ReplicatedNode {
-    /// Handles a ``SnapshotSignal``, or a snapshot whose file must be fetched first. Returns false for any other message.
+    /// Handles a ``SnapshotSignal``, or a snapshot message that refers to a file that this node must download before it can install the
+    /// snapshot. Returns false for any other message.
     func interceptSnapshotMessage(_ message: Message) -> Bool {
       switch SnapshotSignal(message) {
       case .busy?: schedule.peerIsBusy(at: now)

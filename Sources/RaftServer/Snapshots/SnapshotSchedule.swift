@@ -13,7 +13,7 @@
     private static let busyTicks: Int = 4
 
     /// Whether to take a snapshot regardless of the log's size. Set when saving or reading a snapshot fails, and when a new member needs a
-    /// snapshot. Raft reports that need only once, so it is remembered here.
+    /// snapshot. Raft requests a snapshot for a new member only once, so this flag remembers the request.
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?

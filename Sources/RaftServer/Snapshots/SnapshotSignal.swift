@@ -2,11 +2,11 @@
   import Raft
   import RaftStorage
 
-  /// A message between servers that coordinates snapshots and their transfer. Only peers whose ``Credentials/level`` is 1 or higher
+  /// A message that servers exchange to coordinate taking and transferring snapshots. Only peers whose ``Credentials/level`` is 1 or higher
   /// understand it.
   ///
-  /// A signal travels in the `context` field of a read response. Every transport carries that field, which is otherwise unused. The
-  /// receiving server intercepts it before it reaches Raft.
+  /// A signal is encoded in the `context` field of a `readIndexResponse` message, because every transport carries that field and it is
+  /// otherwise unused. The receiving server intercepts the message instead of passing it to Raft.
   enum SnapshotSignal {
     /// The sender is taking a snapshot.
     case busy

@@ -52,7 +52,8 @@
       if isFast { fast = samples } else { classic = samples }
       samplesSinceProbe += 1
       guard let fastLatency: Duration = Self.median(fast), let classicLatency: Duration = Self.median(classic) else { return }
-      // The fast track needs more messages and syncs, so switch to it only if it is 10% faster. Switch back only once it is slower.
+      // The fast track needs more messages and disk syncs, so switch to it only if it is more than 10% faster. Switch back to the classic
+      // track only when the fast track becomes the slower of the two.
       prefersFast = prefersFast ? fastLatency <= classicLatency : fastLatency * 10 < classicLatency * 9
     }
 

@@ -79,10 +79,10 @@ extension Run {
   @discardableResult
   public mutating func playForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextDueInput }) }
 
-  /// Steps from the end of the branch to the next event that is marked on the timeline. If there is none within `eventCountMax` events, the
-  /// run is unchanged, so that idle heartbeats don't fill the journal.
+  /// Advances from the end of the branch to the next event that is marked on the timeline. If no such event occurs within `eventCountMax`
+  /// events, this method leaves the run unchanged, to avoid filling the journal with an idle cluster's heartbeats.
   ///
-  /// - Parameter eventCountMax: How many events to look ahead. A cluster without a quorum can tick forever.
+  /// - Parameter eventCountMax: How many events to look ahead. The limit is needed because a cluster without a quorum can tick forever.
   /// - Returns: The record of the marked event, or nil if there is none.
   @discardableResult
   public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
@@ -161,7 +161,7 @@ extension Run {
 }
 
 extension Run {
-  /// The number of events before a seek's target whose records must be available, because the screen shows them in the event log.
+  /// How many events before the target of a seek are shown in the event log. A seek must make the records of those events available.
   package static let eventsShownBefore: Int = 160
 
   /// Moves the cursor to just after `event` on the current branch, where 0 is the start of the run. The state is replayed from the nearest
@@ -170,7 +170,8 @@ extension Run {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
     keepLiveHead()
-    // The screen shows the events that lead up to the target, so replay them too, unless their records are still cached.
+    // The screen shows the last few events before the target. If their records are not cached, start the replay early enough to
+    // recreate those records.
     let first: Int = max(0, target - Self.eventsShownBefore)
     let hasRecords: Bool = window.record(of: first + 1) != nil && window.record(of: target) != nil
     let nearest = checkpoints.nearest(to: hasRecords ? target : first, on: branch, in: journal)
@@ -225,8 +226,8 @@ extension Run {
     return records
   }
 
-  /// Returns the records of all events after `event`. They are recomputed in a single replay if needed, because one command can produce
-  /// more events than the cache holds.
+  /// Returns the records of all events after `event`. One command can produce more events than the cache holds, so if any record is not
+  /// cached, the records are recomputed in a single replay.
   package func records(ofEventsAfter event: Int) -> [EventRecord] { event < eventCount ? records(event + 1...eventCount) : [] }
 
   /// Returns only the record of `event` if it is cached. Otherwise the events must be replayed anyway, so this method returns up to

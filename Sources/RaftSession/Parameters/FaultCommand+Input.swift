@@ -28,8 +28,8 @@ extension FaultCommand {
   /// The event that represents this fault command in a run's journal.
   package var event: RecordedStep.Event { .faultApplied(description, links: linkInput) }
 
-  /// The simulation input that mirrors this command if it changes links. Recordings contain node state but not link state, so link faults
-  /// must be applied to the simulated network separately.
+  /// The input that makes the same link change in the simulation, or nil if there is none. Recordings contain node state but not link
+  /// state, so link faults must be applied to the simulated network separately.
   private var linkInput: Input? {
     guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
     let links = directions.map { Link(from: $0.from, to: $0.to) }

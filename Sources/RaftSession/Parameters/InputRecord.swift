@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Collects the encoded arguments of one input, which follow its opcode in an encoded journal.
+/// Collects the encoded arguments of one input. In an encoded journal, the arguments follow the input's opcode.
 package struct InputRecord {
   var writer = ByteWriter()
   /// Selects the opcode to write, as an index into the verb's ``RecordedVerb/codes``.

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Parses a command argument that names a node. Some verbs also accept `all`.
 package struct NodeParameter: InputParameter {
-  /// The state that the verb requires of the node.
+  /// The state that the node must be in for the command to be valid.
   enum Requirement: Sendable {
     case up
     case upOrAll
@@ -107,8 +107,8 @@ package struct RecipientParameter: InputParameter {
 
   package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
 
-  /// Encodes the node, if one was given, and selects the verb's second opcode to indicate that a node ID follows. No node ID follows the
-  /// first opcode, so journals written before this parameter was added can still be decoded.
+  /// Encodes the node ID, if there is one. The verb has two opcodes, and only the second is followed by a node ID. The first opcode is used
+  /// when no node is given, so journals written before this parameter was added can still be decoded.
   package func encode(_ held: NodeID?, to record: inout InputRecord) {
     guard let held else { return }
     record.codePosition = 1

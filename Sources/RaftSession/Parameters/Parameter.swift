@@ -13,16 +13,17 @@ package protocol Parameter: Sendable {
   func text(_ written: Written) -> String
 }
 
-/// A parameter of a command that produces simulation inputs. In addition to what any `Parameter` does, it resolves its argument against
-/// the cluster's current state and encodes the resolved value for a journal.
+/// A `Parameter` for commands that produce simulation inputs. It can also resolve its argument against the cluster's current state, and
+/// encode the resolved value for a journal.
 package protocol InputParameter: Parameter {
   /// The type of the argument after it is resolved, as stored in an `Input`. For example, `leader` resolves to a node ID.
   associatedtype Resolved: Sendable
   /// Resolves the argument against the run's current state. Each returned value becomes one input.
   func resolve(_ written: Written, in run: Run) throws(CommandFailure) -> [Resolved]
-  /// Converts a resolved value back to an argument that would resolve to it.
+  /// Converts a resolved value back to a command argument. This is the inverse of `resolve`.
   ///
-  /// - Parameter run: The state before the input. Pass it to get an argument that stays valid when earlier events are edited.
+  /// - Parameter run: The run as it was before the input was applied. If given, the returned argument stays valid when earlier events are
+  ///   edited.
   func words(for held: Resolved, stableIn run: Run?) -> Written
   func encode(_ held: Resolved, to record: inout InputRecord)
   /// Decodes a value written by `encode`. Returns nil if the bytes are malformed.

@@ -12,7 +12,7 @@ import RaftSimulation
 /// successor                     ●─────┼─────────────────┤
 /// ```
 ///
-/// The caller may postpone the replacement while the user looks at old events. The full run then stops growing.
+/// The caller may postpone the replacement while the user looks at old events. In the meantime, only the successor receives new events.
 package struct LiveHistory: Sendable {
   /// The estimated memory use of one event, excluding payloads but including its share of the checkpoints.
   private static let bytesPerEvent: Int = 1024
@@ -21,7 +21,7 @@ package struct LiveHistory: Sendable {
   private var byteCount: Int = 0
   private var successor: Run?
   private var successorByteCount: Int = 0
-  /// The link faults since the last `heal`. They are not part of any node's state, so they must be replayed into each replacement run.
+  /// The link faults since the last `heal`. They are not part of any node's state, so they must be replayed into each successor run.
   private var linkFaults: [RecordedStep] = []
   /// The first safety violation, kept even after the event that caused it has been discarded.
   package private(set) var firstViolation: Violation?
@@ -31,7 +31,7 @@ package struct LiveHistory: Sendable {
   /// Whether the run has reached the memory limit. It then accepts no events until ``discardOldEvents(of:)`` is called.
   package var isFull: Bool { byteCount >= byteCountMax }
 
-  /// Appends an event from the live cluster to `run`, and also to the successor run if one has started.
+  /// Appends an event from the live cluster to `run`. If a shorter run is being built to replace `run`, appends the event there too.
   ///
   /// - Parameter staying: If true, the cursor does not advance to the new event, even if the cursor was at the end of the branch.
   /// - Returns: The event's record, or nil if `run` is full.

@@ -22,7 +22,7 @@ package struct RecordedSession: Sendable {
 
   /// Replays the recordings to their end.
   ///
-  /// - Throws: ``Problem`` if the screen can't show the nodes, or ``MergeError``.
+  /// - Throws: ``Problem`` if the recordings exceed the screen's limits, and ``MergeError`` if they cannot be merged.
   package init(_ recordings: [Recording]) throws {
     try self.init(opening: recordings)
     while !isAtEnd {
@@ -32,7 +32,7 @@ package struct RecordedSession: Sendable {
 
   /// Replays only the first `inputCount` inputs of the recordings. Call ``readMore(inputCount:)`` to get the rest.
   ///
-  /// - Throws: ``Problem`` if the screen can't show the nodes, or ``MergeError``.
+  /// - Throws: ``Problem`` if the recordings exceed the screen's limits, and ``MergeError`` if they cannot be merged.
   package init(opening recordings: [Recording], inputCount: Int = openingInputCount) throws {
     if recordings.isEmpty { throw MergeError.nothing }
     var settings = try RecordedNodeTraits.settings(for: recordings.map { RecordedNodeTraits($0.header) })

@@ -57,8 +57,8 @@ struct RecordedSteps {
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Returns whether `group` marks the end of a node's recording and occurs close in time to the newest event. Such an event is hidden
-  /// rather than displayed as a crash, because the nodes never stop recording at exactly the same time.
+  /// Returns whether `group` is the end of a node's recording and occurs at about the same time as the newest event. Nodes never stop
+  /// recording at exactly the same time, so such an ending is hidden rather than displayed as a crash.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }
@@ -112,7 +112,7 @@ struct RecordedSteps {
       case .takes(var inputs) = groups[position].event,
       step.time - groups[position].time <= Self.followUpTimeMax
     {
-      // Release the stored array before appending, to avoid a copy on write.
+      // Clear the event first so that `inputs` is uniquely referenced. Otherwise appending would copy the array.
       groups[position].event = .takes([])
       inputs.append(input)
       groups[position].event = .takes(inputs)

@@ -28,15 +28,15 @@ package enum PrintedForms {
   /// Formats a node's log as the screen draws it, such as `no-op t1 ✓, [x t1] (y)`.
   package static func blocks(of node: SimulatedNode, in cluster: Cluster) -> String { LogBlocks(of: node, in: cluster).text }
 
-  /// Describes the node's log in the notation that `typed` uses.
+  /// Describes the node's log in the same notation as `typed`, the text that the user entered.
   static func describeLog(of node: SimulatedNode, in cluster: Cluster, like typed: String) -> String {
     let isCompact: Bool = ["[", "("].contains(typed.unicodeScalars.first) && !typed.contains(/\st\d/)
     return "its log is \(quoted(isCompact ? cluster.logText(of: node) : blocks(of: node, in: cluster)))"
       + (typed.unicodeScalars.contains("…") ? "; write shortened values in full" : "")
   }
 
-  /// Converts a log typed as `[·1]= [x1] (y1)` to the screen's notation. A value that contains digits is left unchanged, because its digits
-  /// cannot be distinguished from the term.
+  /// Converts a log from the compact notation, such as `[·1]= [x1] (y1)`, to the notation used on screen. If an entry's value contains
+  /// digits, the value and the term cannot be told apart, so both are left as typed.
   package static func blocks(typed: String) -> String {
     blocks(typed.replacing(/([\[(])([^\d\])]+)(\d+)([\])])/) { "\($0.1)\($0.2 == "·" ? "no-op" : $0.2) t\($0.3)\($0.4)" })
   }

@@ -43,8 +43,8 @@ extension Run {
     }
   }
 
-  /// Returns a pattern that selects the message and, unlike its number, stays valid when earlier events are edited. Returns nil if the
-  /// message is not in flight.
+  /// Returns a pattern that selects the message, or nil if the message is not in flight. Unlike a message number, the pattern stays valid
+  /// when earlier events are edited.
   func stableSelector(for number: MessageNumber, _ obstacle: MessageObstacle) -> MessageSelector? {
     guard let item = cluster.network.message(number) else { return nil }
     let message = item.message

@@ -76,7 +76,7 @@ extension Run {
 }
 
 extension Run {
-  /// Throws unless there is a leader, and every node to remove exists.
+  /// Throws if there is no leader, if a node to be removed doesn't exist, or if a new node's ID is too large for the simulation.
   func requireMembers(_ changes: [MemberChange]) throws(CommandFailure) {
     _ = try leader()
     for change in changes where change.kind == .remove && cluster.node(change.node) == nil { throw unknownNode(change.node) }

@@ -1,8 +1,8 @@
 import RaftSimulation
 import TextFormats
 
-/// Warns when the value in an expectation looks like a misspelling of a value that the file proposes, such as `[x]` or `X` for `x`, or a
-/// shortened value such as `hello…`.
+/// Warns when an expectation appears to misspell or abbreviate a value that is proposed in the same file. Examples are `[x]` or `X` instead
+/// of `x`, and a truncated value such as `hello…`.
 ///
 /// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. The mistake cannot be corrected
 /// automatically, because `[x]` is also a valid value.
@@ -25,8 +25,8 @@ struct ClaimedValues {
     /// Returns a hint if `typed` looks like a mistake, or nil if it is a known value or nothing about it is suspicious.
     func doubt(about typed: String) -> String? {
       if exact.contains(typed) { return nil }
-      // In text pasted from the screen, the value may be followed by a term and by `ok` (the ASCII check mark), so also look up the text
-      // without those suffixes.
+      // A value pasted from the screen may be followed by a term number and by `ok` (the ASCII replacement for a check mark), so also look
+      // up the text without those suffixes.
       let letters: String = ClaimedValues.letters(of: typed)
       let forms: [String] = [letters, letters.replacing(/\d+(ok)?$/, with: ""), letters.replacing(/(t\d+)?(ok)?$/, with: "")]
       if let meant: String = forms.lazy.compactMap({ byLetters[$0] }).first { return "did you mean \(SourceText.excerpt(meant))?" }

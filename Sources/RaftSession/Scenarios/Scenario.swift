@@ -69,8 +69,8 @@ extension Scenario {
 }
 
 extension Run {
-  /// Returns the reason to stop a scenario or lesson after a step, or nil if there is none. The run must stop after an unexpected safety
-  /// violation, or when it exceeds the event limit.
+  /// Returns the reason why a scenario or lesson must stop after the current step, or nil if it can continue. A run must stop after an
+  /// unexpected safety violation, or when it exceeds the event limit.
   package func reasonToStop(expectedViolations: Set<String>) -> String? {
     if let violation: Violation = cluster.violations.first(where: { !expectedViolations.contains($0.checker) }) {
       return "safety property broken in event \(violation.event): \(violation)"

@@ -11,8 +11,8 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
   @TaskLocal public static var current: MessageNames = .etcd
 
-  /// Runs `body` with this scheme as ``current``. Message kinds that `body` formats use this scheme's names, and users' text is left
-  /// unchanged.
+  /// Runs `body` with ``current`` set to this scheme, so that `body` formats message kinds with this scheme's names. Text written by the
+  /// user is not affected.
   public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
 
   public func name(of kind: MessageKind) -> String {
@@ -35,8 +35,8 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// Maps etcd/raft's message names to their equivalents in this naming scheme. Used to translate static text, such as the help text.
   public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
 
-  /// Replaces etcd/raft's message names in text from a lower layer with this scheme's names. The text must not contain user-supplied
-  /// values, which could be altered.
+  /// Replaces etcd/raft's message names in `text` with the names of this naming scheme. Use it for text produced by a lower layer. The text
+  /// must not contain user-supplied values, because a value that looks like a message name would be replaced too.
   func translatingKinds(in text: String) -> String {
     text.replacing(/Msg[A-Za-z]+/) { replacements[String($0.output)] ?? String($0.output) }
   }

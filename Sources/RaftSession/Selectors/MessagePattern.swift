@@ -9,7 +9,7 @@ public struct MessagePattern: Hashable, Sendable {
   public var kind: MessageKind?
   /// A log index that the message must refer to, either in its entries or in its `index` field.
   public var index: LogIndex?
-  /// Whether the pattern selects the messages that do not match.
+  /// Whether the pattern is inverted, so that it selects every message except those that the other fields describe.
   public var isNegated = false
 
   public init(
@@ -52,7 +52,7 @@ public struct MessagePattern: Hashable, Sendable {
 }
 
 extension Message {
-  /// Whether the message carries an entry at the index or, if it has no entries, whether its `index` field equals it.
+  /// Whether the message carries an entry at `index`. If the message has no entries, its own `index` field is compared instead.
   func refers(to index: LogIndex) -> Bool {
     entries.isEmpty ? self.index == index : entries.contains { $0.index == index }
   }

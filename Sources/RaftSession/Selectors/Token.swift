@@ -36,7 +36,8 @@ extension Token {
   package static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     var tokens: [Token] = []
     var rest: Scalars = Scalars(line.unicodeScalars).drop { SourceText.isSpace($0) || SourceText.isInvisible($0) }
-    // The opening quotes already known to have no closing quote. Not searching for them again keeps parsing linear.
+    // The opening quote characters that have no closing quote in the rest of the line. Remembering them avoids repeated searches, which
+    // keeps parsing linear.
     var unclosed: Set<Unicode.Scalar> = []
     while let first: Unicode.Scalar = rest.first, first != "#" {
       if tokens.count == InputLimits.wordsPerLine {

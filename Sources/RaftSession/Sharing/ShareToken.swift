@@ -67,7 +67,7 @@ public struct ShareToken: Hashable, Sendable {
     var gaps: [Int] = []
     for scalar in text.unicodeScalars {
       if scalar.isASCII && Base64URL.letters.contains(UInt8(scalar.value)) {
-        // An underscore is valid in a token, but it may also be Markdown emphasis, so the token may end here.
+        // An underscore can be part of the token or can close Markdown emphasis, so treat it as a possible end of the token.
         if scalar == "_" { gaps.append(letters.count) }
         letters.append(UInt8(scalar.value))
       } else if let hyphens: String = autocorrectedHyphens[scalar] {

@@ -10,7 +10,7 @@ extension Command {
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
   package static let transfer = InputVerb(
-    "transfer", .node(.successor), .recipient("from"), help: "transfers leadership to the node, from the current leader or the one named",
+    "transfer", .node(.successor), .recipient("from"), help: "asks the current or a named leader to transfer leadership to the node",
     codes: 19, 41,
     input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) },
     held: { input in
@@ -38,7 +38,8 @@ extension Command {
     })
 
   package static let play = RunVerb(
-    "play", .count, .until, help: "runs events in order of simulated time, either COUNT events or until the claim holds",
+    "play", .count, .until,
+    help: "runs events in order of simulated time, stopping after COUNT events or when the given condition is true",
     operation: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
       guard let claim else {
         for _ in 0..<count { run.playForward() }
@@ -48,7 +49,7 @@ extension Command {
     })
 
   package static let settle = RunVerb(
-    "settle", help: "delivers messages and ticks until the cluster is idle",
+    "settle", help: "delivers messages and advances the clocks until the cluster is idle",
     operation: { (run: inout Run) throws(CommandFailure) in try run.settle() })
 
   package static let fast = InputVerb(
@@ -60,7 +61,7 @@ extension Command {
   static let claims: [any Verb] = [expect]
 
   package static let expect = RunVerb(
-    "expect", .claim, help: "fails unless the claim holds now",
+    "expect", .claim, help: "checks that the given condition is true now, and fails if it is not",
     operation: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
       switch run.check(claim) {
       case .holds(let seen): return seen
@@ -73,7 +74,7 @@ extension Command {
   static let recordings: [any Verb] = [recorded]
 
   package static let recorded = InputVerb(
-    "recorded", .step, help: "replays an event of a real node. This command appears only in saved recordings", codes: 57,
+    "recorded", .step, help: "replays an event recorded on a real node. This command appears only in saved recordings", codes: 57,
     isForOneRun: true, isSpontaneous: true, input: Input.recorded
   ) { if case .recorded(let step) = $0 { step } else { nil } }
 }

@@ -65,7 +65,7 @@ extension Command {
     held: { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } })
 
   package static let apply = InputVerb(
-    "apply", .node, .onOff, help: "with slow disks, pauses or resumes applying committed entries at the node",
+    "apply", .node, .onOff, help: "pauses or resumes applying committed entries at the node (slow disks must be enabled)",
     codes: 33, 32, input: { .holdApplication($0, !$1) },
     condition: { run, node, isOn throws(CommandFailure) in
       try run.requireApplication(at: node, isHeld: isOn)

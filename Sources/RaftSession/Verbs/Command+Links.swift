@@ -10,19 +10,20 @@ extension Command {
   ) { if case .cut(let links) = $0 { links } else { nil } }
 
   package static let mend = InputVerb(
-    "mend", .links(isCutting: false), help: "restores cut links", codes: 16, input: Input.mend
+    "mend", .links(isCutting: false), help: "heals cut links", codes: 16, input: Input.mend
   ) { if case .mend(let links) = $0 { links } else { nil } }
 
   package static let block = InputVerb(
-    "block", .anyLinks, .kind, help: "blocks one kind of message on links. cut 1>3 MsgApp does the same", codes: 45, input: Input.block
+    "block", .anyLinks, .kind, help: "blocks one kind of message on the given links", codes: 45,
+    input: Input.block
   ) { if case .block(let links, let kind) = $0 { (links, kind) } else { nil } }
 
   package static let unblock = InputVerb(
-    "unblock", .anyLinks, .kind, help: "unblocks one kind of message. mend 1>3 MsgApp does the same", codes: 46, input: Input.unblock
+    "unblock", .anyLinks, .kind, help: "unblocks one kind of message on the given links", codes: 46, input: Input.unblock
   ) { if case .unblock(let links, let kind) = $0 { (links, kind) } else { nil } }
 
   package static let loss = InputVerb(
-    "loss", .anyLinks, .percent(100), help: "makes links drop this percentage of messages at random. 0 turns the loss off", codes: 53,
+    "loss", .anyLinks, .percent(100), help: "makes links drop this percentage of messages at random. Use 0 for no loss", codes: 53,
     input: Input.loseMessages
   ) { if case .loseMessages(let links, let percent) = $0 { (links, percent) } else { nil } }
 
@@ -31,14 +32,14 @@ extension Command {
   ) { if case .setLatency(let links, let microseconds) = $0 { (links, microseconds) } else { nil } }
 
   package static let partition = RunVerb(
-    "partition", .groups, help: "cuts all links between groups. Nodes that are not named form a group of their own",
+    "partition", .groups, help: "cuts all links between groups. Any remaining nodes form one more group",
     inputs: { run, groups throws(CommandFailure) in [.cut(try run.changed(try run.partition(groups), isCut: true))] })
 
   package static let isolate = RunVerb(
-    "isolate", .node, help: "cuts all links of the node",
+    "isolate", .node, help: "cuts all links to and from the node",
     inputs: { run, node throws(CommandFailure) in [.cut(try run.changed(run.isolation(of: try run.known(node)), isCut: true))] })
 
   package static let heal = InputVerb(
-    "heal", help: "removes every link fault: cuts, blocks, loss and latency", codes: 17, input: { .heal },
+    "heal", help: "removes all link faults (cuts, blocked messages, loss and latency)", codes: 17, input: { .heal },
     held: { $0 == .heal ? () : nil })
 }

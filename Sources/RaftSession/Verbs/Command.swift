@@ -50,8 +50,8 @@ extension Command {
   /// Parses one command line. Returns nil for a blank line or a comment.
   public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
 
-  /// Splits a command line into tokens. A `#` normally starts a comment. After a verb that takes a message, however, `#14` is a message
-  /// number, because that is how the screen prints message numbers.
+  /// Splits a command line into tokens. A `#` normally starts a comment. However, if the verb takes a message as its argument, a token such
+  /// as `#14` after the verb is a message number, because the screen prints message numbers in that form.
   static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     let words: [Token] = try Token.commandWords(of: line)
     guard words.count == 1, let verb: any Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name }),
@@ -131,8 +131,8 @@ extension Command {
 }
 
 extension MessageNames {
-  /// Rewrites the message kinds in a command line to use this naming scheme. A line that contains a key or a value is returned unchanged,
-  /// because the user's text might look like a message kind.
+  /// Rewrites the message kinds in a command line to use this naming scheme. A command that contains a user-supplied key or value is
+  /// returned unchanged, because the key or value could be mistaken for a message kind.
   package func translating(command line: String) -> String {
     guard self != .etcd, (try? Command.parse(line))?.valueByteCount == 0, let words: [Token] = try? Token.words(of: line),
       words.contains(where: { replacements[$0.text] != nil })

@@ -8,7 +8,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   private let parameters: (repeat each Part)
   private let behavior: @Sendable (repeat (each Part).Written) -> Command.Behavior
 
-  /// Creates a verb that is shorthand for other verbs' inputs. For example, `partition` produces the same input as `cut`.
+  /// Creates a verb that is shorthand for other verbs. For example, `partition` expands to a `cut` of every link between the groups.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     inputs: @escaping @Sendable (Run, repeat (each Part).Written) throws(CommandFailure) -> [Input]
@@ -18,7 +18,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
     }
   }
 
-  /// Creates a verb that operates on the run directly, and may return a message for the user.
+  /// Creates a verb that operates directly on the run. `operation` may return a message for the user.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     operation: @escaping @Sendable (inout Run, repeat (each Part).Written) throws(CommandFailure) -> String?

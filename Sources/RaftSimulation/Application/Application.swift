@@ -85,7 +85,8 @@ public struct Application: Hashable, Sendable {
 extension Application: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(appliedIndex)
-    // The applied entries determine the key-value pairs and client sessions, so encoding their checksum (`history`) is enough.
+    // It is enough to encode `history`, the checksum of the applied entries, because those entries determine the key-value pairs and the
+    // client sessions.
     encoder.encode(history)
   }
 }

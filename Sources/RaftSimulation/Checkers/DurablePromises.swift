@@ -1,18 +1,19 @@
 import Raft
 
-/// Checks that everything a message promises is on the sender's disk before it is sent (`MessageKind.promise`, rules R11 and R18):
+/// Checks that the state that a message depends on is on the sender's disk before the message is sent (`MessageKind.promise`, rules R11
+/// and R18). The required state for each kind of message is:
 ///
 /// - Vote requests: the candidate's own vote, log and self-approved entries.
 /// - Vote grants: the vote and the reported entries.
 /// - Fast votes: the entries voted for.
 /// - Fast proposals: the incarnation in their content IDs.
 /// - Messages from a leader: its own vote, and any snapshot that it sends.
-/// - Append acknowledgements: the entries, which must match those of the term's leader. A fast commit does not fix the term, so a
-///   fast-committed entry may still differ from the leader's (rule R15).
+/// - Append acknowledgements: the entries, which must match those of the term's leader. A fast commit does not determine an entry's term,
+///   so a fast-committed entry may still have a different term than the leader's entry (rule R15).
 ///
-/// A real node steps several messages before it writes, so one write may contain both a promise and something that legitimately supersedes
-/// it, such as a leader's entry that replaces a self-approved entry, or a later term. That is allowed: it is equivalent to a message that
-/// was sent earlier and delayed.
+/// A real node processes several messages before it writes to disk, so the required state may already be superseded when it is written.
+/// For example, a leader's entry may have replaced a self-approved entry, or the term may have increased. The checker allows this, because
+/// the effect is the same as if the message had been sent earlier and then delayed.
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"

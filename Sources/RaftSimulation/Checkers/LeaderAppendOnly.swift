@@ -30,8 +30,8 @@ struct LeaderAppendOnly: Checker {
 
   private mutating func note(_ node: NodeID, _ term: Term, firstIndex: LogIndex, _ entries: [Entry]) -> String? {
     guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
-      // Replace the checker's copy of the leader's log with these entries. If the old copy is from the same term (and so starts at a higher
-      // index), check that the new entries match it.
+      // Replace the checker's copy of the leader's log with these entries. If the old copy is from the same term, check that the two agree
+      // wherever they overlap.
       let before = leaderLogs[node]
       leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
       guard let before, before.term == term else { return nil }

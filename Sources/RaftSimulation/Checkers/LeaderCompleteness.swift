@@ -1,7 +1,8 @@
 import Raft
 
-/// Checks leader completeness (Raft thesis, figure 3.2): a value committed in one term is in the log of every later leader from the moment
-/// it is elected. Entry terms are not compared. For fast commits, the new leader's recovery step ensures this (rule R10).
+/// Checks leader completeness (Raft thesis, figure 3.2): every newly elected leader has all the values committed in earlier terms in its
+/// log. For values committed on the fast track, the new leader's recovery step ensures this (rule R10). The check compares only the
+/// entries' values, not their terms.
 struct LeaderCompleteness: Checker {
   static let name = "leader-completeness"
   static let rule = "R5, R8, R9, R10"

@@ -15,7 +15,7 @@ extension Cluster {
   /// simulation continues.
   ///
   /// - Parameters:
-  ///   - message: The message that `input` steps, if any.
+  ///   - message: The message that the `input` closure passes to the node, if any.
   ///   - bytes: The size of the proposed payload, if the input is not a message.
   mutating func attempt(
     at position: Int, with message: Message? = nil, proposing bytes: UInt64 = 0,
@@ -52,7 +52,7 @@ extension Cluster {
   mutating func mismatch(of message: Message, at position: Int) -> RejectionReason? {
     let id = nodes[position].id
     guard let (committed, last, term) = inspect(position, { ($0.replica.log.committed, $0.replica.log.lastIndex, $0.replica.term) }),
-      // A message from an older term may legitimately conflict, and is rejected for its term anyway.
+      // A message from an older term may legitimately conflict with the log. The node rejects such a message anyway, as its term is stale.
       message.term >= term
     else { return nil }
     let fault = diskFaults.last { $0.node == id }

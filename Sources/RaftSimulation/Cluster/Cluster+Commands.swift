@@ -49,7 +49,7 @@ extension Cluster {
   }
 
   /// Adds a `transferReplaced` fact to the current event if a new transfer request aborted the leadership transfer to the node `former`.
-  /// This includes a request to transfer leadership to the current leader.
+  /// The fact is also added if the target of the new request is the current leader.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)
@@ -106,8 +106,8 @@ extension Cluster {
     }
   }
 
-  /// Starts a new node with an empty log. It knows the initial configuration, as if given on its command line, and learns later changes
-  /// from the log. In a bootstrapped cluster it learns the whole configuration from the log.
+  /// Starts a new node with an empty log. The node is given the initial configuration, as if by a command-line option, and learns later
+  /// changes from the log. In a bootstrapped cluster, the node learns the initial configuration from the log too.
   private mutating func join(_ id: NodeID) {
     let place = nodes.firstIndex { $0.id > id } ?? nodes.count
     nodes.insert(SimulatedNode(id: id, confState: storedConfState), at: place)

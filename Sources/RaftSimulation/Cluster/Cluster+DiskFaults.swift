@@ -48,8 +48,8 @@ extension Cluster {
     note(DiskFault(node: id, kind: kind, event: eventCount, before: former, after: nodes[position].copyOfDisk))
   }
 
-  /// Saves the current event number the first time that a node's disk acknowledges a write without persisting it. A write only counts if it
-  /// changes state that other nodes rely on: the term, vote, log or self-approved entries.
+  /// Records the first event in which a node's disk acknowledges a write without persisting it. Only considers writes that change state
+  /// that other nodes rely on: the term, vote, log or self-approved entries.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].savedDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)
@@ -57,8 +57,8 @@ extension Cluster {
     nodes[position].firstLieEvent = eventCount
   }
 
-  /// Returns the latest disk fault of each of the given nodes. If none of them has had a fault, returns the latest fault of every other
-  /// node.
+  /// Returns the latest disk fault of each of the given nodes. If none of these nodes has had a fault, returns the latest fault of each
+  /// node in the cluster instead.
   func diskFaults(concerning ids: [NodeID]) -> [DiskFault] {
     let latest = diskFaults.indices.filter { position in !diskFaults[(position + 1)...].contains { $0.node == diskFaults[position].node } }
       .map { diskFaults[$0] }
@@ -66,8 +66,8 @@ extension Cluster {
     return own.isEmpty ? latest : own
   }
 
-  /// Describes the disk faults that may have caused a violation at `node`. These are the faults on that node and on the nodes that it
-  /// counted toward a quorum in this event.
+  /// Describes the disk faults that may have caused a violation at `node`: the faults on `node` and on the nodes that `node` counted toward
+  /// a quorum in this event. If none of these nodes had a fault, describes the faults on the other nodes instead.
   func diskFaultDescription(behind node: NodeID) -> String? {
     var concerned = [node]
     for fact in draft.facts {

@@ -36,7 +36,7 @@ extension Cluster {
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 
-  /// One fault for each disk that has acknowledged writes without persisting them, describing what a crash would lose.
+  /// One fault for each disk that has acknowledged writes without persisting them. Each fault describes the data that a crash would lose.
   var lies: [DiskFault] {
     nodes.indices.compactMap { position in
       guard nodes[position].isDiskLying, let event = nodes[position].firstLieEvent, let kept = nodes[position].savedDisk else { return nil }

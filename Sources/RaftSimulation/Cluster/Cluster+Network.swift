@@ -34,8 +34,8 @@ extension Cluster {
     reportSnapshot(message, hasArrived: false)
   }
 
-  /// Reports the outcome of a snapshot transfer to the sender, as a transport must: replication to the receiver is paused until then. The
-  /// transfer counts as failed if the return link is cut.
+  /// Reports the outcome of a snapshot transfer to the sender. A transport must do this, because the sender pauses replication to the
+  /// receiver until it gets the report. The transfer counts as failed if the link back to the sender is cut.
   private mutating func reportSnapshot(_ item: InFlightMessage, hasArrived: Bool) {
     guard item.message.kind == .snapshot, let sender = position(of: item.sender), nodes[sender].isAlive else { return }
     let succeeded = hasArrived && !network.isCut(item.link.reversed)

@@ -12,7 +12,7 @@ extension Cluster {
     if !settings.fastPath {
       for position in found.indices { found[position].rule = Invariants.classicRules(behind: found[position].checker) }
     }
-    // With a protocol rule disabled, the violation may be due to that rule, so do not blame it on a disk fault.
+    // Attribute a violation to a disk fault only if no protocol rule is disabled, because a disabled rule could be the real cause.
     if settings.mutants.isEmpty {
       for position in found.indices { found[position].diskFault = diskFaultDescription(behind: node) }
     }
@@ -36,7 +36,7 @@ extension Cluster {
     check(.led(nodes[position].id, term: status.hardState.term, entries))
   }
 
-  /// Reports an applied client request to the checkers. If the client is attached to this node, also marks the request as complete.
+  /// Reports an applied client request to the checkers. If the request was submitted at this node, also marks it as complete.
   mutating func noteEffect(_ effect: Effect, of entry: Entry, at position: Int) {
     let isEffective: Bool
     switch effect {

@@ -14,8 +14,8 @@ extension Cluster {
     return nodes[position].disk
   }
 
-  /// Returns whether the node is replaying a recording. Inlining this would copy the replay state for every message, even in clusters
-  /// without recordings.
+  /// Returns whether the node is replaying a recording. This function must not be inlined, or the replay state would be copied for every
+  /// message, even in clusters without recordings.
   @inline(never)
   func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 

@@ -47,9 +47,9 @@ extension Cluster {
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
     // Check only the leader's self-approved entries and vote tallies. A follower can hold a self-approved entry that the leader does not
-    // know about, if the proposer crashed and the follower's vote was lost or the follower is a learner. That entry may remain until the
-    // log grows past its index. If a proposer is still waiting for such an entry to commit, the check below reports that the cluster is not
-    // settled.
+    // know about. This happens if the proposer crashed and the follower's vote was lost, or if the follower is a learner. The entry may
+    // remain until the log grows past its index. If a proposer is still waiting for such an entry to commit, the check below reports that
+    // the cluster is not settled.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in

@@ -119,8 +119,8 @@ extension Cluster {
   private mutating func arrive(_ message: Message, at id: NodeID) {
     let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
-      // The receiver's recording can show a response arriving before the sender's recording shows that the required disk write finished.
-      // Complete that write now, so that the response is sent.
+      // A response may have to wait for a disk write at the sender. The receiver can record the response's arrival before the sender
+      // records that this write finished. Complete the write now, so that the response is sent.
       finishWrites(answeredBy: message, at: sender)
     }
     guard let item: InFlightMessage = network.messages.first(where: isSame) else { return draft.add(.recorded(id, .arrived(message))) }
@@ -188,14 +188,14 @@ extension Cluster {
   /// Completes the queued writes up to and including the one that produced this response.
   private mutating func finishWrites(answeredBy answer: Message, at position: Int) {
     guard let last = nodes[position].waitingWrites.firstIndex(where: { $0.responses.contains(answer) }) else { return }
-    // A write can produce several responses to the node itself, and each is recorded as a separate input. The first response already shows
-    // that the write has finished, so complete the write now.
+    // A write can produce several responses addressed to the node itself, and each response is recorded as a separate input. The first
+    // response proves that the write has finished, so complete the write without waiting for the others.
     for _ in 0...last { finishWrite(at: position) }
     finishUnansweredWrites(at: position)
   }
 
-  /// Completes queued writes, oldest first, stopping before the first write that has a response addressed to the node itself. The recording
-  /// does not show when a write without such a response finishes.
+  /// Completes queued writes, oldest first, as long as they have no response addressed to the node itself. The recording does not show when
+  /// such writes finish.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }

@@ -1,8 +1,8 @@
 import Raft
 
-/// Slow disks: writes are queued while the node keeps running (etcd/raft's asynchronous storage writes). A crash loses the whole queue, so
-/// crashing between inputs can leave any prefix of the writes on disk. The application also runs as a separate thread and can be paused
-/// while the protocol continues.
+/// Slow disks: writes are queued while the node keeps running (etcd/raft's asynchronous storage writes). Writes complete in order, and a
+/// crash loses those that are still queued. Depending on when the node crashes, any prefix of its writes may therefore be on disk. The
+/// application also runs as a separate thread and can be paused while the protocol continues.
 extension Cluster {
   /// Handles a Ready, queueing its write instead of performing it.
   mutating func processReadyAsync(_ ready: Ready, at position: Int) {

@@ -10,7 +10,7 @@ extension Cluster {
   /// The term and vote of each node, in the order of `nodes`.
   private var hardStates: [HardState] {
     nodes.indices.map { position in
-      // Only the term and vote are needed, and reading the full hard state would copy the node.
+      // For a running node, read only the term and vote, because reading the full hard state would copy the node.
       guard let raft = nodes[position].raft else { return disk(at: position).hardState }
       return HardState(term: raft.replica.term, vote: raft.replica.vote.ifAny)
     }

@@ -4,7 +4,7 @@ import Raft
 package struct RecordedState: Sendable {
   /// Whether the node's current state is known.
   package internal(set) var isKnown = false
-  /// Whether the contents of its disk are known.
+  /// Whether the contents of the node's disk are known.
   var hasDisk = false
   /// Whether the node is still replaying its recording. The user's first input ends the replay, and the node is simulated from then on.
   var isFollowing = false

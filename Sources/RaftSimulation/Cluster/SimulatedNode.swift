@@ -3,7 +3,7 @@ import Raft
 /// A simulated node: its disk, its application and, while it is running, its in-memory Raft state.
 public struct SimulatedNode: Sendable {
   public let id: NodeID
-  /// The in-memory Raft state, or nil while the node is down. While the node is running, its disk is stored in this value too.
+  /// The in-memory Raft state, or nil while the node is down. While the node is running, this value also holds the node's simulated disk.
   package internal(set) var raft: RunningNode?
   @Boxed package internal(set) var application = Application()
   /// The cluster membership as of the last entry that the application has applied.

@@ -4,7 +4,7 @@ import Raft
 public struct CountedIndex: Hashable, Sendable {
   /// A reason why the leader cannot decide an index or commit it on the fast track, no matter how many fast votes it has.
   public enum Blocker: Hashable, Sendable {
-    /// The leader has not yet chosen a value for an earlier index, which is the associated value.
+    /// An earlier index, given by the associated value, is still undecided.
     case undecided(LogIndex)
     /// An earlier index, given by the associated value, is still uncommitted.
     case uncommitted(LogIndex)

@@ -1,8 +1,8 @@
 import Raft
 
 extension Decision {
-  /// The timeline marker for this decision, if any. Elections and commits are excluded because the cluster marks them when it first
-  /// observes them.
+  /// The timeline marker for this decision, if any. Returns nil for elections and commits, because `Cluster` adds their markers itself when
+  /// it first observes them.
   var milestone: MilestoneKind? {
     switch self {
     case .decided: .decision

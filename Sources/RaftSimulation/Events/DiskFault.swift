@@ -20,7 +20,8 @@ public struct DiskFault: Hashable, Sendable {
   /// The event in which the fault occurred. If the disk acknowledged writes without persisting them, this is the event of the first such
   /// write.
   public var event: Int
-  /// The fast votes that the fault erased: the self-approved entries that were lost and are not in the node's log either.
+  /// The fast votes that the fault erased. These are the self-approved entries that the disk no longer holds, either as self-approved
+  /// entries or in the log.
   public var lostSlots: [Entry]
   /// The node's hard state before the fault, or nil if the fault did not erase a vote.
   public var lostVote: HardState?

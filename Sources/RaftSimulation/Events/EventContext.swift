@@ -27,14 +27,14 @@ public struct EventContext: Hashable, Sendable {
   public internal(set) var newestLeader: Leader?
   /// The nodes whose disks were acknowledging writes without persisting them when the event began.
   public internal(set) var lyingDisks: [NodeID] = []
-  /// What each node with a lying disk would lose if it crashed at the end of the event. There is one fault for each disk that has
-  /// acknowledged writes without persisting them.
+  /// One fault for each disk that has acknowledged writes without persisting them. The fault describes what the disk's node would lose if
+  /// it crashed at the end of the event.
   public internal(set) var lies: [DiskFault] = []
   /// The messages sent during the event, in order.
   public internal(set) var sent: [Sending] = []
   /// The messages in `sent` that had been waiting for a disk write, and were sent because that write completed during the event.
   public internal(set) var released: [Sending] = []
-  /// The indexes at which leaders counted fast votes during the event, and the state of each index at the end of the event.
+  /// The log indexes at which a leader counted fast votes during the event, each with its state at the end of the event.
   public internal(set) var counted: [CountedIndex] = []
   /// The nodes that have committed but unapplied entries at the end of the event.
   public internal(set) var backlogs: [NodeID: Backlog] = [:]

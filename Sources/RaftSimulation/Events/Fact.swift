@@ -45,7 +45,7 @@ public enum Fact: Hashable, Sendable {
   case latencySet([Link], microseconds: UInt64)
   /// The loss rate and latency of every link were reset.
   case linksRestored
-  /// A node's clock rate changed, as a percentage of normal.
+  /// A node's clock rate was set to `percent` percent of the normal rate.
   case clockSet(NodeID, percent: Int)
   /// A node's fast or slow clock ticked `ticks` times during one normal tick.
   case clockRan(NodeID, ticks: Int)

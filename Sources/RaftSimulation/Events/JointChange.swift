@@ -17,13 +17,13 @@ public struct JointChange: Hashable, Sendable {
     .v2(ConfChangeV2(transition: transition, changes: changes.map { ConfChangeSingle(kind: $0.kind.confChangeKind, node: $0.node) }))
   }
 
-  /// A description such as `make S6 a voter and remove S2, using joint consensus, with an explicit step to leave it`.
+  /// A description such as `make S6 a voter and remove S2, using a joint configuration that ends only on request`.
   package var words: String {
     let parts = MemberChange.words(for: changes)
     switch transition {
     case .auto: return parts
     case .jointImplicit: return parts + ", using joint consensus that ends automatically"
-    case .jointExplicit: return parts + ", using joint consensus, with an explicit step to leave it"
+    case .jointExplicit: return parts + ", using a joint configuration that ends only on request"
     }
   }
 }

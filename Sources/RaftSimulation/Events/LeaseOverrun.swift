@@ -8,7 +8,7 @@ public struct LeaseOverrun: Hashable, Sendable {
   public var term: Term
   /// Why the old leader's lease did not prevent the newer leader's election.
   public var way: Reason
-  /// The latest write to the key that the read missed even though it was committed before the read began. Nil if the read was not stale.
+  /// The latest write to the key that committed before the read began but that the read did not see. Nil if the read was not stale.
   public var missed: Missed?
 
   /// How a node can be elected before the old leader's lease expires.

@@ -16,8 +16,8 @@ public struct NodeStateSummary: Hashable, Sendable {
   public var last: LogIndex = 0
   /// The last applied index.
   public var applied: LogIndex = 0
-  /// The number of ticks that were left on the leader's lease, during which the node ignores vote requests. Nil if the node had no leader,
-  /// the lease had expired, or CheckQuorum is off.
+  /// The number of ticks that were left on the leader's lease. The node ignores vote requests until the lease expires. Nil if the node had
+  /// no leader, the lease had expired, or CheckQuorum was off.
   public var leaseTicks: Int?
 
   public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
@@ -53,7 +53,7 @@ extension NodeStateSummary {
     }
   }
 
-  /// Returns whether explaining the decision requires this summary of the node's previous state.
+  /// Returns whether this summary of the node's previous state is needed to explain the decision.
   ///
   /// - Parameter isBroken: Whether any protocol rules are disabled, in which case a leader may commit entries from earlier terms.
   func explains(_ decision: Decision, isBroken: Bool) -> Bool {

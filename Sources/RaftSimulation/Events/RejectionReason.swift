@@ -8,8 +8,8 @@ public enum RejectionReason: Hashable, Sendable {
   case handingOver(to: NodeID)
   /// The node is still the leader but has been removed from the configuration.
   case removed
-  /// The proposal would exceed the limit on the size of the leader's uncommitted or unapplied entries. `bytes` is their current size, and
-  /// `committed` is the part of that size that is committed but not yet applied. `isHeld` is true if the application is paused.
+  /// The proposal would exceed the size limit on the leader's uncommitted or unapplied entries. `bytes` is the current size of those
+  /// entries, of which `committed` bytes are committed but not yet applied. `isHeld` is true if the leader's state machine is paused.
   case tailFull(bytes: UInt64, committed: UInt64, isHeld: Bool, proposed: UInt64, bytesMax: UInt64)
   /// The node was asked to campaign or to take over leadership, but is already the leader.
   case leads(term: Term)

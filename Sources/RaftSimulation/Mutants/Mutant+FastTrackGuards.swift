@@ -1,45 +1,49 @@
 extension Mutant {
   static let fastVoteGuards = [
     Mutant(
-      rule: "R4, R5", .repeatedVoteCounts, nodes: 3, "a vote that arrives twice counts twice", "too few nodes hold a fast-committed value"),
+      rule: "R4, R5", .repeatedVoteCounts, nodes: 3, "a fast vote that arrives twice is counted twice",
+      "too few nodes hold a fast-committed value"),
     Mutant(
-      rule: "R5", .leaderCountedTwice, nodes: 3, "the leader counts twice, for its vote and for its log",
+      rule: "R5", .leaderCountedTwice, nodes: 3, "the leader counts itself twice, once for its fast vote and once for its log entry",
       "too few nodes hold a fast-committed value"
     ),
     Mutant(
       rule: "R5, R11", .leaderVotesBeforeDurable, nodes: 3, "the leader counts its own entry before it is on disk",
-      "a crash removes a member from a fast quorum"),
+      "the leader loses the entry in a crash, leaving less than a fast quorum with the value"),
     Mutant(
-      rule: "R14.6", .learnersCommitFast, nodes: 3, "learners' votes count",
+      rule: "R14.6", .learnersCommitFast, nodes: 3, "fast votes from learners are counted",
       "the voters elect a leader that never learns of the fast commit"),
     Mutant(
       rule: "R5", .acknowledgementsCountAsVotes, nodes: 3, verdict: .safeWhereSearched, "acknowledgements count as fast votes",
-      "nothing found by any search: a node that has acknowledged an entry reports it as well; the rule only keeps votes and acknowledgements distinct"
+      "votes and acknowledgements get mixed (no search has found a violation, since a node also reports any entry it has acknowledged)"
     ),
     Mutant(
-      rule: "R5", .fastCommitOfOlderTerm, nodes: 3, verdict: .safeWhereSearched, "an entry from an older term commits on the fast track",
-      "nothing found by any search: no node can vote at that index in the new term (R2)"),
+      rule: "R5", .fastCommitOfOlderTerm, nodes: 3, verdict: .safeWhereSearched,
+      "an entry from an earlier term can commit on the fast track",
+      "only R2 prevents such a commit, by ruling out votes at that index in the new term (no search has found a violation)"),
     Mutant(
-      rule: "R2", .votesForWhatIsProposed, nodes: 3, "a node votes for the proposed value even if its slot holds another value",
+      rule: "R2", .votesForWhatIsProposed, nodes: 3,
+      "a node votes for a proposal even if it has a different self-approved entry at that index",
       "too few nodes hold a fast-committed value"),
     Mutant(
-      rule: "R2", .coveredSlotFilled, nodes: 3, "a slot is filled although the log already has an entry at that index",
-      "a node holds two values at one index, and crashes when a conflict moves the log entry into the occupied slot"),
+      rule: "R2", .coveredSlotFilled, nodes: 3, "a node stores a self-approved entry at an index where its log already has an entry",
+      "a node has two values at one index, and crashes when truncation turns the log entry into a second self-approved entry"),
     Mutant(
       rule: "R11, identity", .namedBeforeIncarnationDurable, nodes: 3,
-      "a proposal is sent before the proposer's incarnation number is on disk",
-      "a restarted proposer reuses a content ID for another payload"),
+      "a node sends a proposal before its incarnation number (its start count) is on disk",
+      "a restarted proposer reuses a content ID for another value"),
     Mutant(
-      rule: "R11", .slotsWrittenAfterEntries, nodes: 3, "demoted entries reach the disk later than the entries that replaced them",
+      rule: "R11", .slotsWrittenAfterEntries, nodes: 3,
+      "truncated entries are saved as self-approved entries only after their replacements are on disk",
       "a crash between the two writes loses a vote that was part of a fast quorum"),
     Mutant(
       rule: "R7", .formerSlotContentWins, nodes: 4,
-      "when a conflict moves an entry from the log to an occupied slot, the slot keeps its old value",
-      "a former leader reports its vote instead of the value that it decided"),
+      "after a truncation, a node reports an older self-approved value instead of the entry that it truncated",
+      "a former leader reports the value it voted for instead of the value it chose"),
     Mutant(
       rule: "R15", .fastFrontierClampedByOwnLog, nodes: 3, verdict: .safeWhereSearched,
-      "a follower caps an append's fast commit index at the end of its own log",
-      "nothing: an accepted append never leaves stale entries at the end of the log"),
+      "a follower caps the leader's fast commit index at its own last index instead of the last matching index",
+      "the cap is looser (this is harmless, since an accepted append never leaves stale entries at the end of the log)"),
     Mutant(
       rule: "R15", .heartbeatFastUnclamped, nodes: 3, "a heartbeat's fast commit index is not capped at the follower's match index",
       "a follower applies stale entries"),
@@ -47,40 +51,43 @@ extension Mutant {
       rule: "R15", .fastFrontierFalls, nodes: 3, "a late message lowers the fast commit index",
       "a node retracts a commit that it has reported"),
     Mutant(
-      rule: "L1", .refusalMovesProposal, nodes: 3, "a proposer moves to another index as soon as its proposal is refused",
+      rule: "L1", .refusalMovesProposal, nodes: 3, "a proposer retries at another index as soon as its proposal is rejected",
       "one proposal commits at two indexes"),
     Mutant(
-      rule: "L5", .windowUnbounded, nodes: 3, verdict: .robustnessOnly, "slots are filled at any distance from the log",
-      "nodes use more memory, but nothing breaks"),
+      rule: "L5", .windowUnbounded, nodes: 3, verdict: .robustnessOnly,
+      "a node stores self-approved entries arbitrarily far beyond the end of its log",
+      "nodes use more memory"),
     Mutant(
-      rule: "L4", .votesNotRepeated, nodes: 3, verdict: .livenessOnly, "votes are not repeated",
-      "a lost vote delays the decision until the leader's timeout"),
+      rule: "L4", .votesNotRepeated, nodes: 3, verdict: .livenessOnly, "a node does not resend its earlier fast votes with each new vote",
+      "a lost vote makes the leader wait for its timeout before choosing a value"),
     Mutant(
       rule: "L4", .heldSlotsNotVotedFor, nodes: 3, verdict: .livenessOnly,
-      "a node does not vote for slots that it filled before it knew the leader",
-      "the index waits for the leader's timeout"),
+      "a node does not vote for self-approved entries that it stored before it knew the leader",
+      "the leader has to wait for its timeout before choosing a value"),
     Mutant(
-      rule: "L3", .undecidedForEver, nodes: 3, verdict: .livenessOnly, "the leader never decides an overdue index",
-      "a slot without a quorum of votes waits forever"),
+      rule: "L3", .undecidedForEver, nodes: 3, verdict: .livenessOnly, "the leader never times out while waiting for fast votes",
+      "the leader never chooses a value for an index that gets too few votes"),
     Mutant(
       rule: "L3", .heldUndecidedWhileClosed, nodes: 3, verdict: .livenessOnly,
-      "the leader does not decide pending indexes while the fast track is closed", "those indexes wait for the leader's timeout"),
+      "the leader does not choose values for pending indexes while the fast track is closed",
+      "proposals at those indexes are delayed until the leader times out"),
     Mutant(
       rule: "L3", .classicPassesHeld, nodes: 3, verdict: .livenessOnly,
-      "a classic entry is appended before the pending indexes are decided",
+      "the leader appends an entry on the classic track before choosing values for pending indexes",
       "pending proposals lose their indexes and must be retried"),
     Mutant(
-      rule: "L3", .decidesDuringTransfer, nodes: 3, verdict: .livenessOnly, "the leader decides during a leadership transfer",
-      "the successor never catches up under load"),
+      rule: "L3", .decidesDuringTransfer, nodes: 3, verdict: .livenessOnly, "the leader keeps choosing values during a leadership transfer",
+      "the transfer target never catches up under load"),
     Mutant(
       rule: "L1", .proposalsSentOnce, nodes: 3, verdict: .livenessOnly, "a proposer never retransmits",
-      "a proposal whose messages were lost never gets an outcome"),
+      "a proposal stays pending forever if its messages are lost"),
   ]
 
   /// Mutants of the optional fast track extensions. Each has an effect only if its option in ``FastTrackOptions`` is enabled.
   static let extensionGuards: [Mutant] = [
     Mutant(
-      rule: "R5", .eagerLeaderCountsAnyVote, nodes: 3, "an eager leader counts votes for other values",
+      rule: "R5", .eagerLeaderCountsAnyVote, nodes: 3,
+      "a leader that appends a value before the votes arrive also counts votes for other values",
       "too few nodes hold a fast-committed value, so the next leader replaces it"),
     Mutant(
       rule: "L1", .rejectionOverstatesCommit, nodes: 3, "a rejection reports uncommitted entries as committed",
@@ -89,7 +96,7 @@ extension Mutant {
       rule: "L1", .compactedRejectionMovesProposal, nodes: 3, "a proposal is retried when its index turns out to be compacted",
       "one proposal commits at two indexes"),
     Mutant(
-      rule: "R4", .decidesWithoutPayload, nodes: 3, "the leader appends a value that it knows only by its content ID",
+      rule: "R4", .decidesWithoutPayload, nodes: 3, "the leader appends a value when it has only the content ID and not the payload",
       "an empty entry is committed in place of the proposed value"),
     Mutant(
       rule: "R6", .mergesAcrossTerms, nodes: 3, "messages from different terms are merged",
@@ -98,31 +105,32 @@ extension Mutant {
 
   static let reportGuards = [
     Mutant(
-      rule: "R9", .hintsCutAtGap, nodes: 4, "a voter's report ends at the first empty slot",
-      "a report from a member of a fast quorum is missing"),
+      rule: "R9", .hintsCutAtGap, nodes: 4, "a voter reports its entries only up to the first gap",
+      "the new leader misses a report of a fast-committed value"),
     Mutant(
       rule: "R9", .hintsCutAtCommit, nodes: 4, "a voter's report omits entries that it knows to be committed",
       "a deposed leader does not report its own fast commits"),
     Mutant(
-      rule: "R9", .hintsCutBySize, nodes: 4, "a report is truncated to one message", "a report from a member of a fast quorum is missing"),
+      rule: "R9", .hintsCutBySize, nodes: 4, "a voter reports only as many entries as fit in one message",
+      "the new leader misses a report of a fast-committed value"),
     Mutant(
-      rule: "R9", .grantCountsInParts, nodes: 4, "a vote counts before all parts of its report have arrived",
-      "a report from a member of a fast quorum is missing"),
+      rule: "R9", .grantCountsInParts, nodes: 4, "a candidate counts a vote before the voter's whole report has arrived",
+      "the new leader misses a report of a fast-committed value"),
     Mutant(
       rule: "R9", .repeatedGrantWithoutHints, nodes: 4, "the reply to a repeated vote request omits the voter's entries",
-      "a report from a member of a fast quorum is missing"),
+      "the new leader misses a report of a fast-committed value"),
     Mutant(
-      rule: "R9", .olderReportsKept, nodes: 4, "reports are kept from one campaign to the next",
+      rule: "R9", .olderReportsKept, nodes: 4, "a candidate carries the voters' reports over from one campaign to the next",
       "a candidate recovers values from outdated reports"),
     Mutant(
-      rule: "R10", .ownSlotsNotRecovered, nodes: 3, "a candidate ignores its own slots during recovery",
-      "a report from a member of a fast quorum is missing"),
+      rule: "R10", .ownSlotsNotRecovered, nodes: 3, "a candidate ignores its own self-approved entries during recovery",
+      "the new leader misses a report of a fast-committed value"),
     Mutant(
       rule: "R10, identity", .recoveredRenamed, nodes: 3, "recovered entries get new content IDs",
       "the recovered entry differs from the fast-committed one"),
     Mutant(
       rule: "R12", .belowCompactedGranted, nodes: 4, verdict: .safeWhereSearched,
       "a node votes for a candidate whose log ends before the voter's compaction point",
-      "nothing as long as compaction stays below the classic commit index: such a candidate's log is not up to date anyway"),
+      "only the log comparison rejects such a candidate (that is enough unless compaction passes the classic commit index)"),
   ]
 }

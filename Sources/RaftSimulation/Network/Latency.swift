@@ -20,7 +20,7 @@ public struct Latency: Hashable, Sendable {
     self.jitterMicroseconds = jitterMicroseconds
   }
 
-  /// Returns the latency of the link's `ordinal`-th message. Both directions between two nodes have the same fixed offset.
+  /// Returns the latency of message number `ordinal` on `link`. The link's fixed random offset is the same in both directions.
   func microseconds(on link: Link, ordinal: UInt64) -> UInt64 {
     let base = baseMicroseconds(on: link)
     guard jitterMicroseconds > 1 else { return base + jitterMicroseconds }

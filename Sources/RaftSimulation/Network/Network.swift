@@ -199,8 +199,8 @@ extension Network {
     return lost
   }
 
-  /// Returns the positions of the overdue messages that cannot be delivered. It must not be inlined into a mutating caller, because the
-  /// compiler would then copy the network for every message examined.
+  /// Returns the positions of the overdue messages that cannot be delivered. This method must not be inlined into a mutating caller,
+  /// because the compiler would then copy the network for every message examined.
   @inline(never)
   private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
     messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && linkStatus(of: messages[$0]) != .inFlight }

@@ -1,5 +1,5 @@
-/// A checksum that can be computed incrementally and is the same in every process. The algorithm must never change, because snapshots and
-/// the tokens used to share a run contain these checksums.
+/// A checksum that can be computed incrementally and is the same in every process. The algorithm must never change, because these
+/// checksums are stored in snapshots and in the tokens that users exchange to share a run.
 package struct RunningChecksum {
   /// The checksum of everything combined so far.
   package private(set) var value: UInt64

@@ -45,8 +45,8 @@ extension NodeLimits {
     fastBackOffTicksMax = draw(.fastBackOffTicksMax, fastBackOffTicksMax, 300, [1, 1, 2, 100])
     inflightMessagesMax = draw(.inflightMessagesMax, inflightMessagesMax, 300, [1, 1, 2, 5])
     uncommittedBytesMax = draw(.uncommittedBytesMax, uncommittedBytesMax, 300, [1, 12, 24, 100])
-    // The limit on in-flight bytes must allow at least one full message. With the default message size, these small clusters would never
-    // reach a limit that high, so set a limit only when messages are small.
+    // The limit on in-flight bytes must be at least the maximum message size. At the default message size, that limit would be too high
+    // for these small clusters to reach, so set a limit only when the maximum message size is small.
     let room = max(messageBytesMax, 1)
     inflightBytesMax = draw(.inflightBytesMax, inflightBytesMax, 300, room <= 1 << 10 ? [room, room + 20, 4 * room + 40] : [0])
   }

@@ -1,7 +1,7 @@
-/// Identifies each random choice that a schedule makes while generating an event. The random number for a choice is drawn with the purpose
-/// ``DrawPurpose/target`` and a `subject` argument derived from the raw value.
+/// Identifies each random choice that a schedule makes while generating an event. To make a choice, the schedule calls the random number
+/// generator with ``DrawPurpose/target`` and a `subject` argument derived from the case's raw value.
 ///
-/// The raw values are inputs to the random number generator, so changing a raw value changes the schedule of every seed.
+/// Changing a raw value therefore changes the schedule of every seed.
 enum EventDraw: UInt64 {
   // Choices of the node, message, key or link that an event acts on.
   case node = 0

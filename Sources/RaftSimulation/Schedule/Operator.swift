@@ -70,7 +70,7 @@ extension Operator {
   private mutating func retirement(_ cluster: Cluster) -> Input? {
     guard mustCheckRemovedNodes else { return nil }
     let newest = cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }?.confState
-    // Wait for any pending membership change to finish, because committing it may require the nodes that it adds.
+    // Wait for any pending membership change to finish. The nodes being added are not members yet, but may be needed to commit the change.
     let isChanging = cluster.nodes.contains { node in
       guard let log = node.raft?.replica.log else { return false }
       return log.allEntries.contains { $0.index > log.applied && $0.kind.isConfChange }
@@ -125,8 +125,8 @@ extension Operator {
     return .crash(leader, .now)
   }
 
-  /// Returns whether the node's log is at least as up to date as the leader's, so that any voter that would vote for the leader would also
-  /// vote for it.
+  /// Returns whether node `id` has a log at least as up to date as the leader's. If so, any voter that would vote for the leader would also
+  /// vote for this node.
   private func isAsUpToDate(_ id: NodeID, as leader: EntryPosition, in cluster: Cluster) -> Bool {
     guard let last = cluster.running(id)?.replica.log.lastPosition else { return false }
     return (last.term, last.index) >= (leader.term, leader.index)

@@ -53,7 +53,7 @@ extension RandomSchedule {
     }
   }
 
-  /// Starts a campaign and delivers its vote requests to one voter at a time until it wins.
+  /// Starts a campaign at `rival`, and delivers its vote requests to one voter at a time until `rival` wins.
   private mutating func elect(_ rival: NodeID) {
     add(.campaign(rival))
     persistAll(of: rival)

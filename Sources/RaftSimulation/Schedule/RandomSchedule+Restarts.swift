@@ -1,11 +1,11 @@
 import Raft
 
-/// Crash and restart patterns. A crashed node forgets its unpersisted state, while the messages it sent earlier are still delivered and
-/// answered.
+/// Crash and restart patterns. A crashed node loses its unpersisted state, but other nodes still receive and answer the messages that it
+/// sent before the crash.
 extension RandomSchedule {
   /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. This detects a node that
-  /// sends a message before persisting the state that the message depends on (rule R18). In some runs, the leader first commits an entry
-  /// that the node holds only in memory. In some runs, the node wins its first campaign.
+  /// sends a message before persisting the state that the message depends on (rule R18). Two variations are chosen at random: the leader
+  /// may first commit an entry that the node has not persisted, and the node may win its first campaign.
   mutating func campaignAcrossRestart() -> Input? {
     guard let node = forgetful() else { return nil }
     if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitWhileUnpersisted(node, leader) }

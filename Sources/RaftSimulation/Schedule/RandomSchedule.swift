@@ -23,7 +23,7 @@ public struct RandomSchedule: Sendable {
   var sawNewGuardOutcome = false
   /// The checkers whose violations do not end the schedule, so that the run can show what such a violation leads to.
   private let ignoredCheckers: [String]
-  /// The number of the event at which the period of more frequent reads after an election ends.
+  /// After an election, the schedule issues extra reads until it reaches this event number.
   var readAfterElectionEnd = 0
 
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
@@ -79,7 +79,8 @@ public struct RandomSchedule: Sendable {
 }
 
 extension RandomSchedule {
-  /// Returns whether a non-leader applied an entry that is committed only on the fast track, making it visible to that node's client.
+  /// Returns whether a non-leader applied an entry that is committed only on the fast track. Once applied, the entry is visible to that
+  /// node's client.
   private func followerAppliedFastCommit(_ record: EventRecord) -> Bool {
     record.facts.contains { fact in
       guard case .applied(let node, let index, _) = fact, let raft = cluster.running(node) else { return false }
@@ -99,7 +100,8 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // Limit consecutive operator interventions to the number of nodes. If more are needed, the interventions are having no effect.
+      // Let the simulated operator intervene at most n times in a row, where n is the number of nodes. If the operator needs more
+      // interventions than that, they are having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
         else { break }

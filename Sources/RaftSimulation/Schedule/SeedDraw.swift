@@ -27,7 +27,8 @@ extension Randomness {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// Returns true with a probability of `permille` / 1000. `ordinal` is the number of the schedule phase or cluster setting being chosen.
+  /// Returns true with a probability of `permille` / 1000. `ordinal` identifies the schedule phase or cluster setting that the choice is
+  /// made for.
   func happens(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
     self.draw(draw, of: element, ordinal: ordinal, below: 1000) < permille
   }

@@ -26,8 +26,8 @@ package struct Settling: Sendable {
   /// The number of deliveries between progress checks.
   private static let deliveriesBetweenChecks = 512
   /// The maximum number of messages that may be delivered without a tick or any progress. Beyond this limit, the nodes are assumed to be
-  /// exchanging messages forever. The limit grows by four for each in-flight message, because retransmitting proposals on every tick can
-  /// leave about 20,000 messages in flight when fault injection ends.
+  /// exchanging messages forever. Four extra deliveries are allowed per in-flight message, because there may be a large backlog when fault
+  /// injection ends: retransmitting proposals on every tick can leave about 20,000 messages in flight.
   private static let idleDeliveriesMax = 2048
 
   /// The total number of election timeouts allowed, even with progress. This catches a cluster whose leaders keep replacing each other: it

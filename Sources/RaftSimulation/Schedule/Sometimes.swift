@@ -39,11 +39,12 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case recovery
   /// A new leader recovered a value that was first committed on the fast track.
   case recoveryOfFastCommit
-  /// A new leader recovered a value that at most half of the leader's voters had reported.
+  /// A new leader recovered a value that was reported by at most half of the nodes whose votes elected that leader.
   case recoveryByPlurality
   /// A node truncated a conflicting leader-approved entry from its log, and kept it as a self-approved entry (rule R7).
   case demotion
-  /// A minimal quorum committed a value, and right afterwards another minimal quorum elected a different leader.
+  /// A value was committed by the smallest possible quorum. Right afterwards, a different leader was elected, also by the smallest possible
+  /// quorum.
   case duel
   // Crashes and disks.
   /// A node crashed between two events.

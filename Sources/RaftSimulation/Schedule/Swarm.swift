@@ -48,8 +48,8 @@ public struct Swarm: Hashable, Sendable {
   /// nodes learn of the commit.
   public var electionAfterFastCommit: UInt64
 
-  /// The rate of reads right after an election. Reads are the only way to detect that a new leader does not yet know which entries the
-  /// previous leader committed.
+  /// The rate of reads right after an election. A new leader may not yet know which entries the previous leader committed, and only a read
+  /// can expose this.
   public var readAfterElection: UInt64
 
   /// The rate at which writes to slow disks complete.

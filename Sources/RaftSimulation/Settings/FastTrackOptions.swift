@@ -22,8 +22,8 @@ public struct FastTrackOptions: Hashable, Sendable {
     self.mergesMessages = mergesMessages
   }
 
-  /// Returns a copy of these options, with an extension also enabled if `broken` contains one of its rules. Breaking a rule of a disabled
-  /// extension would have no effect.
+  /// Returns a copy of these options that also enables every fast-track extension with a rule in `broken`. Breaking such a rule has no
+  /// effect unless its extension is enabled.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),

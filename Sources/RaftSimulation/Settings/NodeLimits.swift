@@ -4,8 +4,8 @@ public struct NodeLimits: Hashable, Sendable {
   public var fastWindow = 256
   /// The maximum number of unresolved fast proposals per node (`Config.fastProposalsMax`).
   public var fastProposalsMax = 256
-  /// How many earlier votes, lowest indexes first, each fast vote message repeats in case they were lost (`Config.fastVoteRepeatsMax`, rule
-  /// L4).
+  /// The maximum number of earlier votes that are resent with each fast vote message, in case they were lost. Votes for the lowest indexes
+  /// are resent first (`Config.fastVoteRepeatsMax`, rule L4).
   public var fastVoteRepeatsMax = 4
   /// The number of ticks after which a leader chooses an index's value without a quorum of votes (`Config.fastDecisionTicks`, rule L3).
   public var fastDecisionTicks = 2

@@ -105,7 +105,7 @@ struct Commits: Sendable {
       }
       let count: Int = frontiers.partitionPoint { $0.term >= election.term }
       guard count > 0 else { continue }
-      // In Fast Raft, two logs can have the same value at one index and still differ at earlier indexes, so check further back.
+      // Check more of the preceding indexes for Fast Raft, where two logs can have the same value at one index and still differ before it.
       let last: Int = frontiers[count - 1].index
       guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
         continue

@@ -38,7 +38,8 @@ extension Replay {
     }
   }
 
-  /// Whether the node normally reports its log but, after a restart, sends or applies something before it has reported the log again.
+  /// Whether the node's log is missing from the trace after a restart. This is true if a node that normally reports its log restarts and
+  /// then sends a message or applies an entry before reporting the log again.
   private func omitsLogAfterRestart(_ node: Node) -> Bool {
     let history: NodeHistory = self[node]
     guard history.reported.contains(.entryTerms), !history.reported.contains(.gap) else { return false }

@@ -28,7 +28,8 @@ struct Elections: Sendable {
       guard ledTerms.insert([Int(node), term]).inserted else { return }
       let history: NodeHistory = replay[node]
       let end: NodeState = history[replay.window(of: node, from: line).lines.upperBound]
-      // In Fast Raft, a new leader appends recovered entries as part of winning the election, so use its log at the end of that step.
+      // In Fast Raft, a new leader appends recovered entries in the same step in which it wins the election, so use the log as it is at
+      // the end of that step.
       let log: NodeLog = replay.isFast && end.term == term ? end.log : history[line].term == term ? history[line].log : NodeLog()
       let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
       if !invariants.elect(NodeID(node + 1), in: Term(term)), let other = self[term] {
@@ -46,7 +47,7 @@ struct Elections: Sendable {
   private static func termLed(by node: Node, at line: Int, _ replay: Replay) -> Int? {
     let history: NodeHistory = replay[node]
     if history.lines[line].kind == .send {
-      // Only a leader sends appends, and the traced program may print the send before it prints its new role.
+      // Sending an append shows that the node is the leader, even if the traced program has not printed the node's new role yet.
       guard let message = replay.message(node, at: line), message.isAppend, message.isNamed,
         message.details.prevIndex != nil || message.details.commit != nil
       else { return nil }
@@ -63,8 +64,8 @@ struct Elections: Sendable {
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace rules that out by
-  /// listing every message that the node sent, none of which could be a vote for that leader.
+  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace lists every message that
+  /// the node sent and none of those messages could be a vote for that leader.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []

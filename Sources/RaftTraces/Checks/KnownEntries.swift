@@ -13,7 +13,8 @@ struct KnownEntries {
     }
   }
 
-  /// For each index from 1 upwards, the first entry seen there. Most indexes only ever have one entry, and any others go in `others`.
+  /// The first entry seen at each log index, starting at index 1. Most indexes only ever have one entry. Any further entries at the same
+  /// index are stored in `others`.
   private var firsts: PagedArray<(term: Int, facts: Facts)> = PagedArray()
   private var others: [EntryPosition: Facts] = [:]
 

@@ -1,9 +1,10 @@
-/// Checks that a leader commits only entries of its own term that a majority has.
+/// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes.
 struct LeaderCommitCheck {
   private let replay: Replay
   private let elections: Elections
   private let commits: Commits
-  /// Records how far each node's log has grown in each term: a list of last indexes, each with the trace position at which it was reached.
+  /// The growth of each node's log, indexed by node and then by the term of the log's last entry. Each element holds a new last index and
+  /// the trace position at which the log reached that index.
   private var reaches: [[Int: [(index: Int, position: Int32)]]] = []
 
   init(replay: Replay, elections: Elections, commits: Commits) {
@@ -49,7 +50,7 @@ struct LeaderCommitCheck {
 
   private func checkTerm(_ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    // A program may raise its commit index one entry at a time, applying each as it goes. Only check the last of these increments.
+    // The traced program may advance its commit index one entry at a time, applying each entry in turn. Check only the final commit index.
     var last: Int = line
     while last + 1 < history.lines.count, history.lines[last + 1].kind == .state || history.lines[last + 1].kind == .apply,
       history[last + 1].term == term

@@ -5,7 +5,8 @@ struct LogCheck {
   private let replay: Replay
   private let elections: Elections
   private var known: KnownEntries = KnownEntries()
-  /// For each node, the last line that added entries (`lastGrowth`) and the last line that was a send or an apply (`lastOutput`).
+  /// For each node, the last trace line at which it added entries (`lastGrowth`), and the last one at which it sent a message or applied
+  /// entries (`lastOutput`).
   private var lastGrowth: [Int]
   private var lastOutput: [Int]
   /// The highest term that any node has reported so far.
@@ -81,8 +82,8 @@ struct LogCheck {
     }.map(logs.index)
     let index: Int = replaced ?? newLast + 1
     guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
-    // If the trace does not report restarts, the node may have lost these entries in a restart. Losing them is legal if the node has not
-    // sent or applied anything since its log last grew.
+    // In a trace that does not report restarts, an unreported restart could explain the missing entries. Losing them in a restart is legal
+    // if the node has not sent or applied anything since its log last grew.
     if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
@@ -126,7 +127,7 @@ struct LogCheck {
     return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }
   }
 
-  /// Explains why no received append justifies a truncation, or returns nil if one might.
+  /// Returns nil if an append that the node received could have caused the truncation. Otherwise, explains why the truncation is invalid.
   private func unjustified(_ removed: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> String? {
     let history: NodeHistory = replay[node]
     let end: Int = replay.window(of: node, from: line).lines.upperBound

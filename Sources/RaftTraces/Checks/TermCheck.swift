@@ -47,8 +47,8 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // Report the entry only if it is missing at every trace line of the node's step. An entry that is present at the first line
-        // survived the restart, and may have been truncated afterwards because of a conflict.
+        // Report the entry only if it is missing at every trace line of the node's step. If the entry is present at the first line, then
+        // it survived the restart, and the node may have truncated it later because of a conflict.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

@@ -77,8 +77,8 @@ struct VoteCheck {
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
     guard case .node(let candidate) = vote else {
       guard let former = ballots[term] else { return }
-      // The traced program may print the cleared vote before it prints the new term, so look ahead for a term change. State that was just
-      // loaded at a restart needs no such look-ahead.
+      // The traced program may print the cleared vote before it prints the new term, so `termWindow` looks further ahead for a term change.
+      // If the state was just loaded after a restart, the ordinary window is enough.
       let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
@@ -90,8 +90,8 @@ struct VoteCheck {
     }
     let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
     let later: ClosedRange<Int> = line...window.lines.upperBound
-    // Ignore a vote that may belong to a different term. The program may have printed the vote before the new term, or may not have cleared
-    // the previous term's vote yet.
+    // Ignore a vote that may belong to a different term. The traced program may have logged the vote before logging the new term, or may
+    // not have cleared the previous term's vote yet.
     let raise: Int? = later.first { history[$0].term != term }
     if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
     if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
@@ -99,7 +99,7 @@ struct VoteCheck {
     cast(for: candidate, term: term, node, line, isGrant: false, &findings)
   }
 
-  /// Whether the line reports the state that the node loaded at a restart, and that state lacks its earlier vote for `candidate`.
+  /// Whether the line shows a state that the node loaded on restart and that is missing the node's earlier vote for `candidate`.
   private func isRestoredState(_ node: Node, _ line: Int, lacking candidate: Node) -> Bool {
     let history: NodeHistory = replay[node]
     guard replay.isInOrder, history.reported.contains(.receive), history[line - 1].vote == nil || history[line - 1].term == nil,

@@ -76,7 +76,8 @@ struct ClientCalls: Sendable {
       let key: Int32 = call.report.key?.number ?? -1
       let kind: KeyOperation.Kind? = Self.kind(of: call, symbols)
       guard let kind, let value = kind == .get ? call.result : call.report.value, kind != .get || call.end != nil else {
-        // A get without a result can be ignored. A write of an unknown value could explain any result, so its key cannot be checked.
+        // A get without a result can be ignored. A write of an unknown value could explain any result of a get, so the key that was written
+        // cannot be checked for linearizability.
         if kind != .get { unknown.insert(key) }
         continue
       }

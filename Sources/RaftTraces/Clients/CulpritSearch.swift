@@ -15,7 +15,7 @@ struct CulpritSearch {
 
   private mutating func shrink(_ all: [KeyOperation], time: Int?) -> [KeyOperation] {
     var sweepBudget: Int = budget + 100 * all.count
-    // Drop the writes that start, and the gets that return, after the history has stopped being linearizable.
+    // Find the time at which the history stops being linearizable. Drop writes that start later and gets that return later.
     let time: Int = time ?? KeySearch.sweep(all, budget: &sweepBudget).time ?? .max
     var kept: [KeyOperation] = all.filter { $0.kind == .get ? $0.end ?? .max <= time : $0.start <= time }
     var size: Int = max(kept.count / 2, 1)

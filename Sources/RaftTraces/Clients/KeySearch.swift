@@ -2,13 +2,13 @@ import RaftSimulation
 
 /// Decides whether the operations on one key are linearizable.
 ///
-/// The simulation's checker does not support appends and needs quadratic memory, so it is used only for short histories of gets and puts.
-/// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
-/// 4).
+/// Short histories of gets and puts are passed to the simulation's checker, which needs quadratic memory and does not support append
+/// operations. For all other histories, this type processes the operations in time order and tracks every state that the key can be in
+/// (Lowe, Testing for linearizability, 2017, section 4).
 struct KeySearch {
-  /// A compact representation of the key's value: its length, and the get results that have the value as a prefix. The results are sorted,
-  /// so the matching ones form a range. Every value that no get could have observed has the same empty range, so the search treats all such
-  /// values as one state.
+  /// A compact representation of the key's value: its length, and which of the strings returned by `get` operations start with the value.
+  /// Those strings are sorted, so the matches form a range. All values with no match share the same empty range, so the search treats them
+  /// as one state.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -89,7 +89,7 @@ struct KeySearch {
       }
       guard let next = complete(moment.operation, from: states, budget: &budget) else { return (.undecided, nil) }
       if next.isEmpty { return (.violated, moment.time) }
-      // An operation that has taken effect in every state no longer needs to be tracked.
+      // Stop tracking the operation that just returned, and any operation that never returns but has taken effect in every possible state.
       let settled: [Int] = pending.filter { number in
         number == moment.operation || (operations[number].end == nil && next.allSatisfy { $0.done.contains(number) })
       }

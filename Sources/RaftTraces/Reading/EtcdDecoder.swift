@@ -31,7 +31,7 @@ struct EtcdDecoder: Sendable {
     }
     now.membership = Membership(voters: halves.first ?? [], outgoing: halves.dropFirst().first ?? [])
     if let state = now.state, state != before.state { bodies.append(.state(state)) }
-    // etcd/raft traces only the length of the log, so its entries stay unknown.
+    // An etcd/raft trace records only the length of the log, so the log's entries remain unknown.
     if let last = now.lastIndex, last != before.lastIndex { bodies.append(.log(from: last + 1, [])) }
     if now.membership != before.membership { bodies.append(.config(now.membership)) }
     nodes[node] = now

@@ -96,7 +96,8 @@ enum EventDecoder {
     throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map(\.rawValue)))")
   }
 
-  /// Decodes the optional fields of a `send` event. Programs may add their own, so a field of an unexpected type is ignored.
+  /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a field with an unexpected type is
+  /// ignored.
   private static func details(_ fields: Fields) -> SendReport.Details {
     var details: SendReport.Details = SendReport.Details()
     // Treat term 0 as unknown: no message is sent in it, and Go prints 0 for an unset field.

@@ -5,7 +5,7 @@ struct LineSplitter: Sendable {
   private var isUTF16: Bool?
   private var undecoded: [UInt8] = []
 
-  /// Calls `take` for each line that the bytes complete. An oversized line is cut to one byte more than the limit.
+  /// Calls `take` for each line that ends in `chunk`. A line that exceeds the length limit is truncated to the limit plus one byte.
   mutating func split(_ chunk: [UInt8], _ take: (UnsafeRawBufferPointer) -> Void) {
     decoded(chunk).withUnsafeBytes { (bytes: UnsafeRawBufferPointer) in
       var start: Int = 0

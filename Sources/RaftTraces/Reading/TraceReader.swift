@@ -12,7 +12,7 @@ public struct TraceReader: Sendable {
   public private(set) var damagedCount: Int = 0
   /// The number of valid events, not counting notes and resets.
   public private(set) var eventCount: Int = 0
-  /// The final lines of files that end in the middle of an event, each as `file:line`.
+  /// For each file that ends in the middle of an event, the location of its last line as `file:line`.
   public private(set) var cutOffLines: [String] = []
   /// A warning for each kind of event that is not part of the format. Such events are kept as notes.
   public private(set) var unknownEvents: [String] = []
@@ -176,7 +176,7 @@ public struct TraceReader: Sendable {
     source.events.append(event)
   }
 
-  /// Reports a damaged line and records what it may have contained, so that the checks treat that information as unknown.
+  /// Reports a damaged line and records which kind of information may have been lost, so that the checks treat that information as unknown.
   private mutating func report(_ error: LineError, _ fields: Fields?) {
     let place: String = "\(source.files[Int(line.file)]):\(line.number)"
     let isCutOff: Bool = isUnterminated && fields?.error != nil && line.end - line.start < TraceLimits.lineBytes

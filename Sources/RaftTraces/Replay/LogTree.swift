@@ -80,7 +80,7 @@ struct LogTree: Sendable {
     return tip == log.tip && log.hasKnownEnd ? nil : changed
   }
 
-  /// Installs a snapshot. Later entries stay only if the log has the snapshot's last entry.
+  /// Installs a snapshot. Keeps the entries after `index` if the log's term at `index` is unknown or matches the snapshot's term.
   mutating func compact(_ log: inout NodeLog, to index: Int, last: TraceEntry) {
     guard index > log.snapshotIndex else { return }
     log.snapshotIndex = index

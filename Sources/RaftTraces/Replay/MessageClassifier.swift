@@ -1,8 +1,8 @@
 import Raft
 
-/// Determines a message's kind from the type name that the traced program gives it and from its fields.
+/// Determines a message's kind from its type name in the trace and from its fields.
 ///
-/// The name takes precedence, because a Go program may print every field on every message.
+/// The type name takes precedence, because a Go program may print every field, even those that the message's kind does not use.
 struct MessageClassifier {
   private struct Name {
     /// The kind of request that the type name refers to. For a reply, this is the kind of request that it answers. Nil if the name is not

@@ -22,7 +22,7 @@ struct TraceMessage: Sendable {
 /// The messages of a run, with each receive matched to its send.
 struct MessageTable: Sendable {
   private(set) var messages: PagedArray<TraceMessage> = PagedArray()
-  /// The receive events that match more than one send event. Maps each one's trace position to the number of sends that it matches.
+  /// For each receive event that matches more than one send event, the number of matching sends, keyed by the receive's trace position.
   private(set) var ambiguousReceives: [Int32: Int] = [:]
   private(set) var unmatchedCount: Int = 0
   private(set) var kinds: Set<MessageKind> = []

@@ -1,6 +1,6 @@
 extension Replay {
-  /// Whether the node ever prints a send or an apply before printing the state change or receive that caused it. If so, a send in the trace
-  /// does not prove that the node has finished handling its input.
+  /// Whether the node ever prints a `send` or `apply` event before the state change or `receive` event that caused it. If so, a `send`
+  /// event does not prove that the node has finished handling its input.
   func printsLate(_ node: NodeHistory) -> Bool {
     var unanswered: [Int] = nodes.map { _ in 0 }
     // Do not pair replies with requests in Fast Raft, where one message can have several replies.
@@ -39,7 +39,8 @@ extension Replay {
     return false
   }
 
-  /// Whether a message carries a term, vote, entry or commit index that the sender's trace shows only after the send.
+  /// Whether a message carries a term, vote, entry or commit index that does not appear in the sender's traced state until after the
+  /// message was sent.
   private func isAhead(_ message: TraceMessage, of line: Int, _ node: NodeHistory) -> Bool {
     guard message.kind != .preVote && message.kind != .preVoteResponse else { return false }
     let (state, details): (NodeState, SendReport.Details) = (node[line], message.details)

@@ -11,15 +11,16 @@ extension Replay {
     }
   }
 
-  /// Whether `condition` holds after the node has handled the input that produced `line`. The trace may not show exactly where the handling
-  /// ends, so every possible last line is checked. Returns false if a crash or the end of the trace may have interrupted the handling.
+  /// Whether `condition` holds after the step in which the node printed `line`. A step is the handling of one input. The trace may not show
+  /// exactly where the step ends, so `condition` must hold at every line that could be the step's last. Returns false if a crash or the end
+  /// of the trace may have interrupted the step.
   func holds(_ node: Node, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     let window: NodeHistory.Window = window(of: node, from: line)
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
   }
 
-  /// Like ``window(of:from:)``, but the window may extend past the sending of a message that has no term, because the node may still print
-  /// a new term after sending such a message.
+  /// Like ``window(of:from:)``, but does not assume that the node's step ends when it sends a message without a term. The node may still
+  /// print a new term after sending such a message.
   func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
     let window: NodeHistory.Window = window(of: node, from: line)
     guard self[node].lines[window.lines.upperBound].kind == .send, message(node, at: window.lines.upperBound)?.details.term == nil else {

@@ -123,8 +123,8 @@ struct Replay: Sendable {
     nodes[node].lines.append(line)
   }
 
-  /// Whether the node's most recent `log` event starts at `index`. Used to detect out-of-order output, where the traced program first
-  /// prints the entries after a snapshot and then the snapshot itself.
+  /// Whether the node's most recent `log` event starts at `index`. Used to detect out-of-order output, in which the traced program prints a
+  /// snapshot only after it has printed the entries that follow the snapshot.
   private func follows(logFrom index: Int, node: Int) -> Bool {
     guard let line = nodes[node].lines.suffix(TraceLimits.nodes).last(where: { $0.kind == .log }),
       case .log(let from, _) = events[Int(line.position)].body
@@ -138,7 +138,8 @@ struct Replay: Sendable {
     for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {
       guard let last = nodes[node].lines.last, last.kind != .gap else { continue }
       nodes[node].reported.insert(.gap)
-      // If the damaged line was a send or a receive, assume that the node received an unknown message, which can explain any state change.
+      // If the damaged line was a send or a receive, assume that the node received an unknown message. Such a message could have caused any
+      // state change.
       let state: NodeState = loss == .message ? last.state : NodeState(incarnation: last.state.incarnation + 1)
       nodes[node].lines.append(NodeLine(state: state, position: Int32(position), kind: loss == .message ? .receive : .gap))
     }

@@ -71,7 +71,7 @@ extension RunEvents {
   /// Merges the events of several files, preserving each file's order and placing every receive after its send. Within those constraints,
   /// events are ordered by timestamp or, if there are no timestamps, by their relative position in their file.
   private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
-    // Files from the same node hold that node's output across successive restarts, so concatenate them in the order given.
+    // If a node appears in several files, assume that it restarted between them, and concatenate the files in the order given.
     var parts: [Segment] = []
     for segment in segments {
       if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {

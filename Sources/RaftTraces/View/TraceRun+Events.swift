@@ -78,7 +78,7 @@ extension TraceRun {
     }
   }
 
-  /// Describes a `state` event. Only the fields that changed are mentioned, because many programs print all of them every time.
+  /// Describes a `state` event. Only the fields that changed are mentioned, because many programs print every field in each such event.
   private func words(for report: StateReport, step: Int) -> (String, Headline.Tone) {
     guard let (node, line) = nodeLine(of: step) else { return ("reports its state", .neutral) }
     let (state, before): (NodeState, NodeState) = (replay[node][line], replay[node][line - 1])

@@ -14,8 +14,8 @@ extension TraceRun {
   /// Returns the number of the event that sends a message.
   public func step(ofMessage number: Int) -> Int { Int(replay.messages.messages[number - 1].position) + 1 }
 
-  /// Returns views of the messages sent from step `first` through `step`. If `first` is nil, returns only the most recent messages and the
-  /// current one. Messages are numbered from 1 in the order in which they were sent.
+  /// Returns views of the messages sent from step `first` through `step`. If `first` is nil, returns only the most recent messages, plus
+  /// the message that ``currentMessage(at:)`` returns. Messages are numbered from 1 in the order in which they were sent.
   func messageViews(at step: Int, from first: Int?) -> [MessageView] {
     let all: PagedArray<TraceMessage> = replay.messages.messages
     let end: Int = all.partitionPoint { $0.position >= step }

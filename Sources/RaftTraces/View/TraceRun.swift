@@ -38,7 +38,7 @@ public struct TraceRun: Sendable {
   public var stepCount: Int { replay.events.count }
   public var nodeCount: Int { replay.nodes.count }
 
-  /// The earliest step that certainly breaks a rule.
+  /// The earliest finding that is a definite rule violation.
   public var firstViolation: Finding? { findings.first { $0.certainty == .violation } }
 
   public var skippedChecks: [SkippedCheck] {

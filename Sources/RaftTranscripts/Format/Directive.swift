@@ -70,6 +70,6 @@ extension Directive {
     return number
   }
 
-  /// Returns the end of an error message, which quotes the value that was found. Returns an empty string if the value is empty.
+  /// Returns the suffix `, not VALUE` for an error message, or an empty string if `value` is empty.
   private func but(_ value: String) -> String { value.isEmpty ? "" : ", not \(value)" }
 }

@@ -38,8 +38,8 @@ public struct TranscriptFile: Hashable, Sendable {
       result += lines[next..<directive.block.lowerBound]
       result += block(of: output)
       next = directive.block.upperBound
-      // Add a blank line after the new output if there is none. Expected output must end with a blank line unless it is enclosed in `----`
-      // separators, so the file may lack one here if the old output was enclosed.
+      // Add a blank line after the new output if there is none. The old output may not have had one, because the blank line is optional
+      // after output that is enclosed in `----` separators.
       if next < lines.count && !lines[next].trimmed.isEmpty { result.append("") }
     }
     result += lines[next...]

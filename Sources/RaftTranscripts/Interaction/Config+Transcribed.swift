@@ -1,8 +1,8 @@
 import Raft
 
 extension Config {
-  /// Returns the configuration with the fast track on or off. With it off, the node behaves exactly like etcd/raft, even where this library
-  /// is stricter by default.
+  /// Returns a copy of the configuration with the fast track enabled or disabled. With the fast track disabled, the copy also turns off
+  /// this library's stricter defaults, so that the node behaves exactly like etcd/raft.
   func transcribed(fast: Bool) -> Config {
     var config = self
     config.enableFastPath = fast

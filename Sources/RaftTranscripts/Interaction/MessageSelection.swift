@@ -15,8 +15,8 @@ struct MessageSelection {
   /// The maximum number of messages per recipient, oldest first.
   var countMax = Int.max
 
-  /// Returns whether the message matches. If the recipient's messages are being dropped, self-addressed messages and messages to or from a
-  /// storage thread never match.
+  /// Returns whether the message matches the selection. If the recipient's messages are being dropped, local messages never match. A local
+  /// message is one that a node sends to itself or exchanges with a storage thread.
   func contains(_ message: Message, for recipient: Recipient) -> Bool {
     let isLocal = message.from == message.to || message.from.isLocalThread || message.to.isLocalThread
     if message.to != recipient.id || (recipient.drops && isLocal) { return false }

@@ -16,9 +16,9 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   private(set) var prefix: [ScheduleStep]
 
   private var chosenTies: TieWinners = []
-  /// The log indexes at which the last action encountered a tie between values, in any variant of the action that has been tried so far.
+  /// The log indexes at which the last action encountered a tie between values, accumulated over all tie-break choices tried so far.
   private var openTies: TieWinners = []
-  /// The choices of tie winners that have already been tried for the last action, excluding the default choice.
+  /// The ways of breaking ties that have already been tried for the last action, not counting the default.
   private var takenTies: [TieWinners] = []
   /// For each CPU core, maps the interned IDs in that core's `NodeTable` to the IDs in this model's table.
   private var known: [IDMapping] = []
@@ -88,15 +88,15 @@ extension ClusterModel {
     for position in outcome.messages { Steps.send(table.sent[Int(position)], &state, &self) }
   }
 
-  /// Crashes and restarts a node, which loses its volatile state and all pending writes. Crashes that lose only some of the writes are
-  /// covered by schedules that persist the others first.
+  /// Crashes and restarts a node, which loses its volatile state and all pending writes. To cover a crash that loses only some writes, the
+  /// search also explores schedules in which the other writes are persisted before the crash.
   private mutating func crash(_ node: NodeID, _ state: inout SystemState) {
     state.crashes += 1
     apply(.restart, to: node, &state)
     if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { makeDisksFast(&state) }
   }
 
-  /// Switches every disk to synchronous writes. Once no more crashes are allowed, this does not make the search miss any states (see
+  /// Switches every disk to synchronous writes. When no more crashes are allowed, the search can do this without missing any states (see
   /// `SystemState.slowDisks(_:)`). Pending writes are persisted one at a time, so that each response is checked against the disk's contents
   /// at the time the response is sent.
   private mutating func makeDisksFast(_ state: inout SystemState) {
@@ -204,7 +204,7 @@ extension ClusterModel {
     .init(schedule: prefix + resolved(steps.map(ScheduleStep.init(packed:)), from: start), violation: violation)
   }
 
-  /// Replays a schedule to fill in the delivered messages, because a stored step has only the fingerprint of its message.
+  /// Replays a schedule to recover the full message for each delivery step. A stored step contains only the message's fingerprint.
   private mutating func resolved(_ schedule: [ScheduleStep], from start: SystemState) -> [ScheduleStep] {
     var state = start
     return schedule.map { step in

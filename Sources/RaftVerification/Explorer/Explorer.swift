@@ -51,8 +51,8 @@ public struct Explorer: Sendable {
 
   /// Continues the search, expanding up to `count` states.
   ///
-  /// - Parameter statesMax: The maximum number of distinct states to visit, or nil for no limit. The successors of the last expanded state
-  ///   may exceed it.
+  /// - Parameter statesMax: The maximum number of distinct states to visit, or nil for no limit. The total can exceed this limit, because
+  ///   it includes all successors of the last expanded state.
   /// - Returns: Whether the search is unfinished.
   @discardableResult
   public mutating func explore(states count: Int, statesMax: Int? = nil) -> Bool {

@@ -18,8 +18,8 @@ extension ClusterModel where Steps == MacroSteps {
       for column in 0..<bounds.nodeCount where NodeID(column + 1) != node && summary.isVoter(NodeID(column + 1)) {
         let voter = table[state.nodes[column]]
         let term = Int(request.term.value)
-        // A voter that has already voted for this candidate answers it again, whether the request was sent before or after the candidate
-        // restarted.
+        // A voter that has already voted for this candidate still responds to the request. It does not matter whether the candidate sent
+        // the request before or after restarting.
         if voter.term < term || (voter.term == term && (voter.vote == noNode || voter.vote == node)) {
           steps.add(.answer(NodeID(column + 1), candidate: node, ago: ago))
         }
@@ -80,8 +80,8 @@ extension ClusterModel where Steps == MacroSteps {
     if requests.indices.contains(ago) { apply(.message(table.intern(requests[ago])), to: voter, &state) }
   }
 
-  /// Returns the vote responses that a `win` step delivers. `ago` holds two bits per voter, which select one of that voter's granted votes
-  /// in `term`. A value of 0 selects the newest.
+  /// Returns the vote responses that a `win` step delivers. A voter may have granted its vote several times in `term`, so `ago` holds two
+  /// bits per voter to select one of those responses. A value of 0 selects the newest.
   func grants(_ voters: [NodeID], ago: Int, inTerm term: Int, _ state: SystemState) -> [MessageID] {
     voters.indices.compactMap { position in
       let grants = state.grants(of: voters[position], inTerm: term)
@@ -99,8 +99,8 @@ extension ClusterModel where Steps == MacroSteps {
     }
   }
 
-  /// Adds two things to each node's fingerprint: its outstanding vote requests, identified by term, and the terms in which it could
-  /// campaign again after a crash.
+  /// Adds two things to each node's fingerprint: the node's outstanding vote requests, identified by term, and the terms in which the node
+  /// has campaigned but that it has not persisted yet. After a crash, the node could campaign in those terms again.
   func addIncarnations(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState) {
     for id in state.inFlight {
       let message = table.message(id)

@@ -81,8 +81,8 @@ extension ClusterModel where Steps == MacroSteps {
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
       // Start with an empty append, which tells the follower who the leader is and how far their logs match. Add this step even if the
-      // follower already knows the leader, because the same fingerprint may also represent a state in which the follower does not: the
-      // fingerprint of a node that is not allowed to cast fast votes omits which leader the node knows.
+      // follower already knows the leader. If a node may not cast fast votes, its fingerprint omits its leader, so this state may share a
+      // fingerprint with a state in which the follower does not know the leader yet.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))

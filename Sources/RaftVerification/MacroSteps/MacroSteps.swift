@@ -32,8 +32,8 @@ enum MacroSteps: StepGranularity {
 
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<MacroSteps>) { model.normalize(&state) }
 
-  /// Returns 0, which disables partial-order reduction. Nearly every macro step affects the leader, so few commute and the reduction would
-  /// gain little.
+  /// Returns 0, which disables partial-order reduction. The reduction would gain little: nearly every macro step affects the leader, so few
+  /// steps commute.
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<MacroSteps>) -> UInt64 {
     0
   }

@@ -7,9 +7,9 @@ import RaftSimulation
 /// Each method returns a short description of the first failure, or nil if there was none. Results are deterministic for a given mutant and
 /// limits. A mutant can make a node trap, so run each trial in its own process when testing many.
 public enum MutantTrial {
-  /// Runs the built-in scenarios with the mutant enabled. An ordinary scenario catches the mutant if an expectation or a safety property
-  /// fails. A scenario written to demonstrate a mutant runs with this mutant in place of its own, so its expectations are ignored and only
-  /// a safety violation counts.
+  /// Runs the built-in scenarios with `mutant` enabled. An ordinary scenario catches the mutant if an expectation or a safety property
+  /// fails. Some scenarios are written to demonstrate a particular mutant. In those, `mutant` replaces the scenario's mutant, so the
+  /// expectations are ignored and only a safety violation counts.
   public static func scenarios(_ mutant: Mutant) -> String? {
     for builtIn in BuiltInScenario.all {
       guard var scenario = try? builtIn.scenario() else { continue }
@@ -64,7 +64,8 @@ public enum MutantTrial {
     return nil
   }
 
-  /// The bounds for a mutant that has no predefined search. They cover faults, slow disks and membership changes, all with reads.
+  /// The search bounds to try for a mutant that has no predefined search. Together they cover faults, slow disks and membership changes.
+  /// Client reads are enabled in all of them.
   private static func generalBounds(for mutant: Mutant) -> [ExplorationBounds] {
     let faults = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
     var slow = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, compactionsMax: 0)

@@ -1,7 +1,8 @@
 import Raft
 
-/// Assigns canonical content IDs, so that the same choice yields the same ID in every schedule. For a client's value, the ID encodes the
-/// log index and which of the competing values it is. For an entry that a leader creates, the ID encodes the term and the log position.
+/// Assigns canonical content IDs, so that the same entry gets the same ID in every schedule. For a client's value, the ID encodes the log
+/// index and the value's number among the values competing for that index. For an entry that a leader creates, the ID encodes the term and
+/// the log position.
 enum Content {
   private static let termStride: UInt64 = 1000
 

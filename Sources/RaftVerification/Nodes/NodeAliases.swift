@@ -1,7 +1,7 @@
 import Raft
 
-/// Replaces node IDs with "self" or "other" when fingerprinting, so that symmetric states are merged. No information is lost: each term has
-/// one candidate, so the term already identifies the leader and the node that was voted for.
+/// Replaces node IDs with "self" or "other" when fingerprinting, so that symmetric states are merged. This loses no information: a search
+/// over `MacroStep`s has only one candidate per term, so a term identifies its leader and the node that was voted for.
 final class NodeAliases: StateAliases {
   let peer: NodeID
   private let own: NodeID

@@ -3,8 +3,8 @@ import Raft
 /// Applies an input to one node and runs the node until it is idle. Writes are durable immediately unless its disk is slow.
 struct NodeRunner {
   var node: NodeState
-  /// The messages that the node has sent and the search needs to track. A macro-step search tracks vote requests, granted votes, fast votes
-  /// and append acknowledgements. A search that delivers one message per step tracks every message to another node.
+  /// The node's outgoing messages that the search tracks. A macro-step search tracks vote requests, granted votes, fast votes and append
+  /// acknowledgements. A search that delivers one message per step tracks every message to another node.
   var sent: [Message] = []
 
   let nodeCount: Int
@@ -85,7 +85,8 @@ struct NodeRunner {
     }
   }
 
-  /// Makes the leader append a client value. On the fast track, it receives the proposal and then reaches its decision timeout.
+  /// Makes the leader append a client value. On the fast track, delivers the proposal and then, if necessary, ticks the leader until its
+  /// decision timeout expires.
   private mutating func append(_ index: Int, _ value: Int) {
     if !raft.replica.config.enableFastPath {
       return step(Message(kind: .propose, to: raft.replica.id, entries: [Entry(data: Content.data(value, index))]))

@@ -36,7 +36,7 @@ struct NodeSummarizer {
     }
   }
 
-  /// The competing values that the node holds, or knows others to hold.
+  /// The competing values that the node holds. For a leader, this includes the values that other nodes have voted for.
   private var values: ValueSet {
     var values = ValueSet()
     for entry in replica.log.allEntries + replica.slots.entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }

@@ -55,6 +55,6 @@ struct NodeSummary: Sendable {
     return isDiskSlow && (durableTerm < asked || (durableTerm == asked && !hasDurableVote))
   }
 
-  /// The highest index in its log that the node knows to be committed on either track.
+  /// The higher of the node's classic and fast commit indexes, capped at its last log index.
   var frontier: Int { min(max(commit, fast), lastIndex) }
 }

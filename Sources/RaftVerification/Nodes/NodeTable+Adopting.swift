@@ -15,7 +15,7 @@ struct IDMapping: Sendable {
     Self.number(id, &logs) { table.intern(other.log(id)) }
   }
 
-  /// Returns the ID in `table` of a message from `other`.
+  /// Translates a message ID in `other` to the corresponding ID in `table`, interning the message if needed.
   mutating func message(_ id: MessageID, of other: NodeTable, in table: inout NodeTable) -> MessageID {
     Self.number(id, &messages) { table.intern(other.message(id)) }
   }

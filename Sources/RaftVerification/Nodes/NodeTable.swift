@@ -21,7 +21,7 @@ struct NodeTable: Sendable {
   private(set) var exactFingerprints: [Fingerprint] = []
   /// The fingerprints of the node states with node IDs erased, so that symmetric states compare equal.
   private(set) var ownFingerprints: [Fingerprint] = []
-  /// Like `ownFingerprints`, but with election state erased too. These are used once the election in the node's term can no longer be won.
+  /// Like `ownFingerprints`, but with election state erased too. Used when no candidate can still win the node's current term.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
   /// Fingerprints of what each leader knows about each of its peers, in order of the peer's node ID.
   private(set) var peerFingerprints: [Fingerprint] = []

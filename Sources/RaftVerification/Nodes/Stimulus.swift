@@ -14,7 +14,7 @@ enum Stimulus: Hashable, Sendable {
   case campaign(term: Int)
   /// An interned message arrives.
   case message(MessageID)
-  /// The candidate receives these granted votes, in order.
+  /// The candidate receives these vote responses in order. Each response grants a vote.
   case grants([MessageID])
   /// An append arrives from the leader of `term`, carrying the entries of its log after index `behind` up to index `through`.
   case entries(LogID, term: Int, from: NodeID, behind: Int, through: Int, commit: Int, fast: Int)

@@ -16,10 +16,10 @@ public struct OnwardBounds: Hashable, Sendable {
   public var readsMax = 0
   /// The maximum number of membership changes, either single changes or swaps through a joint configuration.
   public var changesMax = 0
-  /// The maximum number of clock ticks on any node. Ticks let timers and leases expire.
+  /// The maximum total number of clock ticks. Each tick advances one node's clock, so that its timers and leases can expire.
   public var ticksMax = 0
 
-  /// Creates the default bounds, which take a few minutes to search from most states.
+  /// Creates the default bounds. With these bounds, a search takes a few minutes for most starting states.
   public init() {}
 
   /// An error message naming the first setting that is out of range, or nil if the bounds are valid.

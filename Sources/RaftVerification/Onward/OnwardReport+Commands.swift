@@ -4,7 +4,8 @@ import RaftSimulation
 extension OnwardReport.Counterexample {
   /// A step written as a scenario command.
   public struct StepText: Hashable, Sendable {
-    /// The scenario command for the step, written so that it does not depend on this particular run.
+    /// The scenario command for the step. It identifies messages by pattern rather than by number, so it stays valid if earlier events
+    /// are edited.
     public var command: String
     /// The number of messages delivered immediately after the command.
     public var immediateDeliveryCount: Int

@@ -40,7 +40,7 @@ public struct OnwardSearch: Sendable {
   /// The progress and result so far.
   public var report: OnwardReport { OnwardReport(search) }
 
-  /// Returns one shard of this search, from its starting state.
+  /// Returns one shard of this search. The shard begins at the search's starting state.
   public func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {
     // A simulated cluster takes about ten times as long to expand as a model state, so expand fewer states between checkpoints.
     var place = place
@@ -51,7 +51,7 @@ public struct OnwardSearch: Sendable {
   /// Continues the search.
   ///
   /// - Parameters:
-  ///   - transitions: The number of transitions to try. The last round may exceed it.
+  ///   - transitions: The number of transitions to try. States are expanded in batches, so the search may exceed this number.
   ///   - statesMax: The maximum number of distinct states to visit, or nil for no limit.
   /// - Returns: Whether the search can continue.
   @discardableResult

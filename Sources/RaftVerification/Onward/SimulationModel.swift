@@ -10,8 +10,8 @@ struct OnwardStep: Sendable {
 
 /// A search model whose states are whole simulated clusters.
 ///
-/// A cluster takes about a hundred times as much memory as the path that leads to it, so the queue of unexpanded states stores no clusters.
-/// Each one is rebuilt by replaying its path.
+/// A cluster takes about a hundred times as much memory as the sequence of steps that leads to it. The queue of unexpanded states therefore
+/// stores no clusters, and each cluster is rebuilt by replaying its steps.
 struct SimulationModel: SearchModel {
   private let bounds: OnwardBounds
   private let termMax: Term

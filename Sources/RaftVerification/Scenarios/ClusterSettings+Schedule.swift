@@ -14,6 +14,6 @@ extension ClusterSettings {
     options = bounds.options.including(mutants.broken)
   }
 
-  /// The number of competing values in a schedule, and so the number of proposing learners.
+  /// The number of competing values in a schedule. On the fast track, the replay uses one learner to propose each value.
   static func valueCount(of schedule: [ScheduleStep]) -> Int { (schedule.compactMap(\.step.value).max() ?? -1) + 1 }
 }

@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Maps a scenario's content IDs to x, y and z, the search's names for the values that compete for an index. At each index, the names
-/// are assigned in ascending order of ID, so that the scenario and the search break ties in the same way.
+/// Maps a scenario's content IDs to the names x, y and z, which the search uses for the values that compete for an index. At each index,
+/// the names are assigned in ascending order of content ID, so that the scenario and the search break ties in the same way.
 struct ContentNames {
   private var indexes: [ContentID: Int] = [:]
   private var contents: [[ContentID]] = []

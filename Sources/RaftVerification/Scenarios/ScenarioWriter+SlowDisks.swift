@@ -21,7 +21,7 @@ extension ScenarioWriter {
     return next.storageWrite.isEmpty || !isDiskSlow(node.id)
   }
 
-  /// Persists the node's pending writes until its disk in the simulation matches its disk after this step of the search.
+  /// Persists the node's pending writes until the simulated disk matches the state that the search recorded for this step.
   mutating func persist(_ id: NodeID) -> Bool {
     guard let target = replay.details[position].disk else { return false }
     while let node = run.cluster.node(id), !node.waitingWrites.isEmpty, !Self.isSame(node.disk, target.raft.storage) {
@@ -47,7 +47,7 @@ extension ScenarioWriter {
     }
   }
 
-  /// For each vote request or granted vote that the search delivered in the current step, delivers the matching message in the simulation.
+  /// Repeats the current search step's deliveries of vote requests and granted votes, using the matching messages in the simulation.
   ///
   /// - Returns: False if the simulation has no match for one of the messages.
   mutating func deliverDetails(to id: NodeID) -> Bool {

@@ -2,10 +2,10 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Replays a schedule of macro steps in the simulation so that it can be saved as a scenario.
+/// Converts a counterexample from the model checker into a scenario, by replaying its `MacroStep`s in the simulation.
 ///
-/// Learners propose the competing values, because a learner's copy of a value does not count towards any quorum. As in the search, all
-/// proposals are in flight from the start. Entries are sent one per message, so that a follower can receive any prefix of the log.
+/// The model's proposals come from outside the cluster and are all in flight from the start. Learners make them here, because a voter
+/// would also vote for its own value. Entries are sent one per message, so that a follower can receive any prefix of the log.
 struct ScenarioWriter {
   /// The opening commands, which elect the first node.
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
@@ -294,7 +294,7 @@ extension MacroStep {
     }
   }
 
-  /// The node that receives the proposal, if the step is one.
+  /// The node that receives the proposal, or nil if this step is not a proposal.
   var node: NodeID? {
     switch self {
     case .propose(let id, _, _), .proposeAndCrash(let id, _, _), .append(let id, _, _): id

@@ -72,7 +72,7 @@ extension ScheduleReader {
 
   private func role(_ id: NodeID, _ cluster: Cluster) -> Role? { cluster.node(id)?.raft?.replica.role }
 
-  /// Adds a `propose` step for each self-approved entry that a voter stored when it proposed a value itself.
+  /// Handles a proposal made at voter `id`: adds a `propose` step for each new self-approved entry on that voter.
   private mutating func readSlots(_ id: NodeID, _ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
     guard id <= NodeID(bounds.nodeCount), let now = after.node(id)?.raft?.replica, let then = before.node(id)?.raft?.replica else { return }
     for entry in now.slots.entries where !then.slots.entries.contains(where: { $0.index == entry.index && $0.content == entry.content }) {

@@ -61,7 +61,7 @@ struct Search<Model: SearchModel>: Sendable {
     updateProgress()
   }
 
-  /// The copy of the model that the first CPU core uses, and the first of the initial states.
+  /// The first CPU core's copy of the model, together with the first initial state.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
   /// Returns the path by which a state was first reached.

@@ -10,7 +10,7 @@ protocol SearchModel: Sendable {
   associatedtype Waiting: Sendable
   /// A transition that can be enabled in a state.
   associatedtype Action: Sendable
-  /// The form in which the search stores an action that it has taken, used to reconstruct the path to a state.
+  /// The stored form of an action that the search has taken. The search uses these steps to reconstruct the path to a state.
   associatedtype Step: Sendable
   /// A description of a violated property.
   associatedtype Violation: Sendable

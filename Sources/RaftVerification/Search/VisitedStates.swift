@@ -76,9 +76,9 @@ struct VisitedStates<Step: Sendable>: Sendable {
 extension VisitedStates {
   func isStart(_ number: StateNumber) -> Bool { number < startCount }
 
-  /// Returns the state from which this one was first reached.
+  /// Returns the state from which state `number` was first reached.
   ///
-  /// - Precondition: It is not an initial state.
+  /// - Precondition: `number` is not an initial state.
   func parent(of number: StateNumber) -> StateNumber { parents[Int(number) - startCount] }
 
   /// Returns the step by which a state was first reached.

@@ -90,8 +90,8 @@ extension ModelShard {
     try checkpoint.write(at: place)
   }
 
-  /// Reads the successor states that each shard found for this shard. Writes those not yet visited as this shard's states at the next
-  /// depth.
+  /// Reads the successor states that belong to this shard, whichever shard found them. Writes the unvisited states to this shard's files
+  /// for the next depth.
   private mutating func gather(_ checkpoints: [ShardCheckpoint]) throws {
     let names = checkpoints.enumerated().map { finder, checkpoint in
       (0..<checkpoint.levels[depth].pieceCount).map { ShardContext.foundName(by: finder + 1, for: place.shard.number, depth, $0) }

@@ -7,8 +7,9 @@
 ///                                    └──▶ found for 2 ─┴───▶ shard 2: the new states
 /// ```
 ///
-/// Shards exchange states as paths and merge them in path order, so together they visit the same states and find the same counterexample
-/// as an in-memory search. A shard can be killed at any time: its replacement resumes after the last completed batch of states.
+/// A shard sends a state to another shard as the path of steps that leads to that state. The receiver merges the states sorted by path, so
+/// together the shards visit the same states and find the same counterexample as an in-memory search. A shard can be killed at any time:
+/// its replacement resumes after the last completed batch of states.
 public protocol SearchShard<Counterexample>: Sendable {
   /// A path that ends in a violation.
   associatedtype Counterexample

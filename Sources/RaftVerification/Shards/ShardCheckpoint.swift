@@ -26,8 +26,8 @@ struct ShardCheckpoint: Sendable {
 }
 
 extension ShardCheckpoint {
-  /// Reads a shard's checkpoint, which is empty if the shard has not started. A checkpoint stores the full title of its search. If the
-  /// checkpoint belongs to a different search, the error includes that title.
+  /// Reads a shard's checkpoint, which is empty if the shard has not started. Throws if the checkpoint belongs to a different search. Each
+  /// checkpoint stores the full title of its search, so that the error can name that search.
   init(of shard: Int, at place: ShardContext) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []

@@ -1,4 +1,5 @@
-/// Merges the states found by several shards in path order, holding one file per shard in memory.
+/// Merges the states found by several shards into one sequence, sorted by each state's `ChoicePath`. Only one file per shard is held in
+/// memory at a time.
 struct StateMerge {
   private struct Source {
     var names: ArraySlice<String>

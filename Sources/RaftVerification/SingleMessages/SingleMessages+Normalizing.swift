@@ -6,8 +6,8 @@ extension SingleMessages {
     var termMin = UInt8.max
     for column in 0..<model.bounds.nodeCount { termMin = min(termMin, UInt8(model.table[nodes[column]].termAfterCrash)) }
     for term in 1...Int(state.termLast) where term < Int(termMin) { state.logs[term] = 0 }
-    // Reset `committedTerms[index]` to 0 if it is lower than every node's term. It is only ever compared with the terms of future leaders,
-    // which are all higher.
+    // Reset `committedTerms[index]` to 0 if it is lower than every node's term. This is safe because the value is only compared with the
+    // terms of future leaders, and those terms are all higher.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
       let message = model.table.envelope($0)

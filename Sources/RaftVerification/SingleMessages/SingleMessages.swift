@@ -18,11 +18,11 @@ enum SingleMessages: StepGranularity {
     }
   }
 
-  /// Partial-order reduction: after a delivery, skip the deliveries to lower-numbered nodes that were already enabled.
+  /// Partial-order reduction: after delivering a message to a node, skip any message that was already in flight to a node with a lower ID.
   ///
-  /// Deliveries to different nodes commute, because each changes only its receiver and only adds messages. The delivery to the
-  /// lower-numbered node is listed first, so the search has already reached the same state in the other order. This prunes transitions but
-  /// no states (Bošnački, Elkind, Genest and Peled, "On Commutativity Based Edge Lean Search", 2007).
+  /// Deliveries to different nodes commute, because a delivery changes only its receiver's state and can only add new messages. The search
+  /// tries the lower ID first, so it has already reached the same state by making the two deliveries in the other order. This prunes
+  /// transitions but no states (Bošnački, Elkind, Genest and Peled, "On Commutativity Based Edge Lean Search", 2007).
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<SingleMessages>) -> UInt64
   {
     guard case .deliver(let delivery) = step, let delivered = model.table.message(delivery, in: state) else { return 0 }

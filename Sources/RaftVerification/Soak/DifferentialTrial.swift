@@ -42,7 +42,7 @@ public struct DifferentialTrial: Sendable {
     compare(proposers: [client] + (0..<draw(below: 3)).map { _ in anyNode() })
   }
 
-  /// Returns the run with the fast track as a scenario file.
+  /// Returns the text of a scenario file that reproduces the fast-track cluster's run.
   public func scenarioText(title: String) -> String {
     var run: Run = Run(settings: fast.cluster.settings)
     for input in fast.inputs { run.apply(input) }
@@ -74,7 +74,8 @@ public struct DifferentialTrial: Sendable {
 }
 
 extension DifferentialTrial {
-  /// Applies one random fault or workload, usually involving `client`. The trial later compares the proposals that `client` makes.
+  /// Applies one random fault or workload, usually involving `client`. The trial later compares how the classic and fast-track clusters
+  /// handle proposals from `client`.
   private mutating func disturb(around client: NodeID) {
     let node: NodeID = draw(below: 3) == 0 ? follower() : client
     let leader: NodeID = classic.cluster.leader ?? 1
@@ -148,7 +149,7 @@ extension DifferentialTrial {
   }
 }
 
-/// A cluster that runs in simulated time and records when each proposal was committed or reported as unknown.
+/// A cluster that runs in simulated time. For each proposal, it records when the proposal committed or its outcome was reported as unknown.
 private struct TimedCluster: Sendable {
   private(set) var cluster: Cluster
   private(set) var inputs: [Input] = []

@@ -14,7 +14,8 @@ public struct SoakSeed: Sendable {
 
   /// The schedule that was run.
   public let schedule: RandomSchedule
-  /// The comparison with classic Raft. It runs only if the schedule passed and two options are enabled: eager append and stall avoidance.
+  /// The comparison with classic Raft. Nil unless the schedule passed, the cluster has more than one node, and both `appendsEagerly` and
+  /// `avoidsStalls` are enabled.
   public let differential: DifferentialTrial?
   private let passedOver: [String]
 

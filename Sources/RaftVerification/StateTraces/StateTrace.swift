@@ -15,8 +15,8 @@ public enum StateTrace {
     return try StateTraceReplay(of: run).text()
   }
 
-  /// Runs a scenario's commands on a bootstrapped cluster and returns the trace. Expectations and commands that cannot run are skipped. Use
-  /// this for scenarios that behave differently on a bootstrapped cluster (``StateTraceProblem/diverged(event:command:)``).
+  /// Runs a scenario's commands on a bootstrapped cluster and returns the trace. Skips all expectations, and any command that cannot run.
+  /// Use this for scenarios that behave differently on a bootstrapped cluster (``StateTraceProblem/diverged(event:command:)``).
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {

@@ -18,7 +18,7 @@ public struct Delivery: Sendable {
 }
 
 extension Delivery: Hashable {
-  /// Whether both deliver the same message.
+  /// Two deliveries are equal if their messages have the same fingerprint.
   public static func == (left: Delivery, right: Delivery) -> Bool { left.fingerprint == right.fingerprint }
 
   /// Hashes the message's fingerprint, consistent with ``==(_:_:)``.

@@ -21,7 +21,7 @@ public enum MacroStep: Hashable, Sendable {
   /// A voter answers a candidate's vote request. `ago` selects the request, with 0 for the latest.
   case answer(NodeID, candidate: NodeID, ago: Int = 0)
   /// A candidate wins with its own vote and the votes of the nodes in `grants`. A voter may have granted its vote several times, so `ago`
-  /// selects which response is delivered. `ago` packs two bits per voter, where 0 means that voter's latest response.
+  /// has two bits per voter that select which of its responses is delivered. A value of 0 selects the latest response.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
   /// A node receives the entries after index `behind`, up to and including index `through`, from the leader of `term`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)
@@ -31,13 +31,13 @@ public enum MacroStep: Hashable, Sendable {
   case restart(NodeID)
   /// The oldest pending write on a node's slow disk becomes durable, and its responses are sent.
   case persist(NodeID)
-  /// A node whose application lags applies all its committed entries.
+  /// A node with a slow application applies all its committed entries.
   case apply(NodeID)
   /// A node takes a snapshot and compacts its log as far as it is allowed to.
   case compact(NodeID)
   /// A leader appends the search's membership change (``PlannedChange``), or the entry that leaves the joint configuration.
   case change(leader: NodeID)
-  /// A client reads from a leader. Every node that has not moved to a later term confirms that this node is still the leader.
+  /// A client reads from a leader. Every node that has not moved to a later term confirms the leader's authority.
   case read(NodeID)
   /// One message is delivered. Only used in a single-message search.
   case deliver(Delivery)

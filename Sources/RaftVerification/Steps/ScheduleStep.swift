@@ -5,7 +5,7 @@ import Raft
 public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
   /// The step to execute.
   public var step: MacroStep
-  /// The log indexes at which the highest or middle content ID wins a tie. At all other indexes, the lowest content ID wins.
+  /// Specifies which content ID wins a tie at each log index: the lowest (the default), the middle or the highest.
   public var ties: TieWinners
 
   public init(_ step: MacroStep, ties: TieWinners = []) {

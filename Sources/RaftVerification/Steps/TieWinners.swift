@@ -28,7 +28,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
   private var highest: [Int] { Self.highestIndexes.filter { contains(.highest(at: $0)) } }
   private var middle: [Int] { Self.middleIndexes.filter { contains(.middle(at: $0)) } }
 
-  /// All non-empty subsets of these tie-breaks, except those that make both the highest and the middle ID win at the same index.
+  /// All non-empty subsets of this set, excluding contradictory ones in which both the highest and the middle ID win at the same index.
   var subsets: [TieWinners] {
     sequence(first: 0) { $0 == rawValue ? nil : ($0 &- rawValue) & rawValue }.dropFirst().map(TieWinners.init).filter { choice in
       !choice.middle.contains { choice.contains(.highest(at: $0)) }

@@ -32,7 +32,8 @@ struct ValueSwap: Hashable, Sendable {
     self.bits = bits
   }
 
-  /// Creates a swap from its ordinal, which must be less than ``count(userIndexMax:)``. Bit 0 of the ordinal refers to ``indexMin``.
+  /// Creates a swap from `number`, which must be less than ``count(userIndexMax:)``. If bit `i` of `number` is set, the values at log index
+  /// ``indexMin`` + `i` are swapped.
   init(number: Int) {
     self.init(bits: UInt8(number << Self.indexMin))
   }

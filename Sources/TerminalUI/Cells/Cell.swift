@@ -15,7 +15,8 @@ public struct Cell: Hashable, Sendable {
     self.init(character: character, style: style, width: 1)
   }
 
-  /// Creates a cell from the character's first six Unicode scalars. Terminals store fewer than six scalars per cell.
+  /// Creates a cell from the character's first six Unicode scalars. Any others are dropped, because terminals store fewer than six scalars
+  /// per cell anyway.
   init(character: Character, style: Style, width: UInt8) {
     self.init(scalar: "\0", style: style, width: width)
     for (position, scalar) in character.unicodeScalars.prefix(6).enumerated() {

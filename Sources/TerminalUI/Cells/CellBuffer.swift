@@ -34,7 +34,7 @@ public struct CellBuffer: Hashable, Sendable {
     guard let left = columns.min(), let right = columns.max(), let first = drawn.first, let last = drawn.last else {
       return CellBuffer(size: Size(width: 1, height: 1))
     }
-    // Include the continuation cell of a wide character in the last column.
+    // If a wide character starts in the last column, extend the range by one column to include its continuation cell.
     let end =
       cells[first / size.width * size.width..<(last / size.width + 1) * size.width].indices
         .contains { $0 % size.width == right + 1 && cells[$0].width == 0 } ? right + 1 : right
@@ -42,7 +42,7 @@ public struct CellBuffer: Hashable, Sendable {
     return part(Rect(x: left, y: top, width: end - left + 1, height: last / size.width - top + 1))
   }
 
-  /// Returns a copy of the cells in `rect`, clipped to the buffer. The selection is preserved if it lies inside.
+  /// Returns a copy of the cells in `rect`, clipped to the buffer. The copy keeps ``selection`` if that point is in the copied area.
   public func part(_ rect: Rect) -> CellBuffer {
     let area = rect.intersection(bounds)
     var part = CellBuffer(size: area.size)

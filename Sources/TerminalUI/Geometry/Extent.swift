@@ -15,7 +15,7 @@ public enum Extent: Hashable, Sendable {
     }
   }
 
-  /// The weight used to distribute the remainder.
+  /// This extent's relative share of the space that remains after every extent has received its minimum.
   var weight: Int {
     switch self {
     case .exactly: 0

@@ -22,8 +22,8 @@ public struct Theme: Hashable, Sendable {
 
   /// Resolves a style to concrete colours and attributes at the given colour depth.
   ///
-  /// If the style has a `surface` role, that role supplies the background and its reverse and underline attributes, but not bold.
-  /// A colour that is set by neither the style's `role` nor its `surface` comes from the theme's `text` role.
+  /// If the style has a `surface` role, the background comes from that role. The result also inherits the surface's reverse and underline
+  /// attributes, but not bold. If neither the style's `role` nor its `surface` sets a colour, the theme's `text` role supplies it.
   public func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
     let look = self[style.role]
     let ground = self[style.surface ?? style.role]

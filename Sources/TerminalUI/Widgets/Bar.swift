@@ -1,6 +1,6 @@
 /// A single-line bar, such as the status bar, with left- and right-aligned text. The left text is truncated if both don't fit.
 public struct Bar: Hashable, Sendable {
-  /// The role that supplies the background.
+  /// The style role of the bar's background.
   public var surface: StyleRole
   public var left: StyledText
   public var right: StyledText

@@ -25,7 +25,8 @@ public struct OutputFile: Hashable, Sendable {
     }
   }
 
-  /// Creates the file, and removes it again if writing fails. Pipes and devices are written directly.
+  /// Creates the file and writes `text` to it. Deletes the new file if the write fails. If the path is a pipe or a device, writes to it
+  /// directly.
   public func create(_ text: String) throws(OutputFileError) {
     if let obstacle { throw obstacle }
     // O_EXCL prevents overwriting a file that another process creates after the check above.

@@ -24,7 +24,7 @@ struct AttachCommand: ParsableCommand {
       "The address at which each node streams its events (its observer port), as printed by fastraft serve.", valueName: "host:port"))
   var addresses: [String]
 
-  @Flag(name: .long, help: "Print events as lines of text until interrupted, instead of opening the screen.")
+  @Flag(name: .long, help: "Print events as lines of text until interrupted, instead of opening the interactive screen.")
   var plain = false
 
   @Option(

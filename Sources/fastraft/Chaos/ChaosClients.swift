@@ -29,8 +29,8 @@ struct ChaosClients {
   /// The maximum number of concurrent requests per key. It is small because the linearizability check tries all orderings of such requests.
   private static let concurrencyPerKeyMax: Int = 8
   private static let retryCountMax: Int = 2
-  /// Percent-encoded strings that are added to keys to test how nodes handle unusual characters: é in NFC and NFD, combining and prepending
-  /// characters, the delimiters of the command language, a byte order mark, and NUL.
+  /// Percent-encoded strings that are added to keys to test how nodes handle unusual characters. They include é in NFC and NFD, characters
+  /// that combine with the previous or next character, the delimiters of the command language, a byte order mark, and NUL.
   private static let keyAffixes: [String] = [
     "", "%C3%A9", "e%CC%81", "%CC%81", "%D8%80", "%3D", "-", "%25(", "%7B", "%EF%BB%BF", "%00", "%3F/",
   ]

@@ -41,7 +41,7 @@ struct ChaosCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The base port number. Each node listens on four ports: the base plus its ID, and the ports 100, 200 and 300 above that one.",
+      "The base port number. Each node listens on four ports: base + ID, base + ID + 100, base + ID + 200 and base + ID + 300.",
       valueName: "number"))
   var port = 7500
 

@@ -140,7 +140,8 @@ extension ChaosRun {
   private mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
     let log: URL = URL(filePath: "\(directory)/\(node)/log")
     let intact: Data = try Data(contentsOf: log)
-    // Flip a bit after the first line and well before the last record, because recovery may just truncate a damaged last record.
+    // Flip a bit between the first line and the last record. Stay well before the last record, because recovery may truncate a damaged
+    // last record instead of reporting an error.
     let start: Int = intact.prefix { $0 != UInt8(ascii: "\n") }.count + 1
     let bit: Int = Int(
       Randomness(seed: seed).draw(.target, subject: 2, ordinal: UInt64(round), below: UInt64((intact.count - start) / 3 * 8)))

@@ -32,7 +32,7 @@ struct TestProgram {
 
   /// The test suites to run. Their nodes disable the rules named in the `FASTRAFT_MUTANT` environment variable.
   private static let suites = "RaftTests.*"
-  /// The suites to skip: those whose nodes ignore `FASTRAFT_MUTANT`, and slow randomized ones that the soak test covers.
+  /// The test suites to skip. Some use nodes that ignore `FASTRAFT_MUTANT`. The rest are slow randomized tests that the soak test covers.
   private static let others =
     ["Node", "Guard", "Fuzz", "RandomSchedule", "VoteRepetitionCost", "Documentation", "PagedArray", "Quorum", "NoFastProposal"]
     .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing"]

@@ -21,7 +21,7 @@ struct Mutants: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Test only the mutants in this comma-separated list. Give each by its name or its number, such as M2.", valueName: "names"))
+      "Test only the mutants in this comma-separated list of names or numbers, such as M2.", valueName: "names"))
   var only: String?
 
   @Option(
@@ -29,7 +29,8 @@ struct Mutants: ParsableCommand {
   var seeds = 300
 
   @Option(
-    name: .long, help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
+    name: .long,
+    help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))
@@ -38,7 +39,8 @@ struct Mutants: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Also run the core's unit tests against each mutant, using this executable from swift build --build-tests.", valueName: "path"))
+      "Also run the Raft core's unit tests against each mutant. Give the path of the test executable built by swift build --build-tests.",
+      valueName: "path"))
   var tests: String?
 
   @Option(name: .long, help: ArgumentHelp("The number of parallel processes. (default: one per core)", valueName: "count"))

@@ -29,15 +29,17 @@ struct OpenCommand: ParsableCommand {
     completion: .file())
   var paths: [String] = []
 
-  @Flag(name: .long, help: "Check the recordings or the trace, and print the results.")
+  @Flag(name: .long, help: "Check the recordings or the trace for safety violations and inconsistencies, and print the results.")
   var check = false
 
-  @Flag(name: .long, help: "With --check: print JSON.")
+  @Flag(name: .long, help: "Print the results of --check as JSON.")
   var json = false
 
   @Flag(
     name: .long,
-    help: "Print text instead of opening the screen. Commands are read from standard input, and an empty line advances one step.")
+    help: """
+      Print text instead of opening the interactive screen. Commands are read from standard input, and an empty line advances one step.
+      """)
   var plain = false
 
   @OptionGroup var look: DisplayOptions

@@ -20,8 +20,8 @@ struct RecordingCheck {
     }
     for problem in report.problems { Output.error("fastraft: \(problem)") }
     if !report.agrees { throw ExitCode(1) }
-    // Checking the safety properties requires loading the recordings into the simulation. If it cannot represent this cluster, skip the
-    // check.
+    // The safety properties are checked by loading the recordings into the simulation. Skip the check if the simulation cannot represent
+    // this cluster.
     let violations = (try? RecordedSession(recordings))?.run.cluster.violations ?? []
     for violation in violations.prefix(Self.violationCountMax) {
       Output.error("fastraft: event \(violation.event) breaks \(violation.checker): \(violation.explanation)")

@@ -2,7 +2,7 @@ import Platform
 import RaftRecording
 import RaftTraces
 
-/// Reads traces from files and pipes, either to their end or as far as they have been written.
+/// Reads traces from files and pipes. It can either wait for the end of the input or read only the data that is available so far.
 final class TraceInput {
   private struct Source {
     let name: String

@@ -8,7 +8,7 @@ import TextFormats
 struct Compare: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
-    abstract: "Compare classic Raft, the fast track and eager append using the same seeds, networks and loss rates.",
+    abstract: "Compare classic Raft with the fast track and its variants, using the same seeds, networks and loss rates.",
     discussion: """
       Simulates five nodes with S1 as the leader. First each follower proposes on its own, then the leader does, and then all followers \
       propose at once. The row "follower" pools the results of the four followers. The rows "classic" and "fast" are classic Raft and Fast \

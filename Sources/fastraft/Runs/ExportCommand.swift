@@ -13,7 +13,7 @@ extension ScreenPart: ExpressibleByArgument {}
 struct ExportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export",
-    abstract: "Export a run as a web page, JSON Lines, ShiViz, Mermaid, a trace or asciicast, or its screen as SVG or text.",
+    abstract: "Export a run (web page, JSON Lines, ShiViz, Mermaid, trace, asciicast) or its screen (SVG, text).",
     usage:
       "fastraft export <file> --format <format> [--part <part>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))
@@ -70,7 +70,7 @@ struct ExportCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Export only one part of the screen, as svg or text. The race part compares the run's proposals on the fast and classic tracks.",
+      "Export only one part of the screen, as svg or text. --part race compares the run's proposals on the fast and classic tracks.",
       valueName: "part"))
   var part: ScreenPart?
 
@@ -87,8 +87,8 @@ struct ExportCommand: ParsableCommand {
     name: [.customLong("to"), .customLong("at")],
     help: ArgumentHelp(
       """
-      The event to show in svg, text and token output. An html page opens at this event, and asciicast and mermaid end at it. (default: \
-      the last event, or the first election for html)
+      The event to show in svg, text and token output. An html page opens at this event, and asciicast and mermaid output ends there. \
+      (default: the last event; for html, the first election)
       """,
       valueName: "event"))
   var at: Int?

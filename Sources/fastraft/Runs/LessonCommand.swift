@@ -12,7 +12,7 @@ import UserFiles
 struct LessonCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lesson",
-    abstract: "Open a lesson beside a live cluster, list all lessons, or check every claim in a lesson.",
+    abstract: "Open a lesson with its cluster next to the text, list all lessons, or check every claim in a lesson.",
     discussion: """
       A lesson is a text file: a scenario with pages of text. fastraft runs the lesson and checks its expectations, the answers to its \
       questions, and its inline claims. For example, the inline claim {S1|leader} prints S1 and checks that S1 is the leader. The first \

@@ -6,10 +6,10 @@ import RaftSimulation
 struct ShareCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
-    abstract: "Print a run as one line of text that you can paste anywhere, or open such a line.",
+    abstract: "Print a run as a token (one line of text to paste anywhere), or open a token.",
     usage: "fastraft share <file> [--at <event>] | fastraft share --open <token>",
     discussion: """
-      The line is called a token, and has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
+      A token has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
       fastraft <token> opens a token on the screen. --open prints the token as a scenario. The scenario's title gives the number of the \
       shared event and a hash of the cluster's state at that event.
       """)
@@ -20,7 +20,7 @@ struct ShareCommand: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The number of the event that is shown when the token is opened. (default: the last)", valueName: "event"))
+    help: ArgumentHelp("The number of the event at which the shared run opens. (default: the last)", valueName: "event"))
   var at: Int?
 
   @Option(

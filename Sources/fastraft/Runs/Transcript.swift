@@ -9,7 +9,7 @@ import UserFiles
 struct Transcript: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "transcript",
-    abstract: "Run etcd/raft's data-driven tests of interactions, configuration changes and quorums.",
+    abstract: "Run etcd/raft's data-driven tests for node interactions, configuration changes and quorums.",
     discussion: "Prints a unified diff for each directive whose output differs. The kind of test is inferred from the file's commands.",
     shouldDisplay: true)
 
@@ -21,7 +21,7 @@ struct Transcript: ParsableCommand {
 
   @Flag(
     name: .long,
-    help: "Open one interaction test on the screen and step through it, showing the cluster and the expected and actual output.")
+    help: "Step through one interaction test. The screen shows the cluster and a comparison of the expected and actual output.")
   var open = false
 
   @OptionGroup var look: DisplayOptions

@@ -29,7 +29,7 @@ struct WhyCommand: ParsableCommand {
     help: ArgumentHelp(
       """
       The number of the event to explain, such as 41, or 41.2 for its second line in the event log. (default: the first safety violation, \
-      or the last event with --not or if there is no violation)
+      if any, otherwise the last event; with --not, always the last event)
       """,
       valueName: "event"))
   var at: String?
@@ -38,8 +38,8 @@ struct WhyCommand: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      Explain why something has not happened yet. The subject is commit, elect, read, lag or fast, optionally followed by an index, node \
-      or read number.
+      Explain why something has not happened yet. The subject is one of the keywords commit, elect, read, lag or fast, optionally \
+      followed by an index, node or read number.
       """, valueName: "subject"))
   var not: String?
 

@@ -5,7 +5,7 @@ import UserFiles
 
 /// Options for presenting a scenario or a lesson.
 struct PresentationOptions: ParsableArguments {
-  @Flag(name: .long, help: "Start in presenter mode, which shows each event in a banner, and the keys you press.")
+  @Flag(name: .long, help: "Start in presenter mode, which shows the keys you press and a banner for each event.")
   var present = false
 
   @Flag(

@@ -21,7 +21,9 @@ struct ScreenOptions: ParsableArguments {
 
   @Flag(
     name: .long,
-    help: "Print text instead of opening the screen. Commands are read from standard input, and an empty line advances one step.")
+    help: """
+      Print text instead of opening the interactive screen. Commands are read from standard input, and an empty line advances one step.
+      """)
   var plain = false
 
   @OptionGroup var look: DisplayOptions

@@ -15,7 +15,7 @@ struct ClockLimits: ParsableArguments {
   @Flag(name: .long, help: "Make nodes ask for pre-votes before they start an election.")
   var preVote = false
 
-  @Flag(name: .long, help: "Make leaders step down when they lose their quorum, and followers refuse candidates while they have a leader.")
+  @Flag(name: .long, help: "Make a leader step down when it loses its quorum, and make a follower refuse to vote while it has a leader.")
   var checkQuorum = false
 
   var areGiven: Bool { ticks != 0 || preVote || checkQuorum }

@@ -54,8 +54,8 @@ struct Explore: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
-      be repeated.
+      Disable a rule of the protocol, to see what goes wrong without it. To list these rules (called mutants), run fastraft explore \
+      --mutants. The option may be repeated.
       """, valueName: "rule"))
   var `break`: [String] = []
 
@@ -73,14 +73,14 @@ struct Explore: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Where to save a counterexample as a scenario file. With --each-mutant, give a directory instead.", valueName: "path"))
+      "The scenario file in which to save a counterexample. With --each-mutant, give a directory instead.", valueName: "path"))
   var output: String?
 
   @Flag(
     name: .long,
     help: """
-      Search depth-first, which reaches deep states early but uses only one core. If the search reaches the --steps limit, it cannot tell \
-      whether it was complete, and exits with status 3.
+      Search depth-first, which reaches deep states early but uses only one core. If the search reaches the --steps limit, the result may \
+      be incomplete, and the command exits with status 3.
       """)
   var depthFirst = false
 

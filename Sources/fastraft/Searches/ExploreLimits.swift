@@ -5,7 +5,8 @@ import RaftVerification
 /// The options that bound a search.
 struct ExploreLimits: ParsableArguments {
   @Option(
-    name: .long, help: ArgumentHelp("The number of nodes. (default: 3, or with --from the scenario's node count)", valueName: "count"))
+    name: .long,
+    help: ArgumentHelp("The number of nodes. (default: 3, or the scenario's node count if you use --from)", valueName: "count"))
   var nodes: Int?
 
   @Option(
@@ -17,7 +18,8 @@ struct ExploreLimits: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The highest index that a log may reach. (default: --user-indexes, plus one for each term after the first)", valueName: "index"))
+      "The highest index that a log may reach. (default: the value of --user-indexes, plus one for each term after the first)",
+      valueName: "index"))
   var log: Int?
 
   @Option(name: .long, help: ArgumentHelp("The highest term that a node may reach.", valueName: "term"))
@@ -40,18 +42,18 @@ struct ExploreLimits: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Let leaders make one membership change of the given kind. "
-        + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
+      "Let leaders make one membership change of the given kind: "
+        + PlannedChange.allCases.map { "\($0.rawValue) (\($0.words))" }.joined(separator: ", ") + ".",
       valueName: "kind"))
   var change: PlannedChange?
 
-  @Flag(name: .long, help: "Let the last node join the cluster during the search. This is short for --change promote.")
+  @Flag(name: .long, help: "Let the highest-numbered node join the cluster during the search. This is short for --change promote.")
   var joining = false
 
   @Flag(name: .long, help: "Let clients read from leaders, and check that no read is stale.")
   var reads = false
 
-  @Flag(name: .long, help: "Search classic Raft, without the fast track.")
+  @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
   @OptionGroup var fastTrack: FastTrackFlags
@@ -64,7 +66,7 @@ struct ExploreLimits: ParsableArguments {
       """)
   var slowDisks = false
 
-  @Flag(name: .long, help: "Let one node's state machine lag, so that it applies committed entries after any delay.")
+  @Flag(name: .long, help: "Let one node's state machine lag, so that it may apply committed entries arbitrarily late.")
   var slowApplication = false
 
   @Flag(name: .long, help: "Let a vote request be redelivered to a voter that has already granted it.")

@@ -9,8 +9,9 @@ struct FastTrackFlags: ParsableArguments {
   @Flag(
     name: .long,
     help: """
-      Keep fast proposals from stalling after faults. A lagging node sends new proposals through the leader, and learns from other nodes \
-      whether its earlier proposals committed. A leader immediately fills any gap in its log below a proposal.
+      Keep fast proposals from stalling after faults. With this option, a lagging node sends new proposals through the leader, and learns \
+      from other nodes whether its earlier proposals committed. If a proposal's index would leave a gap in the leader's log, the leader \
+      fills the gap at once.
       """)
   var avoidStalls: Bool = false
 
@@ -18,7 +19,7 @@ struct FastTrackFlags: ParsableArguments {
     name: .customLong("votes-by-id"), help: "Save bandwidth by sending only a value's ID in fast-track votes, instead of the whole value.")
   var votesByID: Bool = false
 
-  @Flag(name: .long, help: "Send fewer messages by merging those of the same kind that a node sends to the same peer at the same time.")
+  @Flag(name: .long, help: "Merge messages of the same kind that a node sends to one peer at the same time.")
   var mergeMessages: Bool = false
 
   var options: FastTrackOptions {

@@ -7,7 +7,7 @@ import RaftVerification
 struct OnwardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "onward",
-    abstract: "Search from an event of any scenario for a schedule that breaks a safety property.",
+    abstract: "Starting from any event in a scenario, search for a schedule that violates a safety property.",
     discussion: """
       This is the same search that the :explore command runs on the screen. Each message in flight may arrive at any time, in any order, \
       or never. Nodes may start elections, propose, crash and restart, clients may read, members may join and leave, and pending writes \
@@ -35,8 +35,8 @@ struct OnwardCommand: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
-      be repeated.
+      Disable a rule of the protocol, to see what goes wrong without it. To list these rules (called mutants), run fastraft explore \
+      --mutants. The option may be repeated.
       """, valueName: "rule"))
   var `break`: [String] = []
 

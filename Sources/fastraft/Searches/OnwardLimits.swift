@@ -13,7 +13,7 @@ struct OnwardLimits: ParsableArguments {
   var states: Int?
 
   @Option(
-    name: .long, help: ArgumentHelp("The maximum number of new terms that elections may start during the search.", valueName: "count"))
+    name: .long, help: ArgumentHelp("The maximum number of new terms during the search.", valueName: "count"))
   var terms = OnwardBounds().termsMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of values that clients may propose during the search.", valueName: "count"))
@@ -24,7 +24,8 @@ struct OnwardLimits: ParsableArguments {
   var crashes = OnwardBounds().crashesMax
 
   @Option(
-    name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are down when the search begins.", valueName: "count"))
+    name: .long,
+    help: ArgumentHelp("The maximum number of restarts of nodes that are down when the search begins.", valueName: "count"))
   var restarts = OnwardBounds().restartsMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of heartbeat rounds in a schedule.", valueName: "count"))

@@ -30,7 +30,8 @@ struct Soak: ParsableCommand {
   var from: UInt64 = 1
 
   @Option(
-    name: .long, help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
+    name: .long,
+    help: ArgumentHelp("The number of events in each random schedule during which faults are injected.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The number of nodes, from 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
@@ -57,8 +58,8 @@ struct Soak: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      Disable a rule of the protocol, to see what goes wrong without it. To list the rules, run fastraft explore --mutants. The option may \
-      be repeated.
+      Disable a rule of the protocol, to see what goes wrong without it. To list these rules (called mutants), run fastraft explore \
+      --mutants. The option may be repeated.
       """, valueName: "rule"))
   var `break`: [String] = []
 

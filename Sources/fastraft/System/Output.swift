@@ -2,9 +2,10 @@ import Platform
 import RaftSession
 import TerminalUI
 
-/// All output outside the screen. It neutralizes control characters, so that a user's text can't send commands to the terminal.
+/// Writes all output other than the full-screen UI. Control characters are sanitized, so that user-supplied text can't send commands to the
+/// terminal.
 enum Output {
-  /// The characters that output may use: ASCII only if `--ascii` was given or the locale requires it, and Unicode otherwise.
+  /// The character set for output. It is ASCII if `--ascii` was given or the locale requires it, and Unicode otherwise.
   static let glyphs = hasASCIIOnly ? GlyphSet.ascii : .unicode
 
   /// Writes a line to standard output, and throws if that fails.

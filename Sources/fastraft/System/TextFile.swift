@@ -8,7 +8,7 @@ enum TextFile {
 
   /// Reads and decodes a file or a pipe.
   ///
-  /// - Parameter expected: What the file should be, for errors.
+  /// - Parameter expected: A description of the expected kind of file, used in error messages.
   static func read(_ name: String, expected: String) throws -> String {
     let bytesMax: Int = InputLimits.fileBytes
     let path = UserPath.expanded(name, environment: environment)

@@ -6,7 +6,7 @@ import TerminalUI
 struct TraceTotals {
   private(set) var refusedCount = 0
   private var acceptedCount = 0
-  /// How often each event occurs in the accepted traces, which shows what they cover.
+  /// The number of events of each kind in the accepted traces. Used to report coverage.
   private var eventCounts: [String: Int] = [:]
 
   /// Counts a verdict. Returns a message with the rejected line and the reason, or nil if the trace was accepted.

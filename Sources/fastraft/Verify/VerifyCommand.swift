@@ -27,7 +27,8 @@ struct VerifyCommand: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      The number of random schedules to run with the fast track, and again without it. The TLC model checker validates a tenth as many.
+      The number of random schedules to run with the fast track, and again without it. The TLC model checker validates a tenth as \
+      many schedules.
       """, valueName: "count"))
   var seeds = 100
 

@@ -23,8 +23,8 @@ import Testing
   private let theme = Theme(name: "test", styles: [:])
   private let size = Size(width: 120, height: 36)
 
-  /// Returns a string in which each delimiter is surrounded by two random elements of `scalars`. Exported images truncate long values, so
-  /// the seed also selects which delimiter comes first.
+  /// Returns a string in which each delimiter is surrounded by two random elements of `scalars`. Exported images show only the start of a
+  /// long value, so the seed also rotates the delimiters to give each one a chance to appear.
   private func text(seed: Int) -> String {
     let random = Randomness(seed: UInt64(seed))
     func scalar(_ ordinal: Int) -> String {

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// The fixture has entries 4 and 5, of terms 4 and 5, after a snapshot at index 3, term 3.
+/// The fixture has a snapshot at index 3 (term 3), followed by entries at index 4 (term 4) and index 5 (term 5).
 @Suite("MemoryStorage") struct StorageTests {
   private let state = ConfState(voters: [1, 2, 3])
 

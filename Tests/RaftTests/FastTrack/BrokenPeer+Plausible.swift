@@ -3,7 +3,7 @@ import Raft
 /// Generates messages that are well-formed but false: appends from an unelected leader, acknowledgements of missing entries, and double
 /// votes. A node accepts such messages, but random mutation rarely produces them.
 extension BrokenPeer {
-  /// Returns a message that a correct peer could have sent to a node whose log ends at `last`.
+  /// Returns a message that looks valid to a node whose log ends at `last`.
   mutating func plausibleMessage(to node: NodeID, last: EntryPosition, term: Term) -> Message {
     let kinds: [MessageKind] = [
       .append, .append, .heartbeat, .snapshot, .appendResponse, .heartbeatResponse, .vote, .voteResponse, .timeoutNow,

@@ -124,7 +124,7 @@ struct FuzzEpisode {
     do {
       try ensemble.nodes[position].step(message)
     } catch RaftError.proposalDropped(_) {
-      // The log may have changed, because the leader can append entries chosen by fast votes before it drops the proposal.
+      // The log may change even though the proposal is dropped, because the leader may first append values chosen from fast votes.
     } catch {
       isTaken = false
       let after = ensemble.nodes[position].replica

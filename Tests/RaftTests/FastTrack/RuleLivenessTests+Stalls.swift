@@ -5,14 +5,14 @@ import Testing
 extension RuleLivenessTests {
   @Test("R15, L3: recovered entries that were already applied don't count as uncommitted") func tailDoesNotDrift() throws {
     var script = try ScriptedCluster(3) { $0.uncommittedEntriesSizeMax = 5 }
-    // A fast-commits x at indexes 2 and 3 while C's vote for B is in flight.
+    // Node A commits x at indexes 2 and 3 on the fast track while C's vote to elect B is in flight.
     try script.propose("2x", "3x", to: .b, .c)
     try script.campaign(.b)
     try script.ask(.c, for: .b)
     try script.propose("2x", "3x", to: .a)
     try script.votes(from: .b, .c, to: .a)
     #expect(script.fast(.a) == 3 && script[.a].basicStatus.applied == 3)
-    // A receives only part of what B recovered, so its log ends before its applied index.
+    // Node A receives only some of the entries that B recovered, so A's last log index is below its applied index.
     try script.win(.b, with: .c)
     try script.append(term: 2, through: 2, to: .a)
     #expect(script.log(.a) == "1:N 2x" && script.slots(.a) == "3x")

@@ -21,7 +21,7 @@ struct ScriptedCluster {
   private(set) var sent: [Message] = []
   /// The latest log of each term's leader.
   private var logs: [Term: [Entry]] = [:]
-  /// The first content that any node committed at each index.
+  /// For each index, the content ID of the first entry that any node committed there.
   private(set) var committed: [LogIndex: ContentID] = [:]
 
   init(_ count: Int, learners: Int = 0, mutants: BrokenRules = [], configure: (inout Config) -> Void = { _ in }) throws {
@@ -76,7 +76,7 @@ extension ScriptedCluster {
     }
   }
 
-  /// Steps a hand-made message into a node.
+  /// Delivers a message constructed by the test directly to a node.
   mutating func step(_ message: Message, at node: NodeID) throws {
     var message = message
     message.to = node

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Tests safety checks whose removal no other test detects. The first four checks are necessary, as the `break-…` scenarios show. The last
-/// check has no effect if all peers are correct.
+/// Covers safety checks that could be removed without failing any other test. The first four checks are necessary, as the `break-…`
+/// scenarios show. The last check has no effect if all peers behave correctly.
 @Suite("Safety checks whose mutants survived other tests") struct SurvivorTests {
   @Test("R9: a repeated grant to the same candidate repeats its reports") func repeatedGrant() throws {
     var script = try ScriptedCluster(4)
@@ -82,8 +82,8 @@ import Testing
     try script.lead(.a, appends: "2x")
     try script.deliver(.append, from: .a, to: .b)
     #expect(script.log(.b) == "1:N 2x")
-    // This append's commit index is beyond the last index that the append covers. A correct leader would not send such an append, because
-    // its entry at index 2 would be from its own term.
+    // This append matches the log only up to index 1, but its commit index is 2. A correct leader never sends such a message, so the test
+    // has to construct it.
     try script.step(Message(kind: .append, from: .c, term: 2, logTerm: 1, index: 1, commit: 2, fastCommit: 2), at: .b)
     #expect(script.commit(.b) == 1 && script.fast(.b) <= 1)
   }

@@ -1,7 +1,7 @@
 import Raft
 import RaftTesting
 
-/// A record-based storage that can have one of the bugs that the conformance suite should detect.
+/// A record-based storage with an optional, deliberate bug that the conformance suite should detect.
 struct FlawedStorage: DurableStorage {
   enum Flaw: CaseIterable {
     /// Writes the entries and the hard state as separate records, so a crash can fall between them.

@@ -19,8 +19,8 @@ struct FoundValues {
   private static let countMax = 32
 
   private(set) var byType: [ObjectIdentifier: [Found]] = [:]
-  /// Extra samples for array and optional types: an empty value, and values that each wrap one collected sample. They are needed because
-  /// many fields of these types are always empty between events, so a run provides no samples for them.
+  /// Extra samples for array and optional types: an empty value, and a single-element value for each collected sample. Many fields of these
+  /// types are always empty between events, so a run alone provides no samples for those fields.
   private var wrapped: [ObjectIdentifier: [Any]] = [:]
   /// The fields to skip, by type and field name.
   private let skipped: Set<String>

@@ -2,8 +2,8 @@ import Foundation
 import RaftVerification
 import Testing
 
-/// The search over `MacroStep`s merges states that differ only in names, flow control, or data that can no longer have an effect. If that
-/// were unsound, a search using the nodes' full encoding would reach a state that the normal search misses.
+/// The search over `MacroStep`s merges states that differ only in names, flow control, or data that can no longer have an effect. If this
+/// merging were unsound, a search that compares the nodes' full encodings would reach a state that the normal search misses.
 @Suite("Fields omitted from a node's search encoding have no effect") struct ReductionTests {
   enum Mode: CaseIterable {
     case fast, classic, slowDisks, swap, laterLeader

@@ -99,7 +99,7 @@ struct StateEncodingTests {
     for name in exceptions.keys { #expect(met.contains(name), "\(name) is excepted, and there is no such field") }
   }
 
-  /// Whether a type is one of our structs that has no encoding of its own, so that its fields are mutated individually.
+  /// Whether the test mutates the fields of `type` one by one. This applies to the project's structs that have no encoding of their own.
   private static func isFlattened(_ type: Any.Type) -> Bool {
     String(reflecting: type).hasPrefix("Raft") && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
       && !NotEncoded.wholes.contains { typeName(type).hasPrefix($0) }

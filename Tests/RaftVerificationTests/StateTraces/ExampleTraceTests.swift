@@ -46,7 +46,7 @@ struct ExampleTraceTests {
     #expect(Set(cluster.names()) == Set(TraceEventName.ofEtcd.map(\.rawValue)))
   }
 
-  /// Strips a line of its numbers, IDs, kind names and list contents, keeping the structure and the event name.
+  /// Reduces a trace line to its structure and event name. Removes numbers, IDs, list contents and the values of the `valueIsFree` fields.
   private static func shape(_ line: Substring) -> String {
     var shape: [UInt8] = []
     var word: [UInt8] = []
@@ -75,6 +75,6 @@ struct ExampleTraceTests {
 
   private static func isDigit(_ byte: UInt8) -> Bool { byte >= 0x30 && byte <= 0x39 }
 
-  /// The only unquoted letters are those of `true` and `false`.
+  /// Matches only lowercase letters, because the only unquoted words in a trace are `true` and `false`.
   private static func isLetter(_ byte: UInt8) -> Bool { byte >= 0x61 && byte <= 0x7a }
 }

@@ -81,7 +81,8 @@ struct TraceOrder {
     case "Replicate", "ChangeConf": expect(event.log == last.log + 1, event, "an entry enters the log")
     case "ReceiveAppendEntriesRequest": break
     default:
-      // The entry that leaves a joint configuration is appended without an event, because the specification does not model it.
+      // The leader emits no trace event when it appends the entry to exit a joint configuration, because the specification does not model
+      // that entry.
       let isLeaving = event.role == "StateLeader" && !event.conf[1].isEmpty && event.log == last.log + 1
       expect(event.log == last.log || isBootstrap || isLeaving, event, "the log stays as it was")
     }

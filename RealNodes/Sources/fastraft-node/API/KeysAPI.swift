@@ -60,7 +60,7 @@ struct KeysAPI {
     }
   }
 
-  /// Checks and proposes a command. The function is isolated to the node's actor, so that both steps together need only one thread switch.
+  /// Validates and proposes a command. This function is isolated to the node's actor, so the two operations share a single actor hop.
   private func submit(_ command: KeyValueCommand, encoded: [UInt8], to node: isolated StoreNode) async throws -> WriteResult {
     if node.readLocally({ $0.version == 0 }) { try await requireSupport(for: command) }
     if node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {

@@ -45,8 +45,8 @@ struct LegacyStore {
     return true
   }
 
-  /// Whether state machine version 0 would apply `command` without altering any byte of its key or value, and without confusing the key
-  /// with a canonically equivalent one.
+  /// Whether version 0 of the state machine would apply `command` exactly. It must preserve every byte of the key and value, and must not
+  /// confuse the key with a different key that is canonically equivalent in Unicode.
   func appliesExactly(to command: KeyValueCommand) -> Bool {
     let key: String
     switch Command(command.bytes) {

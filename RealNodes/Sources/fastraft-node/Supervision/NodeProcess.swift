@@ -65,7 +65,7 @@ final class NodeProcess {
       ?? "it printed nothing"
   }
 
-  /// Writes a line to the process's standard input. Writes this short are atomic on a pipe.
+  /// Writes a line to the process's standard input. The line is short enough that the write to the pipe is atomic.
   func send(line: String) throws {
     let bytes = Array("\(line)\n".utf8)
     if write(input.fileHandleForWriting.fileDescriptor, bytes, bytes.count) < 0 && errno == EAGAIN {

@@ -59,8 +59,8 @@ struct LogColumns {
     }
   }
 
-  /// Returns whether a log column can omit its term because the next column shows the same term. The next column is the first later one
-  /// that has a leader-approved entry. If there is none, compares with the cluster's current term.
+  /// Returns whether a log column can omit its term because the next column shows the same term. Columns without a leader-approved entry
+  /// are skipped when looking for the next column. If there is no next column, the cluster's current term is used for the comparison.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

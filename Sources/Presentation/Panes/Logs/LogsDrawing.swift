@@ -140,8 +140,8 @@ struct LogsDrawing {
       }
       (x, index) = (x + column.width + 1, header.index)
     }
-    // If the header has no room for the row that shows how many message delays each index took, show only the latest count, in the
-    // unused space on the right.
+    // The header's third row shows how many message delays each index took. If there is no room for that row, show only the latest count,
+    // in the unused space on the right.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
       // If the text is drawn right next to the column that it describes, it doesn't need to name the log index.

@@ -120,7 +120,7 @@ struct MessagesPane: Component, Hashable {
     }
     if let event = message.endedIn {
       return action == .deliver
-        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Step back to act on it.")]
+        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Step back to change that.")]
     }
     switch action {
     case .deliver:

@@ -48,7 +48,7 @@ struct SequenceDrawing {
     draw(in: room, framedBy: rect, on: &canvas)
   }
 
-  /// Draws the diagram inside a frame that has already been drawn, with its legend on the frame's lower edge.
+  /// Draws the diagram inside an existing frame, and writes the diagram's legend on the frame's lower edge.
   func draw(in room: Rect, framedBy frame: Rect, on canvas: inout Canvas) {
     let lines: [SequenceLine] = draw(in: room, on: &canvas)
     let shown: [MessageView] = lines.flatMap(\.messages)

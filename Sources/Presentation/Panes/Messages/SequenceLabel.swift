@@ -6,8 +6,8 @@ import TerminalUI
 struct SequenceLabel {
   let view: ClusterView
   let names: MessageNames
-  /// Whether the user explicitly chose a naming scheme for message types. If so, labels show the type's name instead of a plain verb such
-  /// as `append`. Otherwise, labels show the verb, followed by the name if there is room.
+  /// Whether the user explicitly chose a naming scheme for message types. If so, labels show the type name instead of a plain verb such
+  /// as `append`. Otherwise, labels show the verb, followed by the type name if there is room.
   let prefersNames: Bool
   let glyphs: GlyphSet
 

@@ -102,8 +102,8 @@ struct SequenceLines {
     }
   }
 
-  /// Returns the row at which the latest proposal or election starts. If messages of an earlier proposal or election were still in flight
-  /// at that row, returns the first row of that earlier proposal or election instead.
+  /// Returns the first row of the latest proposal or election. If it began while messages from an earlier one were still in flight,
+  /// returns the first row of the earlier one instead.
   private static func firstRelevantRow(_ rows: [SequenceRow]) -> Int {
     guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
     let event: Int = rows[start].note?.event ?? 0

@@ -93,8 +93,8 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // The line may not fit every quorum threshold, so list those not yet reached first. The last threshold normally determines the outcome,
-    // but in a joint configuration either the old or the new voters may be short of a quorum.
+    // There may not be room for every quorum threshold, so show the unmet ones first. The tally's last threshold normally determines the
+    // outcome, but in a joint configuration either the old or the new voters may be short of a quorum.
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
     return StyledText.joining(
       parts + (thresholds.filter { !$0.isReached } + thresholds.filter(\.isReached)).map(text), within: width, glyphs)

@@ -47,7 +47,7 @@ extension ClusterScreen {
     // A file name that wraps in the middle is hard to copy, so it gets its own line.
     let parts: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
     let lines: [String] = [
-      "The last session ended before it was saved.", "File: \(parts.last ?? "")",
+      "Your last session ended with unsaved changes.", "File: \(parts.last ?? "")",
       "Folder: \(parts.dropLast().joined(separator: "/"))",
     ]
     open(ConfirmationOverlay("Resume your last session?", lines, yes: "open", [.ask(.open(path: path))]))

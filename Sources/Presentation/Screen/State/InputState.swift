@@ -28,7 +28,7 @@ struct InputState: Sendable {
     return nil
   }
 
-  /// The event under the pointer while the timeline is dragged, even if the pointer has moved off it.
+  /// Returns the event at the pointer's column while the user drags along the timeline, even if the pointer has left the timeline.
   func draggedEvent(at position: Point) -> Int? {
     guard let dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return nil }
     return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]

@@ -1,7 +1,7 @@
 /// The open lesson, and the reader's progress through the built-in ones.
 struct LessonState: Sendable {
   var pane: LessonPane?
-  /// The timer that paces the events between two lesson pages. Nil unless those events are playing.
+  /// The timer that controls playback of the events between two lesson pages. Nil when no such playback is in progress.
   var playhead: LessonPlayhead?
   var progress: LessonProgress = LessonProgress()
   /// Whether the lesson progress has changed since it was last saved.

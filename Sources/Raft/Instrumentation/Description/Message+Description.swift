@@ -1,8 +1,8 @@
 extension Message {
   /// Returns the message in etcd/raft's format, such as `1->2 MsgApp Term:1 Log:1/3 Commit:3 Entries:[1/4 EntryNormal "x"]`.
   ///
-  /// Fast-track fields appear only when set: `Fast:` after the commit index, then `Incarnation:`, `SlotSequence:` and `Hints:` (the part
-  /// number of a split vote response), and `SlotWrites:` after the entries.
+  /// Fast-track fields appear only when set. `Fast:`, `Incarnation:`, `SlotSequence:` and `Hints:` come after the commit index, and
+  /// `SlotWrites:` comes after the entries. `Hints:` gives the part number of a vote response that is split into several messages.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String { describe(formatter, indentation: "") }
 
   private func describe(_ formatter: EntryFormatter, indentation: String) -> String {

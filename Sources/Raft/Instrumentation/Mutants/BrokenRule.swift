@@ -68,7 +68,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case fastFrontierUnclamped
   /// Breaks R15: restoring a snapshot removes the self-approved entries above the snapshot's index.
   case snapshotWipesSlots
-  /// Breaks R12: restoring a snapshot drops the log entries after it instead of keeping them as self-approved entries.
+  /// Breaks R12: restoring a snapshot drops the log entries after the snapshot's index instead of keeping them as self-approved entries.
   case rebasingDropsEntries
   /// Breaks R16: reads are served once any entry of the leader's term is committed, without waiting for its no-op.
   case readsBeforeNoop
@@ -159,7 +159,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case olderWritesCountByIndex
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten
-  /// Removes a check that etcd/raft also makes: entries are applied before this node has written them.
+  /// Removes a check that etcd/raft also makes, so that a node applies entries before it has written them to storage.
   case unwrittenEntriesApplied
   /// Breaks Raft thesis 5.2: a snapshot below the commit index is restored.
   case olderSnapshotRestored
@@ -219,7 +219,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case coveredSlotFilled
   /// Breaks R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// Breaks R11: when truncated entries are kept as self-approved entries, the node persists them after their replacements in the log.
+  /// Breaks R11: a node saves truncated entries as self-approved entries only after it has persisted the log entries that replace them.
   case slotsWrittenAfterEntries
   /// Breaks R7: when an entry is truncated from the log, the node restores its earlier self-approved entry at that index instead of keeping
   /// the truncated entry.
@@ -302,7 +302,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case rejectionOverstatesCommit
   /// Breaks E3: a proposer retries at another index when a rejection shows that the proposal's index was compacted.
   case compactedRejectionMovesProposal
-  /// Breaks E2: when the leader has only a value's content ID from the votes, and not its payload, it appends the value with an empty
+  /// Breaks E2: if the votes carry only a value's content ID and the leader lacks the payload, the leader appends the value with an empty
   /// payload.
   case decidesWithoutPayload
   /// Breaks message merging: messages from different terms are merged into one.

@@ -31,7 +31,7 @@ package struct BrokenRules: Hashable, Sendable {
     }
   }
 
-  /// Whether all rules are enabled. The tie-breaking policy does not count as a rule.
+  /// Whether all rules are enabled and ties are broken in the default way.
   @inline(__always)
   package var isEmpty: Bool { !Self.hooksAreCompiledIn || first | second | third | ties == 0 }
 

@@ -57,7 +57,7 @@ public enum TraceEventName: String, Hashable, Sendable, CaseIterable {
   case receiveFastProposal = "ReceiveFastProposal"
   /// A proposed entry was stored as a self-approved entry (rule R2).
   case insert = "Insert"
-  /// A fast vote is being sent to the leader, or a rejection to a proposer whose index is occupied.
+  /// A fast vote is being sent to the leader, or a rejection is being sent to a proposer because the proposed index is occupied.
   case sendFastVote = "SendFastVote"
   /// A fast vote was received and is about to be handled.
   case receiveFastVote = "ReceiveFastVote"

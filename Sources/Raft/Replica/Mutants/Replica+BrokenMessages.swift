@@ -14,11 +14,10 @@ extension Replica {
 }
 
 extension Message {
-  /// The number of indexes by which a vote request overstates the length of the sender's log. Correct nodes leave this at 0 and never read
-  /// it.
+  /// The amount by which a vote request overstates the sender's last log index. Correct nodes leave this value at 0 and never read it.
   ///
-  /// The `slotsCountAsLog` mutant (rule R8) stores this number in `rejectHint`, which vote requests don't use. Voters subtract the number
-  /// from the request's last index, so that they still report every entry that rule R9 requires.
+  /// The `slotsCountAsLog` mutant (rule R8) stores the value in `rejectHint`, which vote requests don't otherwise use. Voters subtract the
+  /// value from the request's last index, so that they still report every entry that rule R9 requires.
   var overclaim: LogIndex {
     get { min(rejectHint, index) }
     set { rejectHint = newValue }

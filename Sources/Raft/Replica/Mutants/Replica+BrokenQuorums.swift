@@ -1,7 +1,7 @@
 /// Mutants that miscount quorums (rule R1).
 extension Replica {
-  /// Returns the highest index acknowledged by a quorum of the voters in `half`, using this node's quorum size, which a mutant may have
-  /// changed. An empty set of voters imposes no limit.
+  /// Returns the highest index acknowledged by a quorum of the voters in `half`, or the maximum index if `half` has no voters. Uses this
+  /// node's quorum size, which a mutant may have changed.
   private func indexMatched(in half: MajorityConfig) -> LogIndex {
     let matches = half.voters.ids.compactMap { tracker.progress[$0]?.match }.sorted(by: >)
     return matches.isEmpty ? .max : matches[decisionQuorum(voters: matches.count) - 1]

@@ -12,13 +12,13 @@ enum Contrast: Hashable, Sendable {
     var there: String?
   }
 
-  /// The same commands are safe with all rules enabled. `isComplete` is false if some of the commands could not be replayed.
+  /// Replaying the same commands with all rules enabled causes no violation. `isComplete` is false if some commands could not be replayed.
   case withAllRules(isComplete: Bool, divergence: Divergence?)
   case without(event: Int, command: String)
 
-  /// The maximum length of a run, in events, for which a safe variant is sought. Longer runs take too long to replay.
+  /// The search for a safe variant is skipped if the violation occurs after this many events, because replaying would take too long.
   private static let eventCountMax: Int = 2_000
-  /// The search tries omitting one event at a time. This limits it to the last few events before the violation.
+  /// The maximum number of events that the search tries to omit. It omits one at a time, working backwards from the violation.
   private static let omissionsMax: Int = 12
 
   /// Looks for a safe variant of the run, first by enabling all rules and then by omitting one event. Returns nil if neither avoids the
@@ -37,7 +37,7 @@ enum Contrast: Hashable, Sendable {
     self = .without(event: needed + 1, command: "\(commands[needed])")
   }
 
-  /// Checks this contrast independently of the search that found it, by replaying the violation-free run that the contrast describes.
+  /// Verifies this contrast by replaying the safe run that it describes. The check is independent of the search that found the contrast.
   func holds(in run: Run, brokenAt event: Int) -> Bool {
     let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
     var commands: [Command] = all

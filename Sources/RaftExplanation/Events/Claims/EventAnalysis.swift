@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Groups the facts that an event recorded into lines of the event log, and collects the claims behind each line. ``EventWording`` turns
-/// the claims into text.
+/// Groups the `Fact` values recorded during an event into event log lines. For each line, collects the claims (structured statements)
+/// that the line will make. ``EventWording`` turns the claims into text.
 struct EventAnalysis {
   let run: Run
   let record: EventRecord
@@ -153,7 +153,7 @@ struct EventAnalysis {
     return context.summary(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
   }
 
-  /// The messages that the event sent, as one claim for each sender and message kind.
+  /// Claims that describe the messages sent during the event, one for each combination of sender and message kind.
   private var sent: [EventClaim] {
     var claims: [EventClaim] = []
     for first in context.sent {
@@ -164,8 +164,8 @@ struct EventAnalysis {
     return claims.isEmpty ? [.nothingSent] : claims
   }
 
-  /// Returns a claim that the completed write lets the node count its own vote or entries toward a quorum, or no claim if it doesn't. A
-  /// candidate or leader counts itself only once its write is on disk.
+  /// A candidate or leader counts its own vote or entries toward a quorum only once they are on disk. If the completed write allows the
+  /// node to count them, returns a claim stating this. Otherwise returns an empty array.
   private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
     for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
     guard let own = context.summary(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
@@ -173,8 +173,8 @@ struct EventAnalysis {
     return [.countsOwnEntries(node: node, index: last.index)]
   }
 
-  /// Returns where the configuration that a node applied came from. The first configuration after a start is loaded from disk or is the
-  /// initial one, so it is not a membership change.
+  /// Returns the source of a configuration that a node applied. The first configuration after the node starts does not count as a
+  /// membership change, because it is either the initial configuration or one loaded from disk.
   private func source(at position: Int, of node: NodeID) -> MembershipSource {
     for case .decision(node, .snapshotRestored(_, rebased: true)) in record.facts[position...] { return .snapshot }
     for case .decision(node, .confChangeApplied) in record.facts[..<position] { return .change }

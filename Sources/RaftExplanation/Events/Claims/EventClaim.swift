@@ -1,11 +1,11 @@
 import Raft
 import RaftSimulation
 
-/// A statement about an event that can be checked against the cluster's state. Every line of the event log, and its explanation, is
+/// A statement about an event that can be checked against the cluster's state. The lines of the event log and their explanations are all
 /// rendered from these claims.
 ///
-/// ``Transition`` and ``EventWording`` switch over all claims, facts and decisions without a default, so a new kind does not compile until
-/// it has both a check and a wording. Case names and labels appear in the output of `why --json`.
+/// ``Transition`` and ``EventWording`` switch exhaustively over claims, facts and decisions, so a new case does not compile until there is
+/// code to check it and to describe it. Case names and labels appear in the output of `why --json`.
 indirect enum EventClaim: Hashable, Sendable {
   // MARK: The subject of an event line
 
@@ -45,8 +45,8 @@ indirect enum EventClaim: Hashable, Sendable {
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
-  /// An earlier event that helped cause the current event. `fact` links the two events. If the current event delivers a message that the
-  /// earlier event sent, `fact` describes the delivery or the effect of the delivery.
+  /// An earlier event that helped cause the current event. `fact` normally describes what happened in the earlier event. If the current
+  /// event delivers a message that the earlier event sent, `fact` instead describes that delivery or its effect.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
 
   // MARK: Whether general statements about Raft apply
@@ -71,12 +71,12 @@ struct LineClaims {
   var subject: EventClaim
   /// All facts that are reported on this line, including the subject.
   var facts: [Fact] = []
-  /// Claims that describe the event's context and affect the wording of the line.
+  /// Background facts that change how the event-log line is worded, such as that the sender is no longer the leader.
   var details: [EventClaim] = []
   /// Claims that appear only in the line's explanation, as one sentence each.
   var remarks: [EventClaim] = []
-  /// Whether the explanation's general statement about Raft applies to this run. The claim either confirms that the statement's assumptions
-  /// hold, or names the disabled rule or disk fault that breaks them.
+  /// A claim about whether the Raft principle cited in the explanation applies to this run. The claim either confirms the principle's
+  /// assumptions, or names the disabled rule or disk fault that violates them.
   var premise: EventClaim?
   var causes: [EventClaim] = []
 

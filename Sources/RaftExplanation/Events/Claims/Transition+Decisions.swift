@@ -159,8 +159,8 @@ extension Transition {
       && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }
   }
 
-  /// Returns the fast votes that a leader had for an index when it made a decision: those from earlier events, the one just delivered, and
-  /// its own.
+  /// Returns the fast votes that the leader had for `index` when it made `decision`. They include the votes from earlier events, the vote
+  /// delivered in this event, and the leader's own vote.
   private func votes(at index: LogIndex, of leader: NodeID, by decision: Decision) -> [NodeID: ContentID] {
     var votes: [NodeID: ContentID] = [:]
     if let message, message.kind == .fastVote, !message.reject, before.isVoter(message.from, at: leader) {

@@ -2,8 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The cluster's states before and after an event. Claims about the event are derived from the event record, so they are checked against
-/// these states instead of that record.
+/// The cluster's states before and after an event, which are used to check claims about the event. The claims are derived from the event
+/// record, so checking them against that record would prove nothing.
 struct Transition {
   let run: Run
   let record: EventRecord

@@ -11,7 +11,7 @@ extension EventWording {
     case .campaignStarted(let term, let preVote, let last):
       let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
       return line(node, text, .election, preVote ? .preVote : .r8)
-        .because("\(causeOfElection(name)) Each voter will compare the candidate's \(explainer.log) with its own.")
+        .because("\(causeOfElection(name)) Each voter compares the candidate's \(explainer.log) with its own.")
     case .voteGranted(let candidate, let term, let preVote, let last, let ownLast, let hints):
       return voteGranted(node, candidate, term, preVote, last, ownLast, hints)
     case .voteRefused(let candidate, let term, let preVote, let reason, let last, let ownLast):
@@ -42,23 +42,24 @@ extension EventWording {
       return appended(node, EntryPosition(term: term, index: index), content, cause)
     case .appendAccepted(let leader, let previous, let last, let count):
       let matching: String =
-        "\(name) has the entry at \(logPosition(previous)). Two logs that share an entry are identical up to that entry."
+        "\(name) has a matching entry at index \(previous.index). If two logs have an entry with the same index and term, they are identical up to that entry."
       if count == 0 {
         return line(node, "confirms that its log matches \(nodeName(leader))'s up to \(logPosition(previous))", .neutral, .r7)
           .because("An append without entries checks that the logs match and carries the commit index.")
           .inGeneral(previous.index > 0 ? matching : "")
       }
       let entries: String = "\(indexRange(previous.index + 1, last)) from \(nodeName(leader))"
-      if let had = claims.details.first { return line(node, "already has \(entries)", .neutral, .r7).because("\(sentence(had)).") }
+      let sent: String = "the \(count == 1 ? "entry" : "entries") that \(nodeName(leader)) sent for \(indexRange(previous.index + 1, last))"
+      if let had = claims.details.first { return line(node, "already has \(sent)", .neutral, .r7).because("\(sentence(had)).") }
       return line(node, "accepts \(entries)", .leaderApproved, .r7)
         .because("\(nodeName(leader))'s append starts \(previous.index > 0 ? "right after " + logPosition(previous) : "at index 1").")
         .inGeneral(previous.index > 0 ? matching : "There is no earlier entry that could conflict.")
     case .appendRejected(let leader, let previous, let ownTerm, let hint):
-      let start: String = hint == 0 ? "no entry matches" : "the logs match at most up to index \(hint)"
+      let start: String = hint == 0 ? "start from the beginning of the log" : "look for a match at or before index \(hint)"
       let own: String =
         ownTerm == 0
-        ? "it has no entry \(previous.index)" : "its entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
-      let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) that \(start)"
+        ? "its log has no entry \(previous.index)" : "its own entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
+      let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) to \(start)"
       return line(node, text, .refused, .r7)
         .because("\(nodeName(leader))'s append requires an entry at \(logPosition(previous)), and \(name) does not have that entry.")
         .comparing(ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
@@ -75,24 +76,24 @@ extension EventWording {
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
       for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
       return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
-        .because("The leader has compacted entries that \(name) needs. The snapshot covers all of them up to index \(position.index).")
+        .because("\(name) needs entries that the leader has compacted. The snapshot covers the log up to index \(position.index).")
     case .snapshotRestored(let position, _):
       let text: String = "keeps its log: it already has every entry in the snapshot at \(logPosition(position))"
       return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
     case .snapshotSent(let to, let position):
-      let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)), because the entries it needs have been compacted"
+      let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)) in place of entries that it has compacted"
       return line(node, text, .neutral, .r12)
         .because("\(name) pauses replication to \(nodeName(to)) until it learns whether the snapshot arrived.")
     case .snapshotWithheld(let to, let position):
-      let text: String = "needs a newer snapshot for \(nodeName(to)), which is not a member in the snapshot at \(logPosition(position))"
+      let text: String = "needs a newer snapshot, because the one at index \(position.index) does not list \(nodeName(to)) as a member"
       return line(node, text, .refused, .r12)
-        .because("A node rejects a snapshot that does not list it as a member, so \(name) asks its application for a newer one.")
+        .because("\(nodeName(to)) would reject the current snapshot, so \(name) asks its application for a newer one.")
 
     // MARK: The fast track
 
     case .fastProposed(let index, let content, let attempt): return fastProposed(node, index, content, attempt)
     case .fastProposalRepeated(let index, let content):
-      return line(node, "resends its proposal of \(explainer.quoted(content)) for index \(index) to all nodes", .selfApproved, .l1)
+      return line(node, "broadcasts its proposal again: \(explainer.quoted(content)) for index \(index)", .selfApproved, .l1)
         .because("\(name) does not know yet what is committed at index \(index), and messages may have been lost.")
     case .classicProposed(let leader, let reason): return classicProposed(node, leader, reason)
     case .proposalSettled(let outcome): return settled(node, outcome)
@@ -100,21 +101,22 @@ extension EventWording {
     case .slotTaken(let index, let held, let proposed): return slotTaken(node, index, held, proposed)
     case .slotRefused(let index, let content, let reason): return slotRefused(node, index, content, reason)
     case .slotReplaced(let index, let content, let leader):
-      let winner: String = leader == node ? "as the leader, it" : "\(nodeName(leader)), \(leaderTitle),"
-      let text: String = "discards \(explainer.quoted(content)) from slot \(index): \(winner) has put another value there"
+      let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
+      let text: String = "discards \(explainer.quoted(content)) from slot \(index): \(winner) another value for that index"
       return line(node, text, .selfApproved, .r7)
-        .because("\(leading(leader)). A leader's entry overrides the value in a slot, and the losing proposer can try another index.")
+        .because("\(leading(leader)). A leader's entry replaces a self-approved one, and the losing proposer can try another index.")
     case .demoted(let index, let content, let term):
-      let text: String = "moves \(explainer.quoted(content)) (term \(term)) from its log to slot \(index), because of a conflict"
+      let text: String =
+        "truncates \(explainer.quoted(content)) (term \(term)) from its log after a conflict, but keeps a self-approved copy at index \(index)"
       return line(node, text, .selfApproved, .r7)
         .because(
-          "\(name) must truncate the entry, but a fast commit may have relied on this copy, so \(name) keeps it in a slot."
+          "\(name) must truncate the entry, but a fast commit may have relied on this copy, so \(name) keeps it outside the log."
         )
-        .inGeneral("A node reports its slots when it votes in an election.")
+        .inGeneral("When a node votes in an election, it reports such entries to the candidate.")
     case .fastVoteSent(let leader, _, let first, let last):
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
-      let text: String = leader == node ? "votes" : "\(verb) \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
-      return line(node, "\(text) for \(indexRange(first, last))", .selfApproved, .l4)
+      let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
+      return line(node, "\(text) for \(indexRange(first, last))\(leader == node ? "" : " to \(nodeName(leader))")", .selfApproved, .l4)
         .because("A fast vote tells the leader which value \(name) has stored in a slot. The leader counts the votes for each value.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
@@ -127,20 +129,20 @@ extension EventWording {
         }
       let vote: String = reason == .repeated ? "repeated vote" : "vote"
       return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused, .r2)
-        .inGeneral("A leader counts one vote per voter and index, and only for uncommitted indexes near the end of its log.")
+        .inGeneral("A leader counts one vote per voter at each index, and only at uncommitted indexes near the end of its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
       return committedFast(node, index, content, holders, votes: votes, quorum: quorum, voters: voters)
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return recovered(node, index, content, reports, grants, byMajority)
-    case .recoveryEnded(let index, let grants):
+    case .recoveryEnded(let index, _):
       let cause: String =
         explainer.isOff(.recoveryStopsWithoutMajority)
         ? ", where its no-op will go" : ": no node reported a value for that index, so it appends its no-op there"
       return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
         .inGeneral(
-          "None of the nodes that elected it (\(nodeNames(grants))) had a value at that index, so no value can have been committed there.")
+          "None of the nodes that elected \(name) had a value at index \(index), so nothing can have been committed there.")
     case .fastTrackOpened(let commit, let barrier):
       let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
@@ -176,20 +178,22 @@ extension EventWording {
           .because("\(why) If another leader has been elected, the answer may be stale.")
         : line(node, text, .read, .r16)
           .because(why)
-          .inGeneral("A quorum confirmed the node's leadership after the read arrived, so the read index covers every earlier commit.")
+          .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every earlier commit.")
     case .readPostponed(let noop, let commit):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
         .comparing([comparison(commit, noop)])
     case .messageIgnored(let kind, let from, let reason):
       return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, reason.contains("R17") ? .r17 : .terms)
-        .because(reason.contains("older") ? "\(nodeName(from)) sent it in an older term, so its contents may be out of date." : "")
+        .because(reason.contains("older") ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
     case .readFailed(let what, let error, let ticks):
       return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
         .because("The error may be temporary.")
     case .halted(let reason):
       return line(node, "halts: \(withNodeNames(reason))", .violation)
-        .because("\(name) reached a state that implies a broken rule or lost data. It halts rather than risk corrupting the log.")
+        .because(
+          "\(name) reached a state that is possible only if a rule was broken or data was lost. It halts rather than risk corrupting the log."
+        )
     }
   }
 
@@ -201,10 +205,10 @@ extension EventWording {
         .because("A leader counts replicas only for entries of its own term. Once the no-op commits, so do all earlier entries.")
     case .proposal:
       line(node, "appends \(value == EntryValue.noop.phrase ? "a no-op" : value) at \(place)", .leaderApproved, .leaderAppendOnly)
-        .because("A leader appends each proposal and replicates it. To commit, the entry needs a quorum that has it on disk.")
+        .because("A leader appends each proposal and replicates it. The entry can commit once a quorum has it on disk.")
     case .confChange:
       line(node, "appends \(value) at \(place)", .membership, .oneChange)
-        .because("The change is an ordinary entry in the log. It takes effect at each node when that node applies it.")
+        .because("The change is stored as an entry in the log. It takes effect at each node when that node applies it.")
         .inGeneral("The next change has to wait until the leader has applied this one.")
     case .barrier:
       line(node, "appends a no-op at index \(position.index), which must commit before the fast track reopens", .membership, .r14)

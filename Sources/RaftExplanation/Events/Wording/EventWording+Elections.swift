@@ -75,7 +75,9 @@ extension EventWording {
       ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
     let report: String =
-      hints > 0 ? " \(name)'s reply includes all its entries after index \(last.index), because they may be committed." : ""
+      hints > 0
+      ? " \(name)'s reply includes any other entries that it has stored after index \(last.index), because they may already be committed."
+      : ""
     let voterEnd: String = last == own ? "and so \(last.index == 0 ? "is" : "does") \(name)'s" : "and \(name)'s \(logEnd(own))"
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
@@ -124,7 +126,7 @@ extension EventWording {
   func pollCounted(_ node: NodeID, _ voter: NodeID, _ granted: Bool, _ preVote: Bool, _ count: QuorumCount) -> Line {
     let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
     let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
-    // Only a voter's first reply is counted, so word this reply according to whether the count includes it.
+    // Only a voter's first reply is counted, so check whether the tally includes this reply before choosing the verb.
     let verb: String = (granted ? count.agreeing : count.opposing).contains(voter) ? "counts" : "does not count"
     var ballots: String = count.words(joinedBy: "; ") { half, voter in
       "\(isJoint ? "\(voter)s: " : "")\(half.agreeing.count) for, \(half.opposing.count) against, \(half.needed) needed"
@@ -143,8 +145,8 @@ extension EventWording {
       case _ where isLost: "Too many voters have refused, so the \(preVote ? "pre-vote" : "election") is lost."
       case let missing?: "\(settings.mutants.isEmpty ? "\(name) needs" : "A correct node would need") \(missing)."
       case nil where preVote: "That is enough to start an election."
-      // With the fast track, a candidate also waits for its own vote, because recovery needs the entries that it reports (rule R10).
-      case nil: isElected ? "That is a quorum, so \(name) is elected." : "That is a quorum. \(name) can lead once its own vote is on disk."
+      // With the fast track, a candidate also waits for its own vote, because recovery needs the entries reported in that vote (rule R10).
+      case nil: isElected ? "\(name) has a quorum, so it is elected." : "\(name) has a quorum, and can lead once its own vote is on disk."
       }
     let text: String = "\(verb) \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
     return line(node, text, .election, isJoint ? .jointQuorums : .r1)

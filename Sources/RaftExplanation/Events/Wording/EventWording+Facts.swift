@@ -9,9 +9,9 @@ extension EventWording {
     func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
     func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
-      external("an injected fault or its repair", node, text, kind, rule)
+      line(node, text, kind, rule).because("This simulates a fault or its repair, and is not a step of the protocol.")
     }
-    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link)" }
+    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link.phrase)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
     func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
     switch fact {
@@ -53,15 +53,15 @@ extension EventWording {
 
     case .delivered(let item): return delivered(item)
     case .dropped(let item):
-      return lost(item, "\(name(item)) is dropped (content: \(explainer.text(of: item.message)))", "A network may lose any message.")
+      return lost(item, "\(name(item)) is dropped. Contents: \(explainer.text(of: item.message))", "A network may lose any message.")
     case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
       return lost(
         item, "\(name(item)) is lost on a blocked link", "The link is cut, or blocks this kind of message.")
     case .duplicated(let item):
-      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link) is duplicated as #\(item.number)")
-    case .held(let item): return network("\(name(item)) is held back (content: \(explainer.text(of: item.message)))")
+      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
+    case .held(let item): return network("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
     case .released(let item): return network("\(name(item)) is released", .heal)
     case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
     case .delayed(let item, let time):
@@ -103,7 +103,7 @@ extension EventWording {
     case .writeWaits(let node, let write, let count):
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r11).areBroken)
       let text: String =
-        "queues a disk write of \(write.phrase)\(count > 1 ? ", after \(counted(count - 1, "other write"))" : "")"
+        "queues a disk write of \(write.phrase(at: node))\(count > 1 ? ", behind \(counted(count - 1, "other write"))" : "")"
         + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
         .because(
@@ -137,9 +137,9 @@ extension EventWording {
       return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
         .because("The snapshot holds the state as of index \(index), so \(nodeName(node)) can now compact its log up to that index.")
     case .snapshotTaken(let node, let index, let cause):
-      let reason: String = cause == .members ? "the membership has changed" : "the receiver is not a member in the old one"
+      let reason: String = cause == .members ? "the membership has changed" : "a node has joined since the last snapshot"
       return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
-        .because("A new node may need a snapshot to catch up, and it rejects one that does not list it as a member.")
+        .because("A new node may need a snapshot to catch up, but it rejects any snapshot that does not list it as a member.")
     case .snapshotWaits(let node, let index, let commit):
       return line(node, "holds back its snapshot at index \(index) until its commit index, now \(commit), reaches it", .neutral, .r15)
     case .snapshotReported(let node, let to, let succeeded):
@@ -157,11 +157,11 @@ extension EventWording {
       return line(node, "restores its state machine from the snapshot at index \(index)")
         .because("The snapshot holds the state as of index \(index), so the entries up to that index do not have to be applied.")
     case .confirming(let node, let index):
-      return line(node, "asks a quorum to confirm its leadership before serving the read at index \(index)", .read, .r16)
+      return line(node, "asks a quorum to confirm its leadership before serving the read as of index \(index)", .read, .r16)
         .because(
-          "A leader can be replaced without knowing it. Replies from a quorum prove that it was still the leader when the read began.")
+          "A leader may not know that it has been replaced. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
-      let text: String = "answers the read at index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
+      let text: String = "answers the read as of index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
       return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .r16)
         .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
         .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
@@ -180,7 +180,7 @@ extension EventWording {
       let mode: String =
         switch to.state {
         case .probe: "\(name) probes \(who)'s log: it sends one append at a time until one is accepted."
-        case .replicate: "\(name) streams entries to \(who) from index \(to.next) on, without waiting for each reply."
+        case .replicate: "\(name) can now stream new entries to \(who), starting at index \(to.next), without waiting for each reply."
         case .snapshot: "\(who) needs entries that \(name) has compacted, so \(name) sends a snapshot and pauses replication."
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
@@ -226,8 +226,8 @@ extension EventWording {
     let text: String =
       switch point {
       case .now: "crashes: its memory is lost, but its disk survives"
-      case .beforeWrite: "crashes before its write: the write is lost, and no message is sent"
-      case .afterWrite: "crashes after its write: the write survives, but no message is sent"
+      case .beforeWrite: "crashes before writing to disk: the write is lost, and no message is sent"
+      case .afterWrite: "crashes after writing to disk: the write survives, but no message is sent"
       }
     return line(node, text, .fault)
       .because("The crash erases \(nodeName(node))'s memory, but not what is on its disk.")
@@ -237,15 +237,17 @@ extension EventWording {
   private func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> Line {
     let rest: String = waiting == 0 ? "" : "; \(counted(waiting, "more write")) queued"
     if facts.contains(.crashed(node, .beforeWrite)) {
-      return line(node, "starts writing \(write.phrase) to disk", .neutral, .r11)
+      return line(node, "starts writing \(write.phrase(at: node)) to disk", .neutral, .r11)
         .because("\(nodeName(node)) crashes before the write completes.")
     }
     if write.isEmpty {
-      return line(node, "has nothing new to write, and releases the replies that were waiting for its disk", .neutral, .r11)
-        .because("Some replies, including the node's own vote or acknowledgement, wait until all earlier writes are on disk.")
+      return line(node, "has nothing more to write, so it releases the replies that were waiting for the disk", .neutral, .r11)
+        .because(
+          "Some replies wait until all earlier writes are on disk. The node also waits for those writes before it counts its own vote or acknowledgement."
+        )
     }
     if claims.details.contains(.lyingDisk(node: node)) {
-      let text: String = "believes it has written \(write.phrase), but its disk only pretended to\(rest)"
+      let text: String = "believes it has written \(write.phrase(at: node)), but its disk only pretended to\(rest)"
       return line(node, text, .fault, .r11).because("\(sentence(.lyingDisk(node: node))). \(nodeName(node)) cannot detect that.")
     }
     let why: String =
@@ -254,7 +256,7 @@ extension EventWording {
       : write.hardState?.incarnation ?? 0 > 0
         ? "A node increments this number each time it starts and includes it in every content ID, so that no ID is reused after a crash."
         : "No other node depends on this write."
-    return line(node, "writes \(write.phrase) to disk\(rest)", .neutral, .r11)
+    return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, .r11)
       .because(why)
       .inGeneral(write.isReliedOn ? "Messages that depend on a write are sent only after it completes." : "")
   }

@@ -15,7 +15,9 @@ extension EventWording {
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
       .because(
-        (attempt > 1 ? "Another value won the index that it tried before." : "It picks the first index that it believes to be free.")
+        (attempt > 1
+          ? "Another value won the index that \(nodeName(node)) tried before."
+          : "A proposer picks the first index that it believes to be free.")
           + route
       )
   }
@@ -33,12 +35,12 @@ extension EventWording {
     switch outcome {
     case .committed(let content, let index):
       line(node, "learns that its proposal \(explainer.quoted(content)) is committed at index \(index)", .neutral, .l1)
-        .because("\(nodeName(node)) no longer has to resend it.")
+        .because("\(nodeName(node)) no longer has to resend the proposal.")
     case .reproposed(let content, let from, let to):
       line(
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
-      .inGeneral("A proposal moves only after another value is committed at its index, so it cannot be committed twice.")
+      .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
         .because("A snapshot contains the result of the entries, but not the entries themselves.")
@@ -56,7 +58,7 @@ extension EventWording {
         (isLearner ? "\(nodeName(node)) is a learner, so its vote does not count. It" : nodeName(node))
           + " is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
       )
-      .inGeneral("Its log is therefore a prefix of the leader's. A slot keeps the first proposal that arrives for it.")
+      .inGeneral("The terms match, so its log is a prefix of the leader's. A node keeps the first proposal that it receives for an index.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
@@ -108,7 +110,7 @@ extension EventWording {
     let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
     var needs: String =
-      "While the fast track is open, a leader needs \(toChoose) votes to choose a value and \(toCommit) matching votes to commit it."
+      "While the fast track is open, a leader needs \(toChoose) votes to choose a value, and \(toCommit) matching votes to commit it."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var blocker: String?
     for claim in claims.details {
@@ -154,14 +156,14 @@ extension EventWording {
           "The value was sent only to the leader, so no other votes will come."
         )
       case .fastTrackClosed:
-        (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so there is no reason to wait.")
+        (" at once, because the fast track is closed", .l3, "Fast votes cannot commit anything now, so the leader does not wait for them.")
       }
     // The leader's self-approved entry affects which value it chooses, even before its own vote is counted.
-    let own: String? = ownSlot.isNone ? nil : "its own slot has \(explainer.quoted(ownSlot))"
+    let own: String? = ownSlot.isNone ? nil : "\(nodeName(node))'s own vote goes to \(explainer.quoted(ownSlot))"
     let value: String = explainer.quoted(content)
     let lead: String =
       share == votes
-      ? "has \(votes == 1 ? "the only vote" : "every vote so far")"
+      ? "has \(votes == 1 ? "the only vote" : "every vote") so far"
       : 2 * share > votes ? "leads \(share)–\(votes - share)" : "has \(share) of the \(counted(votes, "vote")) cast"
     let support: String = votes == 0 ? own ?? "there are no votes" : "\(value) \(lead)\(own.map { ", and \($0)" } ?? "")"
     var math: [String] = []
@@ -170,7 +172,8 @@ extension EventWording {
       .because(why)
       .inGeneral(
         votes == 0
-          ? "" : "The value with the most votes wins, and the leader's own slot counts as a vote. Ties go to the lowest content ID."
+          ? ""
+          : "The value with the most votes wins, and the leader's own self-approved entry counts as a vote. Ties go to the lowest content ID."
       )
       .comparing(math)
   }
@@ -181,14 +184,14 @@ extension EventWording {
     let (name, value, classic): (String, String, Int) = (nodeName(node), explainer.quoted(content), QuorumSize.classic(voters: voters))
     let count: String =
       votes == holders.count
-      ? "\(votes) of \(voters) voters voted for it" : "\(holders.count) of \(voters) voters have it, counting \(name), which chose it"
+      ? "it has \(votes) of \(voters) votes" : "\(holders.count) of \(voters) voters have it, including \(name) itself"
     // `witnesses` is the minimum overlap between this fast quorum and the quorum of any later election. If a disabled rule has made the
     // fast quorum too small, the overlap is not a majority of the election's quorum, and the explanation points that out.
     let witnesses: Int = classic + quorum - voters
     let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
     let argument: String =
       "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). "
-      + "\(witnesses) of \(classic) is \(isSafe ? "a majority, so that leader will recover the value" : "not a majority, so that leader may miss the value")."
+      + "That is \(isSafe ? "a majority, so that leader will recover the value" : "not a majority, so that leader may miss the value")."
     return line(node, "commits \(value) at index \(index) on the fast track: \(count) (\(quorum) needed)", .fastCommit, .r5)
       .because(
         "\(subject(holders, "has", "have")) \(value) at index \(index). The leader knows that from their votes in this term"
@@ -203,23 +206,31 @@ extension EventWording {
   {
     let (value, majority): (String, Int) = (explainer.quoted(content), QuorumSize.reports(grants: grants.count))
     let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
-    let share: String = "\(supporters.count) of the \(counted(grants.count, "node")) that elected \(nodeName(node)) reported it"
+    let isUnanimous: Bool = grants.count > 1 && supporters.count == grants.count
+    let voters: String =
+      isUnanimous
+      ? grants.count == 2 ? "both nodes" : "all \(grants.count) nodes" : "\(supporters.count) of the \(counted(grants.count, "node"))"
+    let share: String = "\(voters) that elected \(nodeName(node)) reported it"
     // Find the value that a majority reported, if any. It differs from the recovered value only if a safety rule is disabled.
     let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
       rival != nil
-      ? "A value that was committed on the fast track is reported by a majority of any quorum, so the new leader keeps it."
-      : "If no value has a majority, none was committed at this index. The value with the most reports wins, "
+      ? "If a value was committed on the fast track, a majority of the nodes that elect the next leader will report it."
+      : "If no value has a majority, none was committed at this index. The most frequently reported value then wins, "
         + "and ties go to the lowest content ID."
     let verdict: String =
       byMajority
       ? ", so it must be kept"
-      : rival.map { ". It should have kept \(explainer.quoted($0)), which a majority reported" }
-        ?? ". No value has a majority, so any choice is safe"
+      // A recovered entry lacks a content ID only if a bug was injected. Without IDs the voters' reports can't be compared, so add nothing.
+      : content.isNone
+        ? ""
+        : rival.map { ". It should have kept \(explainer.quoted($0)), which a majority reported" }
+          ?? ". No value has a majority, so any choice is safe"
     let text: String = "recovers \(value) at index \(index): \(share)\(verdict)"
     return line(node, text, .recovery, .r10)
       .because(
-        "\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority of the \(counted(grants.count, "report")) is \(majority)."
+        "The votes that elected \(nodeName(node)) came from \(nodeNames(grants)). \(isUnanimous ? "Each" : nodeNames(supporters)) reported "
+          + "\(value). A value must be kept if at least \(majority) of them report\(majority == 1 ? "s" : "") it."
       )
       .inGeneral("\(principle) The recovered entry gets the new leader's term.")
       .comparing([comparison(supporters.count, majority)])

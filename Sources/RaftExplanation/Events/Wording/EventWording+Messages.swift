@@ -58,7 +58,7 @@ extension EventWording {
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
-      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) voted for the values that it had stored in its slots."
+      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) voted for the first value that it received at each index."
     default: "\(from) sent it to \(to)."
     }
   }
@@ -79,7 +79,7 @@ extension EventWording {
       case .appendResponse, .heartbeat, .heartbeatResponse: "The message is not resent, because the next one of its kind supersedes it."
       case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
       case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
-      case .fastVote: "The voter may resend the vote. Otherwise the leader times out and chooses a value without a quorum."
+      case .fastVote: "The voter may resend the vote. If too few votes arrive, the leader times out and chooses a value anyway."
       default: "Anything important is resent or superseded by a later message."
       }
     return line(nil, text, .fault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
@@ -104,9 +104,11 @@ extension EventWording {
       let isPreVote: Bool = message?.kind == .preVoteResponse
       if role == .candidate && !isPreVote && parts > 1 {
         let text: String =
-          "has received part \((message?.hintPart ?? 0) + 1) of \(parts) of \(voter)'s reply; the vote counts once all parts have arrived"
+          "has received part \((message?.hintPart ?? 0) + 1) of \(voter)'s \(parts)-part reply; the vote counts once all parts have arrived"
         return line(node, text, .refused, .majority)
-          .because("\(voter)'s report does not fit into one message, and a new leader may need all of it to recover committed entries.")
+          .because(
+            "\(voter)'s reply lists more entries than fit in one message, and a new leader may need all of them to recover committed entries."
+          )
       }
       let cause: String =
         switch role {

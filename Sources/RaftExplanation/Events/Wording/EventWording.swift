@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Renders the claims behind one line of the event log as English text. It never reads the cluster's state.
+/// Produces the English text of one event log line from the line's ``EventClaim`` values. This type never reads the cluster's state.
 struct EventWording {
   struct Line {
     var node: NodeID?
@@ -63,15 +63,19 @@ struct EventWording {
 
   /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
   func paragraph(of line: Line) -> String {
-    func doubting(_ reason: String) -> String { "The usual argument is: “\(line.principle)” That may not hold here. \(reason.asSentence)." }
-    let premise: String =
+    let remarks: [String] = claims.remarks.map { sentence($0) + "." }
+    // Put the warning and the principle that may not hold after the remarks. Otherwise the warning would seem to apply to the remarks too.
+    func doubting(_ reason: String) -> [String] {
+      remarks + ["\(reason.asSentence). What follows is true of a correct cluster, but may not be true here. \(line.principle)"]
+    }
+    let rest: [String] =
       switch claims.premise {
-      case .afterwards(let rule)? where line.principle.isEmpty: "\(sentence(.afterwards(rule)))."
+      case .afterwards(let rule)? where line.principle.isEmpty: ["\(sentence(.afterwards(rule)))."] + remarks
       case .afterwards(let rule)?: doubting(sentence(.afterwards(rule)))
       case .diskFault(let fault)? where !line.principle.isEmpty: doubting(fault.summaryText(in: event))
-      default: line.principle
+      default: [line.principle] + remarks
       }
-    return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
+    return ([line.why] + rest).filter { !$0.isEmpty }.joined(separator: " ")
   }
 
   var main: Line {
@@ -95,12 +99,12 @@ struct EventWording {
     case .resetsTimer(let node): "\(nodeName(node)) resets its election timer"
     case .nonVoter(let node, let isLearner):
       "\(nodeName(node)) is \(isLearner ? "a learner" : "not a member, as far as it knows"), so it does not start elections"
-    case .configured(let node, .change): "\(nodeName(node)) has applied the change and uses the new configuration from now on"
-    case .configured(let node, .disk): "\(nodeName(node)) loaded this configuration from its disk"
+    case .configured(let node, .change): "\(nodeName(node)) has applied a membership change and uses the new configuration from now on"
+    case .configured(let node, .disk): "\(nodeName(node)) loaded its configuration from disk"
     case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
-    case .configured(let node, .snapshot): "\(nodeName(node)) took this configuration from the snapshot that it restored"
+    case .configured(let node, .snapshot): "\(nodeName(node)) took its configuration from the snapshot that it restored"
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
-    case .nothingSent: "No messages are sent in response"
+    case .nothingSent: "This event sends no messages"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .countsOwnEntries(let node, let index):
@@ -129,10 +133,10 @@ struct EventWording {
     case .avoidable(.without(let event, _)): "Without event \(event), the same commands cause no violation"
     case .avoidable(.withAllRules(let isComplete, let divergence)):
       [
-        "A replay of the same commands with all rules enabled has no violation\(isComplete ? "" : ", though it has to skip some commands")",
+        "Replaying the same steps without the bug causes no violation\(isComplete ? "" : " (steps that are no longer possible are skipped)")",
         divergence.map { "The two runs diverge at event \($0.event)" },
-        divergence?.here.map { "This run logs “\($0)”\(divergence?.there == nil ? ", and the replay does not" : "")" },
-        divergence?.there.map { "The replay logs “\($0)”\(divergence?.here == nil ? ", and this run does not" : " instead")" },
+        divergence?.here.map { "\(divergence?.there == nil ? "Only the" : "The") run with the bug has the line “\($0)”" },
+        divergence?.there.map { "\(divergence?.here == nil ? "Only the" : "The") run without the bug has the line “\($0)”" },
       ].compactMap { $0 }.joined(separator: ". ")
     }
   }
@@ -165,13 +169,15 @@ struct EventWording {
     let note: String =
       settings.mutants.first { $0.hasEffect(on: rule) }.map { ". \(explainer.switchedOff($0, rule: rule).asSentence)" } ?? ""
     let mutants: [String] = settings.mutants.map { mutant in
-      " This run has the injected bug \(mutant.name): \(mutant.title). The risk is that \(mutant.consequence)."
+      " This run has an injected bug (\(mutant.name)): \(mutant.title). The risk is that \(mutant.consequence)."
     }
     let isRaft: Bool = violation.diskFault == nil
     let basis: String = list(
       (rules.isEmpty ? [violation.rule] : rules.map(\.phrase)) + (isRaft ? [] : ["disks that never lose acknowledged writes"]))
     let claim: String = Invariants.claim(of: violation.checker, fastPath: settings.fastPath)
-    return line(nil, "\(isRaft ? "SAFETY BROKEN" : "SAFETY BROKEN BY A DISK FAULT"): \(violation.description)\(note)", .violation, rule)
-      .because("\(violation.explanation). That violates the invariant “\(claim)” The invariant relies on \(basis).\(mutants.joined())")
+    let title: String = "SAFETY BROKEN\(isRaft ? "" : " BY A DISK FAULT") (\(violation.checker))"
+    let fault: String = violation.diskFault.map { ". The cause is that \($0)" } ?? ""
+    return line(nil, "\(title): \(violation.explanation)\(fault)\(note)", .violation, rule)
+      .because("\(violation.explanation). This violates the invariant “\(claim)” That invariant relies on \(basis).\(mutants.joined())")
   }
 }

@@ -6,8 +6,8 @@ struct CountBuilder {
   let cluster: Cluster
   /// The running leader with the highest term.
   let leader: SimulatedNode?
-  /// For each link, the array positions of its messages in flight. Thousands of messages can pile up, so this avoids scanning all of them
-  /// for every voter.
+  /// The in-flight messages on each link, as indexes into `cluster.network.messages`. Thousands of messages can be in flight, and this
+  /// lookup table avoids scanning all of them for every voter.
   private var positions: [Link: [Int]] = [:]
 
   init(cluster: Cluster, leader: SimulatedNode?) {
@@ -80,7 +80,7 @@ struct CountBuilder {
     }
   }
 
-  /// The election's vote count while the candidate is still persisting its own vote, before any vote has been recorded.
+  /// Returns the vote count for an election that has no recorded votes yet because the candidate is still persisting its own vote.
   private func firstCount(of election: Election) -> QuorumCount? {
     guard election.isRunning, let replica = cluster.running(election.candidate)?.replica else { return nil }
     return replica.count { replica.campaignVote(of: $0) }
@@ -121,7 +121,7 @@ struct CountBuilder {
     let ballots = ballots(count) { state(of: $0, countedBy: leader) { $0.kind == .appendResponse && !$0.reject && $0.index >= index } }
     // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
     let term = replica.log.termOrZero(at: index)
-    let note = term < replica.term && count.isReached ? "from term \(term): commits only with an entry of term \(replica.term)" : nil
+    let note = term < replica.term && count.isReached ? "term \(term) entry: waits for a term \(replica.term) entry to commit" : nil
     return CountView(
       subject: .entries(index...index), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
   }

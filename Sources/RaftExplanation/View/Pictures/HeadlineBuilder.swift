@@ -35,13 +35,13 @@ struct HeadlineBuilder {
     if let count = commit.count, count.outgoing == nil {
       let half: QuorumCount.Half = count.incoming
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it; \(quorum) needs \(half.needed).")
+      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it; \(quorum) is \(half.needed).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
       sentences.append("That took \(counted(delays, "message delay"))" + (savesOne ? "; classic Raft needs 3." : "."))
     }
-    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows of the commit.") }
+    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows about the commit.") }
     let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
     return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
   }
@@ -64,7 +64,7 @@ struct HeadlineBuilder {
       let vacancy: String = view.leader == nil ? " There is no leader until a node times out and wins an election." : ""
       let hasLied: Bool = record.facts.contains { if case .diskFailed = $0 { true } else { false } }
       let loss: String =
-        hasLied ? "It loses its memory, and the writes that its disk only pretended to make." : "Its memory is lost, but its disk survives."
+        hasLied ? "It loses its in-memory state and the writes that its disk never persisted." : "Only its on-disk state survives."
       return Headline(.fault, "\(nodeName(node)) crashes.", loss + vacancy)
     case .restarted(let node, _): return Headline(.neutral, "\(nodeName(node)) restarts from its disk.")
     case .linksCut:
@@ -86,7 +86,7 @@ struct HeadlineBuilder {
       let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map(\.to)
       guard !receivers.isEmpty else { return nil }
       let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
-      return Headline(.neutral, "\(nodeName(node)) proposes it to \(names) for index \(index).")
+      return Headline(.neutral, "\(nodeName(node)) sends it to \(names) for index \(index).")
     case .appended(let index, _, _, .proposal): return Headline(.neutral, "As the leader, \(nodeName(node)) appends it at index \(index).")
     default:
       let forward: MessageView? = view.messages.first { $0.sentIn == record.number && $0.content.kind == .propose }
@@ -103,8 +103,8 @@ struct HeadlineBuilder {
       let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not to commit it" : ""
       return Headline(
         .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
-        "\(votes) nodes have voted, \(votesForValue == votes ? "all" : "\(votesForValue)") of them for this value. That is enough to choose a value\(rest)."
-      )
+        "\(votes) nodes have voted (\(votesForValue == votes ? "all" : "\(votesForValue)") for this value), "
+          + "enough to choose a value\(rest).")
     case .entriesCut(let leader, let positions, _):
       return positions.first.map {
         Headline(

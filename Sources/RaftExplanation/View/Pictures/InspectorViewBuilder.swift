@@ -79,13 +79,13 @@ private struct InspectorViewBuilder {
 
   func section(_ members: MembershipView) -> InspectorView.Section {
     let groups: [(name: String, nodes: [NodeID])] = [
-      ("voters", members.voters), ("outgoing", members.votersOutgoing), ("learners", members.learners),
+      ("voters", members.voters), ("old", members.votersOutgoing), ("learners", members.learners),
       ("next learners", members.learnersNext),
     ]
     var rows: [InspectorView.Row] = groups.filter { !$0.nodes.isEmpty }.map {
       .field($0.name, $0.nodes.map(nodeName).joined(separator: " "))
     }
-    let outgoing: String = members.isJoint ? ", and \(members.classicQuorumOutgoing) of the outgoing voters" : ""
+    let outgoing: String = members.isJoint ? ", and \(members.classicQuorumOutgoing) of the old voters" : ""
     rows.append(
       isFast
         ? .field("quorums", "classic \(members.classicQuorum)\(outgoing), fast \(members.fastQuorum)")

@@ -71,8 +71,8 @@ struct LogViewBuilder {
     return cell
   }
 
-  /// Returns the entry that every node should have at this index. A node's entry that differs from it is shown as a conflict. This is the
-  /// committed entry or, if there is none, the entry of the latest leader, even if that leader has crashed.
+  /// Returns the entry that every node should have at this index: the committed entry or, if there is none, the latest leader's entry (even
+  /// if that leader has crashed). Any other entry at this index is shown as a conflict.
   private func reference(at index: LogIndex, position: Int) -> Entry? {
     if let commit = cluster.commits[index] { return commit.entry }
     return rows.first { $0.id == latestLeader?.node }?.approvedEntry(at: position)?.entry

@@ -34,8 +34,8 @@ struct ReportTallyBuilder {
     }
   }
 
-  /// The event in which the latest leader was elected, whether the values it recovered are committed yet, and the tallies that it used to
-  /// choose those values.
+  /// The outcome of the latest successful election. `event` is the event in which the leader won, `isCommitted` is whether the values it
+  /// recovered are committed yet, and `tallies` shows how it chose those values.
   var decided: (event: Int, isCommitted: Bool, tallies: [VoteTally]) {
     guard let election = cluster.elections.elections.last(where: \.isWon), case .won(let event) = election.outcome else {
       return (0, true, [])
@@ -46,7 +46,7 @@ struct ReportTallyBuilder {
       }
       var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
       let needed: String = counted(QuorumSize.reports(grants: reports.count), "equal report")
-      tally.thresholds = [VoteTally.Threshold("\(needed) to require keeping it", isReached: recovery.isByMajority)]
+      tally.thresholds = [VoteTally.Threshold("\(needed) to force the choice", isReached: recovery.isByMajority)]
       tally.outcome = .reached("kept")
       return tally
     }

@@ -13,7 +13,7 @@ extension Run {
     }
     if headline.tone != .violation, let stale = view.nodes.first(where: { $0.role == .staleLeader }) {
       headline.detail +=
-        (headline.detail.isEmpty ? "" : " ") + "\(stale.name) is stale: it still believes that it leads term \(stale.term)."
+        (headline.detail.isEmpty ? "" : " ") + "\(stale.name) is stale: it still acts as leader of term \(stale.term)."
     }
     return headline
   }
@@ -28,12 +28,12 @@ extension Run {
     {
       return elected
     }
-    // The last recovery line only says where recovery ended, so prefer the first.
+    // Prefer the first line about recovery, because the last one only reports where recovery ended.
     if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
     return lines.last { $0.kind.weight == weight }
   }
 
-  /// Whether cutting these links alone partitions the cluster.
+  /// Whether the cluster would be partitioned if only these links were cut.
   func splitsCluster(_ links: [Link]) -> Bool {
     !NetworkView(nodes: nodeIDs, isCut: { links.contains(Link(from: $0, to: $1)) }, hasQuorum: { _ in false }).sides.isEmpty
   }
@@ -60,7 +60,7 @@ extension Headline {
 }
 
 extension LineKind {
-  /// How significant a line is among the lines of its event.
+  /// The importance of this kind of line. An event's main line is chosen from its lines with the highest weight.
   public var weight: Int {
     switch self {
     case .violation: 3

@@ -44,8 +44,8 @@ struct TallyViewBuilder {
     return found.sorted { $0.event > $1.event }.map(\.tally)
   }
 
-  /// Removes committed indexes from a count of acknowledgements. The leader keeps counting acknowledgements after a fast commit, but they
-  /// no longer affect the outcome.
+  /// Removes the committed indexes from the range that an acknowledgement tally covers. The leader keeps counting acknowledgements for an
+  /// index after a fast commit, but those acknowledgements no longer affect the outcome.
   private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
     guard case .entries(let range) = count.subject else { return count }
     guard range.upperBound > cluster.commits.lastIndex else { return nil }

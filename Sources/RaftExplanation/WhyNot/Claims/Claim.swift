@@ -42,7 +42,7 @@ indirect enum Claim: Hashable, Sendable {
   case newerLog(node: NodeID, last: EntryPosition, candidate: NodeID, candidateLast: EntryPosition)
   case lease(node: NodeID, leader: NodeID, ticks: Int)
   case transferring(leader: NodeID, to: NodeID)
-  /// The transferee has the whole log, but no MsgTimeoutNow is in flight and it has not campaigned.
+  /// The target of the leadership transfer has the whole log but has not campaigned, and no MsgTimeoutNow is in flight.
   case timeoutNowLost(leader: NodeID, node: NodeID)
 
   // MARK: The log
@@ -108,9 +108,10 @@ indirect enum Claim: Hashable, Sendable {
 
   /// `claim` would be true after `inputs` were applied to the cluster.
   case after(inputs: [Input], claim: Claim)
-  /// The node would respond with `verdict` if messages arrived in order. If `overtaking` is set, that message is delivered first.
+  /// The node would respond with `verdict` if messages arrived in order. `overtaking`, if set, is a message to deliver ahead of the others.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// The node would respond with `verdict` once the in-flight messages have been delivered. The reason for that response does not hold yet.
+  /// The node would respond with `verdict` once the in-flight messages have been delivered. Unlike in `wouldRespond`, the node is not yet
+  /// in the state that causes this response.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)

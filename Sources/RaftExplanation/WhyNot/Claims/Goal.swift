@@ -8,7 +8,8 @@ struct Goal: Hashable, Sendable {
   /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
   var expected: Entry?
 
-  /// Returns whether the question is settled. An index counts as settled even if a value other than the expected one committed there.
+  /// Returns whether the "why not" question has been resolved. A question about a commit is resolved even if the value committed at its
+  /// index differs from `expected`.
   func isDecided(in cluster: Cluster) -> Bool {
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
@@ -68,7 +69,7 @@ struct Outcome: Hashable, Sendable {
   }
 
   var result: Result
-  /// The value that was expected to commit. Set only if a different value commits instead.
+  /// If a different value commits instead of the expected one, this holds the expected value. Otherwise it is nil.
   var replaced: EntryValue?
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []

@@ -55,7 +55,7 @@ enum Quorum: Hashable, Sendable {
 
   func isReply(_ message: Message) -> Bool { replies.contains(message.kind) && concerns(message) }
 
-  /// Returns whether a message in flight is a request to the voter, or the voter's reply, for this quorum. A fast proposal counts as a
+  /// Returns whether an in-flight message is one of this quorum's requests to `voter`, or a reply from `voter`. A fast proposal counts as a
   /// request no matter which node sent it. A heartbeat response doesn't count if it confirms only an earlier read.
   func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
     guard concerns(item.message), item.link.joins(voter, receiver) || item.message.kind == .fastProposal && item.link.to == voter else {
@@ -100,8 +100,8 @@ enum Quorum: Hashable, Sendable {
     return counts.isEmpty ? [none] : counts
   }
 
-  /// Returns the groups of voters in each of which a majority is required. For a joint configuration, the groups depend on which rules are
-  /// disabled in `broken`.
+  /// Returns the sets of voters that must each reach a majority. For a joint configuration, the sets depend on which rules `broken`
+  /// disables.
   func halves(of config: JointConfig, _ broken: BrokenRules) -> [(Count.Half, [NodeID])] {
     let incoming: [NodeID] = config.incoming.voters.ids
     guard config.isJoint else { return [(.all, incoming)] }

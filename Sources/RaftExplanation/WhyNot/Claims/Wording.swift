@@ -14,12 +14,13 @@ struct Wording {
   private static let inOrder: String = "if all messages were delivered in order"
 
   /// Renders claims as sentences, without the final period.
-  func sentences(_ claims: [Claim]) -> String {
-    let phrases: [Phrase] = phrases(claims)
-    return phrases.indices.map { position in
+  func sentences(_ claims: [Claim]) -> String { Self.sentences(phrases(claims)).joined(separator: ". ") }
+
+  private static func sentences(_ phrases: [Phrase]) -> [String] {
+    phrases.indices.map { position in
       let isSameNode: Bool = position > 0 && phrases[position].node != nil && phrases[position].node == phrases[position - 1].node
-      return isSameNode ? "It \(phrases[position].text)" : Self.clause(phrases[position]).asSentence
-    }.joined(separator: ". ")
+      return isSameNode ? "It \(phrases[position].text)" : clause(phrases[position]).asSentence
+    }
   }
 
   /// Renders the claims about one node as a single row. Preconditions such as "after `campaign 2`" are omitted, because the quorum count
@@ -27,7 +28,8 @@ struct Wording {
   func row(_ claims: [Claim], of node: NodeID) -> (text: String, startsWithVerb: Bool) {
     let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
     let phrases: [Phrase] = phrases(inner)
-    return (phrases.map { $0.node == node ? $0.text : Self.clause($0) }.joined(separator: "; "), phrases.first?.node == node)
+    let first: [String] = phrases.prefix(1).map { $0.node == node ? $0.text : Self.clause($0) }
+    return ((first + Self.sentences(phrases).dropFirst()).joined(separator: ". "), phrases.first?.node == node)
   }
 
   /// Returns one phrase per claim. If a link is cut in both directions, the two claims are merged into one phrase.
@@ -64,7 +66,8 @@ struct Wording {
     case .pendingWrites(let node, let count, let first):
       (
         node,
-        (first.map { "has not written \($0.phrase) to disk yet" } ?? "is waiting for its disk") + " (\(counted(count, "write")) queued)"
+        (first.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
+          + " (\(counted(count, "write")) queued)"
       )
     case .count(_, let count): (nil, "\(count.title): \(count.progress)")
 
@@ -74,7 +77,7 @@ struct Wording {
     case .knowsNoLeader(let node): (node, "does not know of a leader")
     case .deposed(let node, let term, let others):
       (node, "is a stale leader, because \(subject(others, "has", "have")) moved past term \(term)")
-    case .higherTerm(let node, let term, let other): (node, "has moved past term \(other) and is in term \(term)")
+    case .higherTerm(let node, let term, let other): (node, "has moved on from term \(other) to term \(term)")
     case .campaigning(let nodes, let isPreVote):
       (
         nodes.count == 1 ? nodes[0] : nil,
@@ -125,7 +128,7 @@ struct Wording {
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
     case .lacks(let node, _, let first, let last): (node, "is missing \(first < last ? "entries" : "entry") \(indexes(first, last))")
     case .unacknowledged(let node, let leader, let last):
-      (node, "has the whole log, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
+      (node, "only appears to lag: it has the whole log, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
     case .conflict(let node, let leader, let index):
       (node, "has entries that conflict with \(nodeName(leader))'s log from index \(index) on")
     case .unapplied(let node, let commit, let applied):
@@ -193,7 +196,7 @@ struct Wording {
       (
         leader,
         "has not chosen a value for index \(index) yet"
-          + (voted.count < needed ? ", because it waits for \(needed) fast votes and has \(voted.count)" : "")
+          + (voted.count < needed ? ": it needs \(needed) fast votes and has \(voted.isEmpty ? "none" : "\(voted.count)")" : "")
           + ". Its own vote will go to the value that it chooses"
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
@@ -208,7 +211,7 @@ struct Wording {
       (
         node,
         Self.response(verdict, of: node)
-          + (overtaking == nil ? "" : " if the request arrived before the messages that are already in flight")
+          + (overtaking == nil ? "" : " if the vote request arrived before the messages now in flight")
       )
     case .wouldRespondLater(let node, let verdict):
       (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node))")
@@ -230,8 +233,8 @@ struct Wording {
         "however, a value proposed now would not commit on the fast track"
           + (voters.count >= needed
             ? " \(Self.inOrder)"
-            : ": that takes \(counted(needed, "vote")), and "
-              + "\(voters.isEmpty ? "none would reach the leader and count" : "the leader would count only those of \(nodeNames(voters))")")
+            : ". A fast commit needs \(counted(needed, "vote")), and "
+              + "\(voters.isEmpty ? "none would reach the leader and count" : "only those from \(nodeNames(voters)) would count")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
@@ -239,7 +242,8 @@ struct Wording {
     case .wait(_, let wait):
       (
         nil,
-        "\(wait.isEnough ? "time has to pass" : "waiting does not help"): after \(counted(wait.ticks, "tick")) \(wait.condition), \(wait.outcome)"
+        "\(wait.isEnough ? "time has to pass" : "waiting commits a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
+          + wait.outcome
       )
     case .remedy(_, let remedy):
       (nil, "to make progress, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
@@ -277,14 +281,14 @@ extension Wording {
     case .armedCrash(let node): (node, "is set to crash at its next write" + fix)
     case .stalledDisk(let node): (node, "has a stalled disk" + fix)
     case .pausedApplication(let node): (node, "has stopped applying entries" + fix)
-    case .cut(let link): (nil, "the link \(link) is cut" + fix)
-    case .blocked(let link, let kind): (nil, "the link \(link) blocks \(kind)" + fix)
-    case .lossy(let link, let percent): (nil, "the link \(link) loses \(percent)% of its messages" + fix)
-    case .held(let number, let link): (nil, "message \(number) on \(link) is held back" + fix)
+    case .cut(let link): (nil, "the link \(link.phrase) is cut" + fix)
+    case .blocked(let link, let kind): (nil, "the link \(link.phrase) blocks \(kind)" + fix)
+    case .lossy(let link, let percent): (nil, "the link \(link.phrase) loses \(percent)% of its messages" + fix)
+    case .held(let number, let link): (nil, "message \(number) \(link.phrase) is held back" + fix)
     }
   }
 
-  /// Names a message and summarizes its contents, as in `MsgApp #13 S1>S2 (‘x’ at index 2)`.
+  /// Names a message and summarizes its contents, as in `MsgApp #13 from S1 to S2 (‘x’ at index 2)`.
   private func name(_ item: InFlightMessage) -> String {
     let message: Message = item.message
     let content: String? =
@@ -298,7 +302,7 @@ extension Wording {
       case .snapshot: message.snapshot.map { "up to index \($0.index)" }
       default: nil
       }
-    return "\(message.kind) #\(item.number) \(item.link)" + (content.map { " (\($0))" } ?? "")
+    return "\(message.kind) #\(item.number) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
   }
 
   private static func response(_ verdict: Verdict, of node: NodeID) -> String {
@@ -307,7 +311,7 @@ extension Wording {
       "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
     case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
     case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
-      "would refuse: \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
+      "would refuse, because \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
     case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
     case .refusesProposal(_, .gateClosed(_, let term)): "cannot cast a fast vote, because it has no entry from term \(term) yet"
@@ -389,14 +393,15 @@ extension Outcome {
     if let replaced { return "\(what), replacing \(replaced.phrase)" }
     let leader: String = if case .elected(let node) = result { nodeName(node) } else { "The leader" }
     if !lost.isEmpty { return "\(what). \(leader) then lacks the committed \(valuesAt(lost)), so safety is violated" }
-    return endangered.isEmpty ? what : "\(what). \(leader) then lacks \(valuesAt(endangered)), which could be overwritten"
+    return endangered.isEmpty
+      ? what : "\(what). \(leader) does not have \(valuesAt(endangered)), and could overwrite \(endangered.count == 1 ? "it" : "them")"
   }
 
   static func reading(_ key: String, _ value: String?) -> String { "‘\(key)’ \(value.map { "is ‘\($0)’" } ?? "has no value")" }
 }
 
 extension WhyNot.Step {
-  /// The step as an instruction: `deliver MsgFastVote #17 S5>S1`.
+  /// The step as an instruction: `deliver MsgFastVote #17 (S5→S1)`.
   public var text: String {
     if isEverything { return "deliver messages until none are in flight" }
     func reply(to node: NodeID) -> String {
@@ -405,12 +410,12 @@ extension WhyNot.Step {
     let rest: String = includesCascade ? " and all resulting messages" : answerTo.map(reply) ?? ""
     guard let message, let kind else {
       let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
-      let what: String = write.map { "write \($0.phrase)" } ?? "finish \(counted(writeCount, "write"))"
+      let what: String = write.map { "write \($0.phrase(at: link.from))" } ?? "finish \(counted(writeCount, "write"))"
       return "run \(persist) to let \(nodeName(link.from)) \(what)"
         + (rest.isEmpty ? "" : includesCascade ? ", then deliver all resulting messages" : ", then deliver its reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
-    let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") \(link)"
+    let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") (\(nodeName(link.from))→\(nodeName(link.to)))"
     guard receiverWriteCount > 0 else { return name + rest }
     return "\(name), run \(commands(Array(repeating: .persist(link.to), count: receiverWriteCount))) and deliver the reply"
   }

@@ -42,9 +42,9 @@ struct CommitQuestion: Question {
 
   func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
 
-  /// The entry that is expected to commit, normally the leader's entry at the index. If there is no leader, returns the entry that the
-  /// nodes have at the index, provided that they agree. If no node has an entry there either, returns the entry of a forwarded proposal
-  /// that can't be delivered.
+  /// The entry that is expected to commit, normally the leader's entry at the index. If there is no leader, this is the entry that the
+  /// nodes have at the index, provided that they agree on its value. If there is no leader and no node has a value at the index, this is
+  /// the entry in a forwarded proposal that can't be delivered.
   private var expected: Entry? {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }

@@ -122,8 +122,8 @@ struct ElectQuestion: Question {
     findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
 
-  /// Adds the node's vote count, and how each remaining voter would respond to its vote request. If the node is a follower, this assumes
-  /// that it campaigns now.
+  /// Adds the candidate's vote count to `findings`, and how each remaining voter would respond to a vote request. If the node is still a
+  /// follower, the findings describe what would happen if it campaigned now.
   func addBallots(to findings: inout Findings) {
     let isRunning: Bool = cluster.running(id)?.role != .follower
     let script: RecordingCluster = opening
@@ -223,7 +223,7 @@ extension ElectQuestion {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
         guard let script = script(for: approach), script.inputs != opening else { continue }
-        // Check whether the node wins when all messages arrive in order. Only then does the search try messages other than vote messages.
+        // Check whether the node wins if all messages arrive in order. If it doesn't, limit the search to vote messages.
         let wins: Bool = goal.isReached(in: Forecast(script.state).end)
         if approach.campaignCount == 0 && !wins { continue }
         let other: SearchResult = goal.ways(in: cluster, after: script.inputs, isBroad: wins) {

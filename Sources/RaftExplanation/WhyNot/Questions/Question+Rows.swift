@@ -73,8 +73,8 @@ extension Question {
       + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
   }
 
-  /// Returns a claim about the first entry that was sent to the follower but never arrived. Ignores entries after the index for which
-  /// `quorum` counts acknowledgements.
+  /// Returns a claim about the first entry that was sent to the follower but never arrived. `quorum` must be a quorum of acknowledgements
+  /// for an index. Entries after that index are ignored.
   private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
     guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
     let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }

@@ -47,11 +47,12 @@ extension Question {
     return WhyNot(findings, Wording(explainer: explainer))
   }
 
-  /// Finds the faults that block the goal by undoing them on a copy of the cluster, and adds any that the findings don't mention yet.
+  /// Finds the faults that block the goal, by undoing faults on a copy of the cluster. Adds each blocking fault to `findings` unless it is
+  /// already listed there.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
-    // Election timeouts may repeatedly pick candidates that don't help. As a last resort, start a campaign at the node with the most
-    // up-to-date log.
+    // The nodes whose election timers expire may repeatedly be candidates that don't bring the goal any closer. As a last resort, start a
+    // campaign at the node with the most up-to-date log.
     for mayCampaign in [false, true] where findings.search.remedy == nil && !(mayCampaign && findings.search.wait != nil) {
       findings.search.remedy = Remedy.find(in: cluster, goal: findings.goal, suspects: named, isStrict: findings.search.wait != nil) {
         mayCampaign && $0.leader == nil ? $0.referenceNode.map(Input.campaign) : action(in: $0)
@@ -67,7 +68,7 @@ extension Question {
 
   func claims(_ faults: [Fault]) -> [Claim] { faults.map { .fault(fault: $0) } }
 
-  /// Returns a claim about a message in flight and, if it can't be delivered, about the faults that block it.
+  /// Returns a claim about a message in flight. If the message can't be delivered, also returns a claim for each fault that blocks it.
   func claims(about item: InFlightMessage) -> [Claim] {
     cluster.network.linkStatus(of: item) == .inFlight
       ? [.inFlight(message: item)] : [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
@@ -117,7 +118,7 @@ extension Question {
     if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
       !later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }).isMet
     {
-      // No leader is elected even if time passes, so show which votes the best candidate is missing.
+      // Waiting does not produce a leader, so show which votes the running node with the most up-to-date log still needs.
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
     }
     return findings

@@ -18,8 +18,8 @@ struct CandidateSteps {
   /// Returns the steps in delivery order. `effect` measures progress toward the goal, and steps that don't change it are left out.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     if cluster.isTooBusyToSearch { return [] }
-    // An append may have an effect only after the previous append has arrived. So for each peer, track the cluster's state after all
-    // earlier steps that involve that peer, and try each step in that state too.
+    // An append might have no effect until the previous append has arrived. So each step is tried both in the current state and in
+    // `later[peer]`, which is the cluster's state after all earlier steps that involve the same peer.
     var later: [NodeID: Cluster] = [:]
     return writeSteps(effect)
       + cluster.network.messages.compactMap(step).compactMap { step in
@@ -103,7 +103,8 @@ struct CandidateSteps {
 }
 
 extension Cluster {
-  /// Whether the link is up and its two nodes would exchange messages.
+  /// Whether messages may be sent on the link. The link must not be cut. In addition, one of its two nodes must know of the other (see
+  /// `mayKnow`), or a message between them must already be in the network.
   fileprivate func maySend(on link: Link) -> Bool {
     !network.isCut(link)
       && (node(link.from)?.mayKnow(link.to) == true || node(link.to)?.mayKnow(link.from) == true

@@ -6,9 +6,9 @@ import RaftSimulation
 struct DeliverySearch {
   /// The maximum number of single deliveries and writes that the search tries.
   static let deliveryCountMax: Int = 6000
-  /// The maximum number of events spent on steps that deliver a message together with all the messages that it triggers.
+  /// The maximum number of events spent on cascading steps. Such a step delivers one message and then every message that results from it.
   static let followedEventCountMax: Int = 600
-  /// The maximum number of events spent on pre-vote steps, each of which may trigger a whole election.
+  /// The maximum number of events that the search simulates when it tries pre-vote deliveries. Each one may trigger a whole election.
   static let ballotEventCountMax: Int = 1500
   /// The maximum number of deliveries and writes that one step may trigger.
   static let cascadeEventCountMax: Int = 2000
@@ -24,8 +24,9 @@ struct DeliverySearch {
 
   /// Returns the sets of steps that reach the goal, smallest first.
   ///
-  /// The search starts with individual deliveries, because they give the clearest explanation. If those fail, it tries cascading steps,
-  /// which also deliver every message that they trigger: first each step alone, then all of them together, and finally combinations.
+  /// The search starts with individual deliveries, because they give the clearest explanation. If those don't reach the goal, the search
+  /// tries cascading steps. A cascading step also delivers every message that it triggers. The search tries each such step alone, then
+  /// all of them together, and finally combinations of them.
   mutating func run() -> [[WhyNot.Step]] {
     isComplete = !start.isTooBusyToSearch
     guard isComplete else { return [] }
@@ -69,7 +70,7 @@ struct DeliverySearch {
   }
 }
 
-/// A target to which search steps can be applied: a cluster, or a run that records them as events.
+/// A type that search steps can be applied to, such as a `Cluster` or a `Run`. A `Run` also records the steps as events.
 protocol StepTarget {
   var state: Cluster { get }
   mutating func take(_ input: Input)
@@ -116,9 +117,11 @@ extension StepTarget {
     return false
   }
 
-  /// Delivers a message and completes the resulting disk writes. If the node already had writes queued, all of its writes stay queued, so
-  /// that the search can try them as separate steps. Vote requests are an exception: delivering one completes all queued writes. A write
-  /// queued before the request can't decide an election by itself, so a separate step for that write isn't worthwhile.
+  /// Delivers a message and completes the resulting disk writes. If the node already had writes queued, no writes are completed, so that
+  /// the search can try each write as a separate step.
+  ///
+  /// Delivering a vote request always completes all queued writes. A write queued before the request can't decide an election by itself, so
+  /// it is not worth trying as a separate step.
   private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
     let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
     take(.deliver(message))
@@ -137,7 +140,7 @@ extension Cluster: StepTarget {
   mutating func take(_ input: Input) { apply(input) }
 }
 
-/// Records the inputs that it applies to a cluster.
+/// Applies inputs to a cluster and records them.
 struct RecordingCluster: StepTarget {
   private(set) var state: Cluster
   private(set) var inputs: [Input] = []

@@ -7,7 +7,8 @@ struct Forecast {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
   private var sent: [(kind: MessageKind, link: Link)] = []
-  /// For each voter whose reply counts toward the quorum during the forecast, the pending delivery or disk write that leads to that reply.
+  /// Maps a voter to the pending delivery or disk write that leads to its reply. Contains only the voters whose replies are counted toward
+  /// the quorum during the forecast.
   private(set) var origins: [NodeID: Input] = [:]
   /// Whether the forecast ran until no messages were left. False if it gave up because there were too many messages.
   private(set) var isComplete: Bool = false
@@ -62,7 +63,8 @@ struct Forecast {
     return nil
   }
 
-  /// Returns whether the entry commits at its index if the cluster keeps running after the forecast ends. Nil if nothing commits there.
+  /// Keeps the cluster running past the end of the forecast, and returns whether `entry` is the value committed at its index. Returns nil
+  /// if the forecast is incomplete or nothing is committed at that index.
   func commits(_ entry: Entry) -> Bool? {
     var state: Cluster = end
     guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
@@ -75,7 +77,8 @@ struct FastProbe {
   let proposer: NodeID
   let forecast: Forecast
   let commitsFast: Bool
-  /// The nodes that the leader counts for the proposal: itself, and every voter whose fast vote arrives.
+  /// The voters that count toward the proposal's fast quorum: every voter whose fast vote reaches the leader, and the leader itself unless
+  /// its disk is stalled or it is set to crash.
   let voters: [NodeID]
 
   /// Tries a proposal from each running node in turn, and stops after the first that commits on the fast track.

@@ -44,9 +44,9 @@ struct MinimalSets {
     }
   }
 
-  /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. If the set has two
-  /// steps that also deliver the messages they trigger (`includesCascade`), both orders are tried, because the earlier message may help
-  /// only after the later one has deposed a leader.
+  /// Returns the positions of the steps that may be added to the set next. Steps are normally tried in delivery order. The exception is a
+  /// set of two cascading steps (`includesCascade`), each of which delivers a message and every message that results from it. Both orders
+  /// are then tried, because the earlier message may help only after the later message has deposed a leader.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))

@@ -13,12 +13,12 @@ struct Remedy: Hashable, Sendable {
   /// The maximum number of events to simulate while minimizing the list of faults to undo.
   private static let shrinkEventCountMax: Int = 2500
 
-  /// Searches for a way to reach the goal by undoing the suspected faults or, if that fails, all faults. The result omits any fault that
-  /// turns out not to need undoing.
+  /// Searches for a way to reach the goal by undoing the suspected faults or, if that fails, all faults. The search then tries to minimize
+  /// the list of faults to undo.
   ///
   /// - Parameters:
   ///   - isStrict: Whether to reject a remedy that commits a value other than the expected one.
-  ///   - action: the next command for a cluster that has settled without reaching the goal.
+  ///   - action: Returns the next command to run when the cluster has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
     // First look for a remedy that leaves scheduled crashes in place. Cancelling a scheduled crash requires restarting the node, which then

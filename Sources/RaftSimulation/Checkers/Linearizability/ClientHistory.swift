@@ -1,7 +1,7 @@
 import Raft
 
-/// The history of reads and writes as observed by clients: when each was invoked and when the client's own node responded. If a write is
-/// rejected or the client's node crashes, the write's outcome remains unknown.
+/// The history of reads and writes as observed by clients. It records when each operation was invoked, and when the node that the client
+/// sent it to responded. If a write is rejected or that node crashes, the write's outcome remains unknown.
 public struct ClientHistory: Sendable {
   /// The operations, in invocation order. Reads are added only once they are answered.
   package private(set) var operations = PagedArray<ClientOperation>()

@@ -1,7 +1,7 @@
 /// Checks that each read and write appears to take effect atomically at some point between its invocation and its response.
 ///
 /// Each key is checked separately, because linearizability is a local property (Herlihy and Wing, 1990). Writes return no value, so only a
-/// completed read can make a history non-linearizable, and the check runs only then.
+/// completed read can make a history non-linearizable. The check therefore runs only when a read completes.
 public enum Linearizability {
   static let name = "linearizable"
   static let rule = "R15, R16"

@@ -33,7 +33,7 @@ struct LinearizabilitySearch {
     done = Array(repeating: 0, count: (operations.count + 63) / 64)
   }
 
-  /// Runs the search. Usually linear, but exponential in the number of concurrent operations in the worst case.
+  /// Runs the search. It usually takes linear time, but the worst case is exponential in the number of concurrent operations.
   mutating func run(stepsMax: Int) -> LinearizabilityVerdict {
     var steps = 0
     var place = list.first

@@ -24,7 +24,7 @@ extension InteractionEnvironment {
     config.seed = config.id.value
     var storage = InteractionStorage(history: [snapshot])
     if snapshot != Snapshot() {
-      // As in etcd/raft's tests, the initial snapshot's index must be greater than 1, which is the index of a log's first entry.
+      // A log starts at index 1. As in etcd/raft's tests, the initial snapshot must have a higher index than that.
       if snapshot.index <= 1 { throw .refused("index must be specified as > 1 due to bootstrap") }
       storage.history[0].term = 1
       try reportingErrors { try storage.memory.applySnapshot(storage.history[0]) }
