@@ -35,7 +35,7 @@ struct TestProgram {
   /// The test suites to skip. Some use nodes that ignore `FASTRAFT_MUTANT`. The rest are slow randomized tests that the soak test covers.
   private static let others =
     ["Node", "Guard", "Fuzz", "RandomSchedule", "VoteRepetitionCost", "Documentation", "PagedArray", "Quorum", "NoFastProposal"]
-    .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing"]
+    .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing", "RaftTests.MergedMessagesTests/random"]
 
   /// Runs the unit tests with a mutant. Returns the number of failed tests as text, "trap" if they crash, or nil if all pass.
   func notice(_ mutant: Mutant) throws -> String? {
