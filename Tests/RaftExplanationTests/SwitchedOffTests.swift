@@ -82,6 +82,15 @@ import Testing
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
 
+  @Test("A recovery without a majority is called safe only if no safety rule is disabled", arguments: [false, true])
+  func freeChoice(isBroken: Bool) throws {
+    let name = isBroken ? "break-m4" : "leader-dies-with-minority"
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    runner.runToEnd()
+    let line = try #require(runner.run.lines(of: 1...runner.run.eventCount).last { $0.text.contains("No value has a majority") })
+    #expect(line.text.hasSuffix("any choice is safe") == !isBroken)
+  }
+
   @Test("A candidate elected by the union of both halves is not said to need more votes") func union() throws {
     let story = try Story(
       "nodes=3 classic break=electionByUnion",

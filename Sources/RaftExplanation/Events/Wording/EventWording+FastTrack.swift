@@ -218,6 +218,7 @@ extension EventWording {
       ? "If a value was committed on the fast track, a majority of the nodes that elect the next leader will report it."
       : "If no value has a majority, none was committed at this index. The most frequently reported value then wins, "
         + "and ties go to the lowest content ID."
+    let isSafe: Bool = !settings.mutants.contains(where: Assumptions(disks: .all).areBroken)
     let verdict: String =
       byMajority
       ? ", so it must be kept"
@@ -225,7 +226,7 @@ extension EventWording {
       : content.isNone
         ? ""
         : rival.map { ". It should have kept \(explainer.quoted($0)), which a majority reported" }
-          ?? ". No value has a majority, so any choice is safe"
+          ?? ". No value has a majority\(isSafe ? ", so any choice is safe" : "")"
     let text: String = "recovers \(value) at index \(index): \(share)\(verdict)"
     return line(node, text, .recovery, .r10)
       .because(
