@@ -84,8 +84,8 @@ extension Cluster {
     return Array(entries.drop { entry in rival(of: entry).map { $0.term == entry.term } ?? true })
   }
 
-  /// Whether a proposal has committed or can still commit. It can still commit if it is in flight, or if a node stores it in an entry that
-  /// has no conflict. This also returns true, conservatively, while any node has a pending fast proposal, which may be this one.
+  /// Whether a proposal has committed or can still commit. It can still commit if it is in flight, if its proposer will resend it, or if a
+  /// node stores it in an entry that has no conflict.
   func isAlive(_ request: Request) -> Bool {
     func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
     if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }
@@ -94,7 +94,7 @@ extension Cluster {
     return nodes.contains { node in
       let conflicting: [Entry] = conflictingEntries(of: node, with: leader)
       let held: [Entry] = node.logEntries(from: commits.lastIndex + 1).filter { !conflicting.contains($0) } + node.slotEntries
-      return node.raft?.replica.proposer.pending.isEmpty == false || held.contains(where: matches)
+      return (held + (node.raft?.replica.proposer.pending.map(\.entry) ?? [])).contains(where: matches)
     }
   }
 
