@@ -51,7 +51,7 @@ import Testing
 
   @Test("A lying disk that wrote nothing is not blamed") func noLie() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\ncrash 2\nrestart 2\nsettle")
-    #expect(story.run.cluster.diskFaults.isEmpty && !story.texts.contains { $0.contains("acknowledged (") })
+    #expect(story.run.cluster.diskFaults.isEmpty && !story.texts.contains { $0.contains("lost writes") })
   }
 
   @Test("Replacing a disk with an identical one loses nothing") func sameDisk() throws {

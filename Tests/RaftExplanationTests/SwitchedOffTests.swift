@@ -91,6 +91,13 @@ import Testing
     #expect(line.text.hasSuffix("any choice is safe") == !isBroken)
   }
 
+  @Test("A recovered entry without a content ID gets no verdict on its majority") func recoveryWithoutContent() throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("break-m21")).scenario(), file: "break-m21")
+    runner.runToEnd()
+    let line = try #require(runner.run.lines(of: 1...runner.run.eventCount).last { $0.text.contains("recovers an entry") })
+    #expect(line.text.hasSuffix("both nodes that elected S3 reported it"))
+  }
+
   @Test("A candidate elected by the union of both halves is not said to need more votes") func union() throws {
     let story = try Story(
       "nodes=3 classic break=electionByUnion",
