@@ -41,7 +41,7 @@
     /// Peers whose address is known only from their handshake.
     private var handshakeOnlyPeers: Set<NodeID> = []
 
-    /// The event loop of the connections.
+    /// The event loop that the connections run on.
     public var executor: any SerialExecutor { eventLoop.executor }
 
     /// - Parameters:

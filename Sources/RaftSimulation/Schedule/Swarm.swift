@@ -29,9 +29,9 @@ public struct Swarm: Hashable, Sendable {
   public var transfer: UInt64
   /// The rate of snapshots and log compactions.
   public var compact: UInt64
-  /// The rate of ticks that advance every node's clock.
+  /// The rate at which all nodes are ticked together.
   public var tick: UInt64
-  /// The rate of ticks that advance only one node's clock, which causes clock skew.
+  /// The rate at which a single node is ticked, which causes clock skew.
   public var skew: UInt64
   /// The rate at which new fast proposals are suspended or re-enabled.
   public var fast: UInt64

@@ -44,7 +44,8 @@ struct RejectionEffects: Sendable {
     return node.ready().messages.flatMap { [$0] + $0.responses }.first { $0.kind == .fastVote && $0.reject }
   }
 
-  /// Delivers a rejection to a temporary proposer that is waiting for `entry`.
+  /// Finds out how a proposer of `entry` would react to a rejection, by delivering it to a scratch node. A rejection can reveal that the
+  /// entry is already committed.
   ///
   /// - Returns: True if the proposer reports a commit, false if it retries at another index, and nil if it keeps waiting or reports the
   ///   outcome as unknown.

@@ -83,9 +83,9 @@ final class TraceInput {
     return hasChanged
   }
 
-  /// Checks what has been read.
+  /// Validates the trace that has been read so far.
   ///
-  /// - Parameter isComplete: Whether to take this as the end of the input, including a last line without a line break.
+  /// - Parameter isComplete: Whether the input has ended. If so, an unterminated last line is parsed too.
   /// - Returns: The runs, and the reader's warnings.
   func check(isComplete: Bool) throws -> (runs: [TraceRun], warnings: [String]) {
     var reader: TraceReader = reader

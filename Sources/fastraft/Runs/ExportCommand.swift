@@ -78,8 +78,8 @@ struct ExportCommand: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      The first event to include. Applies to the formats asciicast and mermaid, and to --part messages. (default: the start of the run, or \
-      only recent messages for --part messages)
+      The first event to include. Applies to the formats asciicast and mermaid, and to --part messages. By default, the formats start at the \
+      beginning of the run, and --part messages shows only the latest messages.
       """, valueName: "event"))
   var from: Int?
 

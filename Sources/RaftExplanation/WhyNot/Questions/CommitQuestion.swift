@@ -85,7 +85,7 @@ struct CommitQuestion: Question {
     for id in cluster.nodes.map(\.id) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
 
-  /// Completes the findings for the case where the leader has no entry at the index yet.
+  /// Adds to `findings` why the leader has no entry at the index yet.
   private func missing(_ findings: Findings, at leader: NodeID, isVoting: Bool) -> Findings {
     var findings: Findings = findings
     let transfer: [Claim] = transfer(at: leader)

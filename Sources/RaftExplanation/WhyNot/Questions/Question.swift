@@ -103,7 +103,7 @@ extension Question {
       + facts(.fault(fault: .pausedApplication(id)))
   }
 
-  /// Completes the findings when the goal requires a leader and the cluster has none.
+  /// Adds to `findings` why the cluster has no leader, and searches for a solution that elects one first.
   func leaderless(_ findings: Findings) -> Findings {
     var findings: Findings = findings
     findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections

@@ -14,7 +14,7 @@ struct SearchResult {
   /// The data loss risked by the safest of `ways`: 0 for none, 1 for uncommitted entries and 2 for committed entries.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
 
-  /// Whether the goal can be reached neither by delivering messages nor by waiting.
+  /// True if neither delivering messages nor waiting reaches the goal.
   var isStuck: Bool { ways.isEmpty && wait?.isEnough != true }
 
   func claims(about goal: Goal) -> [Claim] {
