@@ -40,7 +40,7 @@ import Testing
       answer.headline
         == "Index 2 is not committed. The entry at index 2 is from term 1, and a leader counts replicas only for entries of its own term, "
         + "so S1 will treat it as committed once index 3 commits.")
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 3: S1 (1 of the 2 needed)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 3: 1 of the 2 needed (S1)"])
     #expect(!answer.lines.contains { $0.hasSuffix("enough") || $0.contains("fast") })
     // Check that the suggested solution really commits the entry.
     var after = try run("nodes=3 classic message=0", figure8)
@@ -83,7 +83,7 @@ import Testing
     let run = try run("nodes=3 classic", "campaign 1\nsettle\npropose 1 x")
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(answer.headline == "Index 2 is not committed." && answer.rule == .commitRule)
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: S1 (1 of the 2 needed)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
   }
 
   // MARK: - Joint configurations

@@ -142,12 +142,12 @@ import Testing
     arguments: [
       (
         "eager", "deliver 2>1 MsgFastProp 2",
-        "puts ‘x’ at index 2 at once, without waiting for a quorum of votes. S1's own vote goes to ‘x’",
+        "puts ‘x’ at index 2 without waiting for a quorum of votes. S1's own vote goes to ‘x’",
         Rule.e1
       ),
       (
         "avoid-stalls", "deliver 2>1 MsgFastProp 3",
-        "puts the no-op at index 2 at once, to fill the gap below a later proposal. There are no votes", .l3
+        "puts the no-op at index 2 immediately, to fill the gap below a later proposal. There are no votes", .l3
       ),
     ])
   func eager(option: String, delivery: String, text: String, rule: Rule) throws {

@@ -42,14 +42,14 @@ extension EventContextTests {
     // A node that stores a value without knowing the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
-      line: "stores ‘a’ in slot 2",
+      line: "self-approves ‘a’ at index 2",
       present: ["but cannot vote until it learns who the leader is"], absent: ["votes for it"]),
     // A node learns of a commit, but has already applied the entries or cannot apply them yet.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
       line: "learns from S1 that the log is committed up to index 2",
       present: [" had already applied the entries up to index 2"],
-      absent: ["may apply them", "can now apply"]),
+      absent: ["can now apply"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines:
@@ -58,7 +58,7 @@ extension EventContextTests {
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
       present: [" applies only entries that are on disk, and its log on disk ends at index 1."],
-      absent: ["may apply", "can now apply"]),
+      absent: ["can now apply"]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",
       line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
@@ -72,7 +72,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; crash 1; deliver 1>3 MsgApp",
-      line: "discards ‘b’", present: ["S1, the former leader of term 1, has chosen another value"],
+      line: "discards its self-approved ‘b’", present: ["S1, the former leader of term 1, has chosen another value"],
       absent: [", the leader,", "S1 is the leader"]),
     // A duplicate append.
     Case(
@@ -82,8 +82,8 @@ extension EventContextTests {
     // Commands that do not apply to a leader.
     Case(
       lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", present: ["A leader does not follow another node"],
-      absent: ["nothing to win", "leadership transfer"]),
-    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", absent: ["leadership transfer"]),
+      absent: ["no reason to start an election", "leadership transfer"]),
+    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", present: ["no reason to start an election"]),
     Case(
       lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
       absent: ["the node"]),
@@ -110,7 +110,7 @@ extension EventContextTests {
     // Proposals for an index that is already taken.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>2 MsgFastProp",
-      line: "rejects ‘y’: slot 2 already holds ‘x’, so it votes for ‘x’"),
+      line: "rejects ‘y’: it already has ‘x’ at index 2, so it votes for ‘x’"),
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended + "deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp 2; deliver 2>3 MsgFastProp",

@@ -24,17 +24,19 @@ import Testing
     // Messages from older terms, and replies to a former leader.
     Case(
       lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", present: ["sent this MsgApp in term 1, and S3 ignores it"],
-      absent: ["checks its own entry"]),
-    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", present: ["ignores it"], absent: ["already knew"]),
-    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", absent: ["counts it as active"]),
+      absent: ["This append starts"]),
+    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", present: ["ignores it"], absent: ["acknowledged"]),
+    Case(
+      lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", present: ["ignores it"],
+      absent: ["which nodes are up"]),
     // An append response commits a membership change that removes the response's sender or receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
-      absent: ["already knew"]),
+      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
     Case(
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
-      absent: ["already knew"]),
+      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
     // A pre-candidate ignores MsgTimeoutNow because it is already campaigning, not because of a snapshot.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
@@ -47,7 +49,7 @@ import Testing
     // Why a proposal takes the classic track.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "forwards the proposal",
-      present: ["after 1 uncontended proposal in a row, and has had 0 so far"], absent: ["Others propose"]),
+      present: ["after 1 uncontended proposal in a row, and has had 0 so far"]),
     Case(
       cluster: "nodes=3 fast proposals=1", lines: "campaign 1; settle; propose 2 b; propose 2 c", line: "forwards the proposal",
       present: ["its limit of 1 pending fast proposal"], absent: ["window"]),
@@ -62,16 +64,16 @@ import Testing
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
-      line: "discards ‘b’ from slot 2", present: ["S1 is the leader"]),
+      line: "discards its self-approved ‘b’ at index 2", present: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
-      line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at index 2 is lost"], absent: ["last log index went from"]),
+      line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at index 2 is lost"], absent: ["last log index"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
       present: ["Another value won the index"], absent: ["may have been lost"]),
     Case(
-      cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "stores ‘v’ in slot 2",
+      cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "self-approves ‘v’ at index 2",
       present: ["S6 is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",

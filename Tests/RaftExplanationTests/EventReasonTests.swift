@@ -22,12 +22,12 @@ import Testing
     // Replies that a candidate does not count.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle",
-      present: ["ignores the reply: it is already past the pre-vote"], absent: ["election is over, and"]),
+      present: ["ignores the reply: it is already past the pre-vote"], absent: ["is over, and it is a follower"]),
     Case(
       cluster: "nodes=5 fast message=0",
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
-      present: ["has received part 1 of S2's 2-part reply; the vote counts once all parts have arrived"], absent: ["election is over"]),
+      present: ["has received part 1 of S2's 2-part reply; the vote counts once all parts have arrived"], absent: ["already counted"]),
     // A snapshot arrives, but the response to it cannot be delivered.
     Case(
       lines: snapshot,

@@ -17,12 +17,12 @@ import Testing
       try story.line { $0.hasPrefix("queues") }.text
         == "queues a disk write of ‘a’ at index 2; replies that depend on the write have to wait")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: S1 (1 of the 2 needed)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
     #expect(answer.obstacles.map(\.text) == Array(repeating: "has not written ‘a’ at index 2 to disk yet (1 write queued)", count: 2))
     #expect(
       answer.ways.map { $0.steps.map(\.text) } == [
-        ["run `persist 2` to let S2 write ‘a’ at index 2, then deliver its reply"],
-        ["run `persist 3` to let S3 write ‘a’ at index 2, then deliver its reply"],
+        ["run `persist 2` (S2 writes ‘a’ at index 2) and deliver the reply"],
+        ["run `persist 3` (S3 writes ‘a’ at index 2) and deliver the reply"],
       ])
     for way in answer.ways {
       var after = story.run
@@ -35,9 +35,9 @@ import Testing
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2\ndeliver 2>1 MsgAppResp")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: S2 (1 of the 2 needed)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S2)"])
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "has not written ‘a’ at index 2 to disk yet (1 write queued)")
-    #expect(answer.ways.first?.steps.map(\.text) == ["run `persist 1` to let S1 write ‘a’ at index 2"])
+    #expect(answer.ways.first?.steps.map(\.text) == ["run `persist 1` (S1 writes ‘a’ at index 2)"])
   }
 
   @Test("A candidate writes its own vote before it sends requests") func candidateWrites() throws {
@@ -131,7 +131,7 @@ import Testing
     try story.perform("deliver MsgReadIndex")
     let answer = story.run.whyNot(.read(1))
     #expect(answer.headline == "Read 1 has not been answered. S1 needs a quorum to confirm that it is still the leader.")
-    #expect(answer.needs.map(\.text) == ["Confirmations: S1 (1 of the 2 needed)"] && answer.ways.count == 2 && answer.rule == .readIndex)
+    #expect(answer.needs.map(\.text) == ["Confirmations: 1 of the 2 needed (S1)"] && answer.ways.count == 2 && answer.rule == .readIndex)
     story = try Story("nodes=3 classic", "read 1 k")
     #expect(story.run.whyNot(.read(1)).headline.hasSuffix("There is no leader."))
   }

@@ -136,7 +136,7 @@ extension WhyNotEndTests {
   private static let leaderless = [
     Case(
       lines: "campaign 1; settle; crash 1; crash 3", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["Votes after `campaign 2`: S2 (1 of the 2 needed)", "S1 is down", "S3 is down"]),
+      present: ["Votes after `campaign 2`: 1 of the 2 needed (S2)", "S1 is down", "S3 is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; cut 2 3", subject: .lag(3), isPossible: false,
       present: ["Votes after `campaign 2`", "the link between S2 and S3 is cut"]),

@@ -12,7 +12,7 @@ extension WhyNotEndTests {
       present: ["S2 has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
     Case(
       cluster: "nodes=5 fast", lines: settled + "propose 2 x; deliver all MsgFastProp; drop 3>1 MsgFastVote",
-      subject: .commit(index: 2, content: nil), present: ["S3 has stored a value in slot 2, but its vote has not reached S1"]),
+      subject: .commit(index: 2, content: nil), present: ["S3 has stored a value at index 2, but its vote has not reached S1"]),
     Case(
       lines: settled + "crash 1", subject: .lag(2), isPossible: false,
       present: ["S2 cannot catch up, because there is no current leader. S1, which led term 1, is down."], absent: ["has not caught up"]),
@@ -40,7 +40,7 @@ extension WhyNotEndTests {
       subject: .commit(index: 2, content: nil), isPossible: false, present: ["is in no log or message"]),
     Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2 would not use the fast track"]),
     Case(
-      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: none"]),
+      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: 0"]),
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
       present: ["S3 has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),

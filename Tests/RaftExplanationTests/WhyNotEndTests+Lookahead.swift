@@ -82,7 +82,7 @@ extension WhyNotEndTests {
     // A pending membership change at a lower index alters the quorum, and the answer must say so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
-      present: ["S1 (1 of the 2 needed)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
+      present: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5 explicit; propose 1 x", subject: .commit(index: 3, content: nil),
       present: ["a majority of S1, S2, S3, S4 and S5, and a majority of S1, S2 and S3"]),

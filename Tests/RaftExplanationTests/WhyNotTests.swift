@@ -24,7 +24,7 @@ import Testing
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(!answer.hasHappened)
     #expect(answer.headline == "Index 2 is not committed.")
-    #expect(answer.needs[0].text == "Fast votes for ‘x’: S1 and S3 (2 of the 4 needed)")
+    #expect(answer.needs[0].text == "Fast votes for ‘x’: 2 of the 4 needed (S1 and S3)")
     #expect(answer.needs[0].short == 2)
     #expect(answer.isComplete)
     // Three votes are in flight, and any two of them are enough.
@@ -43,7 +43,7 @@ import Testing
       """)
     let answer = run.whyNot(.fastTrack)
     #expect(answer.headline == "The fast track is closed at S1: its no-op at index 1 is not committed yet.")
-    #expect(answer.needs[0].text == "Acknowledgements of index 1: S1 (1 of the 3 needed)")
+    #expect(answer.needs[0].text == "Acknowledgements of index 1: 1 of the 3 needed (S1)")
     // Four appends are in flight. Delivering any two of them and their responses is enough.
     #expect(answer.ways.count == 6)
     #expect(answer.ways.allSatisfy { $0.steps.allSatisfy { $0.kind == .append && $0.answerTo == 1 } })
@@ -64,7 +64,7 @@ import Testing
       """)
     let answer = run.whyNot(.elect(5))
     #expect(answer.opening == [.campaign(5)])
-    #expect(answer.needs[0].text == "Votes after `campaign 5`: S5 (1 of the 3 needed)")
+    #expect(answer.needs[0].text == "Votes after `campaign 5`: 1 of the 3 needed (S5)")
     #expect(answer.ways.isEmpty)
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down (fix: `restart 1`)")
     #expect(answer.obstacles.filter { $0.text.contains("would refuse") }.map(\.node) == [2, 3, 4])
@@ -80,7 +80,7 @@ import Testing
     var run = Run(settings: settings)
     for line in ["campaign 1", "settle", "propose 1 a"] { try run.perform(line: line) }
     let answer = run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.last?.text == "Acknowledgements of index 2: S1 (1 of the 2 needed)")
+    #expect(answer.needs.last?.text == "Acknowledgements of index 2: 1 of the 2 needed (S1)")
     #expect(answer.ways.allSatisfy { $0.steps.count == 1 } && answer.ways.count == 3)
   }
 

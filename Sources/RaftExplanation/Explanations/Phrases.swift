@@ -103,7 +103,7 @@ extension StorageWrite {
   func phrase(at node: NodeID) -> String {
     var parts: [String] = snapshot.map { ["the snapshot at index \($0.index)"] } ?? []
     if !entries.isEmpty { parts.append(valuesAt(entries)) }
-    for case .insert(let entry) in slotWrites { parts.append("\(EntryValue(entry).phrase) in slot \(entry.index)") }
+    for case .insert(let entry) in slotWrites { parts.append("the self-approved \(EntryValue(entry).phrase) at index \(entry.index)") }
     guard parts.isEmpty else { return list(parts) }
     guard let state = hardState else { return slotWrites.isEmpty ? "nothing new" : "the removal of old self-approved entries" }
     if let vote = state.vote { return "its vote for \(vote == node ? "itself" : nodeName(vote)) in term \(state.term)" }
@@ -165,7 +165,7 @@ extension ClassicReason {
     switch self {
     case .off: ("fast proposals are switched off", .r17)
     case .gateClosed: ("it has no entry from the current term yet", .r2)
-    case .windowFull: ("all slots in its proposal window are taken", .l5)
+    case .windowFull: ("every index in its proposal window is taken", .l5)
     case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
     case .confChange: ("membership changes never use the fast track", .r13)
     case .contention(let quiet, let caution):

@@ -24,7 +24,7 @@ extension RejectionReason {
       let cause: String =
         bytes + proposed > limit
         ? "\(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(limit)"
-        : "the values in its slots must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
+        : "its self-approved entries must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
       return ("drops the proposal: \(cause)", .flowControl, "Entries use memory until they are applied. The client may retry later.")
     case .leads(let term):
       return ("does not campaign: it is already the leader of term \(term)", .oneVote, "A leader has no reason to start an election.")

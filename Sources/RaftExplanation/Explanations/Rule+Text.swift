@@ -41,7 +41,8 @@ extension Rule {
     case .r7:
       Text(
         "R7", "appending",
-        "logs are matched by index and term. Entries that a follower truncates from its log become self-approved entries."
+        "logs are matched by index and term. Appended entries replace self-approved ones. A follower keeps any entries that it truncates "
+          + "as self-approved."
       )
     case .r8: Text("R8", "comparing logs", "logs are compared by their last leader-approved entry; self-approved entries do not count.")
     case .r9:
@@ -75,7 +76,9 @@ extension Rule {
         "R17", "all nodes or none",
         "either all nodes support the fast track or none do, for the life of the cluster. A running cluster can only pause new fast proposals."
       )
-    case .r18: Text("R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and slots are on disk.")
+    case .r18:
+      Text(
+        "R18", "vote requests", "a vote request is sent only after the candidate's term, vote, log and self-approved entries are on disk.")
     case .l1:
       Text(
         "L1", "one index per proposal", "a proposer resends its value for the same index until it learns what was committed there."
@@ -93,7 +96,7 @@ extension Rule {
     case .l5:
       Text(
         "L5", "proposal window",
-        "a node fills slots only within a fixed window past the end of its log, and tells proposers which indexes are taken.")
+        "a node accepts proposals only within a fixed window past the end of its log, and tells proposers which indexes are taken.")
     case .l6:
       Text(
         "L6", "pipelining",
@@ -143,7 +146,7 @@ extension Rule {
     case .leadershipTransfer:
       Text(
         "leadership transfer", "Raft thesis §3.10",
-        "the leader stops accepting proposals, brings its successor up to date and tells it to campaign at once.",
+        "the leader stops accepting proposals, brings its successor up to date and tells it to campaign immediately.",
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
     case .throughLeader:
       Text(

@@ -53,7 +53,7 @@ extension Glossary {
     Entry(
       "leadership transfer", aliases: ["transfer"],
       "To hand over its role, the leader stops accepting proposals, brings a successor's log up to date and tells "
-        + "that node to start an election at once.", related: ["leader"], rules: [.leadershipTransfer]),
+        + "that node to start an election immediately.", related: ["leader"], rules: [.leadershipTransfer]),
     Entry(
       "check-quorum", aliases: ["checkquorum", "lease"],
       "A leader steps down if it has not heard from a majority for an election timeout. In addition, a node that has recently "

@@ -21,7 +21,7 @@ public struct WriteView: Hashable, Sendable {
     if let state = write.hardState {
       parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "") + ", commit \(state.commit)")
     }
-    return parts.isEmpty ? "removal of obsolete slots" : parts.joined(separator: "; ")
+    return parts.isEmpty ? "removal of old self-approved entries" : parts.joined(separator: "; ")
   }
 
   /// Whether a storage write request (`MsgStorageAppend`) contains the entry.

@@ -29,7 +29,7 @@ extension EventWording {
     case .transferStarted(let to):
       return line(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
         .because("The transfer is abandoned if it takes longer than an election timeout.")
-        .inGeneral("\(name) stops accepting proposals, brings \(nodeName(to)) up to date, and then tells it to campaign at once.")
+        .inGeneral("\(name) stops accepting proposals, brings \(nodeName(to)) up to date, and then tells it to campaign immediately.")
     case .transferRefused(let to, let reason):
       if let rejection = reason.rejection(of: to) { return rejected(node, rejection) }
       return reason == .noLeader
@@ -102,7 +102,7 @@ extension EventWording {
     case .slotRefused(let index, let content, let reason): return slotRefused(node, index, content, reason)
     case .slotReplaced(let index, let content, let leader):
       let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
-      let text: String = "discards \(explainer.quoted(content)) from slot \(index): \(winner) another value for that index"
+      let text: String = "discards its self-approved \(explainer.quoted(content)) at index \(index): \(winner) another value for that index"
       return line(node, text, .selfApproved, .r7)
         .because("\(leading(leader)). A leader's entry replaces a self-approved one, and the losing proposer can try another index.")
     case .demoted(let index, let content, let term):
@@ -117,7 +117,7 @@ extension EventWording {
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
       let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
       return line(node, "\(text) for \(indexRange(first, last))\(leader == node ? "" : " to \(nodeName(leader))")", .selfApproved, .l4)
-        .because("A fast vote tells the leader which value \(name) has stored in a slot. The leader counts the votes for each value.")
+        .because("A fast vote tells the leader which value \(name) has stored at an index. The leader counts the votes for each value.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
     case .fastVoteIgnored(let voter, let index, let reason):

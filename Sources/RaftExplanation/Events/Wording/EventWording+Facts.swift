@@ -25,6 +25,8 @@ extension EventWording {
     case .campaignAsked(let node): return admin(node, "is asked to start an election", .election)
     case .transferAsked(let node, let to): return admin(node, "is asked to transfer leadership to \(nodeName(to))", .election)
     case .forgetAsked(let node): return admin(node, "is asked to forget its leader", .election)
+    case .memberAsked(let change, let leader) where change.node == leader && change.kind == .remove:
+      return admin(leader, "is asked to remove itself from the cluster", .membership)
     case .memberAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
     case .jointAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
     case .leaveAsked(let leader): return admin(leader, "is asked to leave the joint configuration", .membership)

@@ -53,7 +53,7 @@ extension EventWording {
       isVoted
       ? isLearner ? " and reports it to the leader" : " and votes for it"
       : before?.leader == noNode ? ", but cannot vote until it learns who the leader is" : ""
-    return line(node, "stores \(explainer.quoted(content)) in slot \(index)\(vote)", .selfApproved, .r2)
+    return line(node, "self-approves \(explainer.quoted(content)) at index \(index)\(vote)", .selfApproved, .r2)
       .because(
         (isLearner ? "\(nodeName(node)) is a learner, so its vote does not count. It" : nodeName(node))
           + " is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
@@ -66,10 +66,10 @@ extension EventWording {
     let value: String = explainer.quoted(held)
     let text: String =
       held == proposed
-      ? "already has \(value) in slot \(index)\(isVoted ? " and repeats its vote" : "")"
-      : "rejects \(explainer.quoted(proposed)): slot \(index) already holds \(value)\(isVoted ? ", so it votes for \(value)" : "")"
+      ? "has already self-approved \(value) at index \(index)\(isVoted ? " and repeats its vote" : "")"
+      : "rejects \(explainer.quoted(proposed)): it already has \(value) at index \(index)\(isVoted ? ", so it votes for \(value)" : "")"
     return line(node, text, .selfApproved, held == proposed ? .l4 : .r2)
-      .inGeneral("A proposal never overwrites a slot, because a node that changed its vote could be counted twice.")
+      .inGeneral("A later proposal never replaces the first one, because a node that changed its vote could be counted twice.")
   }
 
   func slotRefused(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reason: SlotRefusal) -> Line {
@@ -92,7 +92,9 @@ extension EventWording {
         .comparing(["\(lastTerm) ≠ \(term)"])
     case .beyondWindow(let last):
       line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
-        .because("A node accepts proposals only within a fixed window past the end of its log, so that slots cannot pile up.")
+        .because(
+          "A node accepts proposals only within a fixed window past the end of its log, so that self-approved entries cannot pile up."
+        )
         .comparing(["\(index) > \(last)"])
     }
   }
@@ -144,19 +146,22 @@ extension EventWording {
         )
       case .eager where votes == 0 && ownSlot.isNone:
         (
-          " at once, to fill the gap below a later proposal", .l3,
+          " immediately, to fill the gap below a later proposal", .l3,
           "A log cannot have gaps, and waiting for votes here would stall the later proposal."
         )
-      case .eager: (" at once, without waiting for a quorum of votes", .e1, "A leader may choose any value for an undecided index.")
+      case .eager: (" without waiting for a quorum of votes", .e1, "A leader may choose any value for an undecided index.")
       case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
       case .askedAlone:
         (
-          " at once, because the proposal is a retry after a conflict", .l1,
+          " immediately, because the proposal is a retry after a conflict", .l1,
           "The value was sent only to the leader, so no other votes will come."
         )
       case .fastTrackClosed:
-        (" at once, because the fast track is closed", .l3, "Fast votes cannot commit anything now, so the leader does not wait for them.")
+        (
+          " immediately, because the fast track is closed", .l3,
+          "Fast votes cannot commit anything now, so the leader does not wait for them."
+        )
       }
     // The leader's self-approved entry affects which value it chooses, even before its own vote is counted.
     let own: String? = ownSlot.isNone ? nil : "\(nodeName(node))'s own vote goes to \(explainer.quoted(ownSlot))"

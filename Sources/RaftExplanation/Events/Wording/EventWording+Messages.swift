@@ -49,7 +49,7 @@ extension EventWording {
     case .voteResponse: "\(from) replied to \(to)'s vote request."
     case .preVoteResponse: "\(from) replied to \(to)'s pre-vote request."
     case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
-    case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election at once."
+    case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election immediately."
     case .propose: "\(from) forwarded its client's proposal, because only the leader appends to the log."
     case .readIndex: "\(from) asked for the index at which it may serve its client's read."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."

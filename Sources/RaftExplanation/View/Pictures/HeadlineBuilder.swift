@@ -35,7 +35,7 @@ struct HeadlineBuilder {
     if let count = commit.count, count.outgoing == nil {
       let half: QuorumCount.Half = count.incoming
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) have it; \(quorum) is \(half.needed).")
+      sentences.append(half.voters.count == 1 ? "It is the only voter." : "\(holders(half)) have it; \(quorum) is \(half.needed).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
@@ -44,6 +44,12 @@ struct HeadlineBuilder {
     if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows about the commit.") }
     let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
     return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
+  }
+
+  /// The count is a lower bound, because other nodes may have stored the value without the leader knowing yet.
+  private func holders(_ half: QuorumCount.Half) -> String {
+    let (known, voters): (Int, Int) = (half.agreeing.count, half.voters.count)
+    return known < voters ? "At least \(known) of \(voters) voters" : voters == 2 ? "Both voters" : "All \(voters) voters"
   }
 
   private func election(_ node: NodeID, _ decision: Decision) -> Headline? {

@@ -242,7 +242,7 @@ struct Wording {
     case .wait(_, let wait):
       (
         nil,
-        "\(wait.isEnough ? "time has to pass" : "waiting commits a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
+        "\(wait.isEnough ? "waiting would help" : "waiting would commit a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
           + wait.outcome
       )
     case .remedy(_, let remedy):
@@ -271,7 +271,8 @@ extension Wording {
       }
       inputs.append(action)
     }
-    return (steps + ["run \(commands(inputs))"]).joined(separator: ", ")
+    let purpose: String = if inputs.count == 1, case .mend = inputs[0] { " to reconnect those nodes" } else { "" }
+    return (steps + ["run \(commands(inputs))\(purpose)"]).joined(separator: ", ")
   }
 
   private static func phrase(_ fault: Fault) -> Phrase {
@@ -332,7 +333,7 @@ extension Wording {
   private static func stored(_ quorum: Quorum) -> String {
     switch quorum {
     case .acknowledgements(let index): "index \(index), but its acknowledgement"
-    case .fastVotes(let index): "a value in slot \(index), but its vote"
+    case .fastVotes(let index): "a value at index \(index), but its vote"
     case .votes, .confirmations: "the request, but its reply"
     }
   }
@@ -373,8 +374,8 @@ extension Quorum.Count {
   }
 
   fileprivate var progress: String {
-    (counted.isEmpty ? "none" : nodeNames(counted))
-      + (counted.count > needed ? " (\(counted.count), more than the \(needed) needed)" : " (\(counted.count) of the \(needed) needed)")
+    (counted.count > needed ? "\(counted.count), more than the \(needed) needed" : "\(counted.count) of the \(needed) needed")
+      + (counted.isEmpty ? "" : " (\(nodeNames(counted)))")
   }
 }
 
@@ -410,9 +411,9 @@ extension WhyNot.Step {
     let rest: String = includesCascade ? " and all resulting messages" : answerTo.map(reply) ?? ""
     guard let message, let kind else {
       let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
-      let what: String = write.map { "write \($0.phrase(at: link.from))" } ?? "finish \(counted(writeCount, "write"))"
-      return "run \(persist) to let \(nodeName(link.from)) \(what)"
-        + (rest.isEmpty ? "" : includesCascade ? ", then deliver all resulting messages" : ", then deliver its reply")
+      let what: String = write.map { "writes \($0.phrase(at: link.from))" } ?? "finishes \(counted(writeCount, "write"))"
+      return "run \(persist) (\(nodeName(link.from)) \(what))"
+        + (rest.isEmpty ? "" : includesCascade ? " and deliver all resulting messages" : " and deliver the reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
     let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") (\(nodeName(link.from))→\(nodeName(link.to)))"

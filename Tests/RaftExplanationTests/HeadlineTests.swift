@@ -1,0 +1,20 @@
+import ClusterView
+import RaftExplanation
+import RaftSession
+import Testing
+
+@Suite("Headlines") struct HeadlineTests {
+  @Test(
+    "A commit's headline does not understate how many voters have the value",
+    arguments: [
+      (1, "", "It is the only voter."),
+      (2, "deliver all MsgApp\ndeliver 2>1 MsgAppResp", "Both voters have it; a majority is 2."),
+      // S3 has the value too, but the leader does not know that yet.
+      (3, "deliver all MsgApp\ndeliver 2>1 MsgAppResp", "At least 2 of 3 voters have it; a majority is 2."),
+    ])
+  func holders(nodes: Int, deliveries: String, expected: String) throws {
+    let run = try Story("nodes=\(nodes) classic", "campaign 1\nsettle\npropose 1 x\n" + deliveries).run
+    let headline = try #require(run.headline(run.clusterView()))
+    #expect(headline.lead == "S1 commits ‘x’ at index 2." && headline.detail.hasPrefix(expected), "\(headline)")
+  }
+}
