@@ -42,7 +42,7 @@ import Testing
     let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
     #expect(output.contains("Replaying the same steps without the bug causes no violation. The two runs diverge at event"))
     #expect(
-      output.contains("The run without the bug has the line “S2 rejects ‘2x’: it already has ‘2y’ at index 2, so it votes for ‘2y’"),
+      output.contains("Without the bug, the event log shows “S2 rejects ‘2x’: it already has ‘2y’ at index 2, so it votes for ‘2y’"),
       "\(output)")
   }
 }

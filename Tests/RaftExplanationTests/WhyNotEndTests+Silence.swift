@@ -85,10 +85,10 @@ extension WhyNotEndTests {
     // With CheckQuorum, a leader that gets no responses steps down, and its successor commits the entries that it had replicated.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["Waiting would help"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["A timer has to expire"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      absent: ["Waiting would help"]),
+      absent: ["A timer has to expire"]),
     // Messages that cannot reach the reading node are irrelevant.
     Case(
       lines:

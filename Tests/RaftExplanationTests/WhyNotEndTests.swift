@@ -32,18 +32,18 @@ import Testing
     Case(lines: "campaign 1", subject: .lag(2)),
     Case(
       lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
-      present: ["Waiting would help"]),
+      present: ["A timer has to expire"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["Waiting would help"]),
+      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["A timer has to expire"]),
     // The goal is not reached if a different value commits at the index.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
       present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `mend 1", "to reconnect those nodes"],
-      absent: ["Waiting would help"]),
+      absent: ["A timer has to expire"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["Waiting would help"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["A timer has to expire"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
       isPossible: false, present: ["replacing ‘x’"]),
@@ -66,7 +66,7 @@ import Testing
     // A timeout can elect a leader too.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
-      subject: .elect(3), isPossible: false, present: ["Waiting would help"]),
+      subject: .elect(3), isPossible: false, present: ["A timer has to expire"]),
     // A suggested solution must reach the goal, not just make progress towards it.
     Case(
       lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3),
@@ -79,7 +79,7 @@ import Testing
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
       present: ["S2 has moved on from term 1 to term 2"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["for 1 tick"]),
-    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting would help"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["A timer has to expire"]),
     // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),

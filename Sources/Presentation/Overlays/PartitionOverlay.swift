@@ -9,7 +9,7 @@ import TerminalUI
 struct PartitionOverlay: Component {
   static let place: String = "the partition prompt"
   static let allKeyHints: [KeyHintSpec] = [
-    KeyHintSpec(fixed: "Enter", label: "split"), KeyHintSpec(fixed: "1-9", label: "add nodes to the side"),
+    KeyHintSpec(fixed: "Enter", label: "split"), KeyHintSpec(fixed: "1-9", label: "add nodes to this side"),
     KeyHintSpec(fixed: "|", label: "next side"),
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]

@@ -139,7 +139,7 @@ extension WhyNot {
       "if you take " + (count == groups.count ? "one step from each line" : "any \(count) of these \(groups.count) steps")
         + ", \(ways[0].outcome):"
     }
-    return (Wording.after(opening) + (title ?? (ways.count == 1 ? "the following is enough:" : "any one of the following is enough:")))
+    return (Wording.after(opening) + (title ?? (ways.count == 1 ? "do the following:" : "do any one of the following:")))
       .asSentence
   }
 

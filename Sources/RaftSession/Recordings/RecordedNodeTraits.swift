@@ -17,7 +17,7 @@ struct RecordedNodeTraits: Sendable {
 
   /// Returns cluster settings that make the simulation behave like the recorded nodes.
   ///
-  /// - Throws: If the screen can't show these nodes together.
+  /// - Throws: If there are too many nodes, if an ID is out of range, or if only some of the recordings contain payloads.
   static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
     let nodes = Set(kinds.flatMap(\.nodes)).sorted()
     let (countMax, idMax): (Int, NodeID) = (ClusterSettings.nodeCountMax, ClusterSettings.nodeIDMax)

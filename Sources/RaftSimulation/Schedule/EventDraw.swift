@@ -27,7 +27,8 @@ enum EventDraw: UInt64 {
   case isReordered = 10
   case reorderedMessage = 11
   case isStalledMessageSpared = 12
-  /// Whether `RandomSchedule.exchange` delivers a given in-flight message. The message number is added to the raw value.
+  /// The draw that decides whether `RandomSchedule.exchange` delivers a message. The message number is added to this raw value, so that each
+  /// message gets its own draw.
   case isExchanged = 1_048_576
 
   // Choices for membership changes.

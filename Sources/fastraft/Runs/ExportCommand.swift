@@ -78,8 +78,8 @@ struct ExportCommand: ParsableCommand {
     name: .long,
     help: ArgumentHelp(
       """
-      The first event to include. Applies to the formats asciicast and mermaid, and to --part messages. By default, the formats start at the \
-      beginning of the run, and --part messages shows only the latest messages.
+      The first event to include. Applies to asciicast and mermaid output, which otherwise covers the whole run, and to \
+      '--part messages', which otherwise shows only the latest messages.
       """, valueName: "event"))
   var from: Int?
 

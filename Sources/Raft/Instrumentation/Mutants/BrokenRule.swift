@@ -109,7 +109,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case lostQuorumIgnored
   /// Breaks Raft thesis 4.2.1: a learner campaigns.
   case learnerCampaigns
-  /// Removes a check that etcd/raft also makes: a node campaigns while its snapshot is being installed.
+  /// Removes a check that etcd/raft also makes. Without it, a node campaigns while its snapshot is being installed.
   case campaignBeforeSnapshotInstalled
   /// Breaks Raft thesis 3.4: all election timeouts are equal.
   case timeoutsNotRandom
@@ -145,39 +145,40 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case commitByIncomingHalf
   /// Breaks Raft thesis 4.2.1: learners count towards a commit.
   case learnersAcknowledge
-  /// Removes a check that etcd/raft also makes: a heartbeat's commit index is not clamped to the follower's match index.
+  /// Removes a check that etcd/raft also makes. Without it, a heartbeat's commit index is not clamped to the follower's match index.
   case heartbeatCommitUnclamped
   /// Breaks Raft thesis 3.5: a follower clamps an append's commit index to its own last index instead of the last index that matches the
   /// leader's log.
   case commitClampedByOwnLog
-  /// Removes a check that etcd/raft also makes: a commit index beyond the end of the log is accepted.
+  /// Removes a check that etcd/raft also makes. Without it, a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
-  /// Removes a check that etcd/raft also makes: the leader switches a follower to the probe state even on a stale rejection.
+  /// Removes a check that etcd/raft also makes. Without it, the leader switches a follower to the probe state even on a stale rejection.
   case staleRefusalsHeeded
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their
   /// terms.
   case olderWritesCountByIndex
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten
-  /// Removes a check that etcd/raft also makes, so that a node applies entries before it has written them to storage.
+  /// Removes a check that etcd/raft also makes. Without it, a node applies entries before it has written them to storage.
   case unwrittenEntriesApplied
   /// Breaks Raft thesis 5.2: a snapshot below the commit index is restored.
   case olderSnapshotRestored
   /// Breaks Raft thesis 5.2: a snapshot replaces a log that already contains the snapshot's last entry.
   case matchingLogRebased
-  /// Removes a check that etcd/raft also makes: a node restores a snapshot even though the node is not in the snapshot's configuration.
+  /// Removes a check that etcd/raft also makes. Without it, a node restores a snapshot even though the node is not in the snapshot's
+  /// configuration.
   case snapshotOfStrangersRestored
-  /// Removes a check: messages are not validated.
+  /// Removes the validation of messages.
   case messagesNotValidated
-  /// Removes a check that etcd/raft also makes: responses from non-members are processed instead of ignored.
+  /// Removes a check that etcd/raft also makes. Without it, responses from non-members are processed instead of ignored.
   case strangersHeard
-  /// Removes a check that etcd/raft also makes: the uncommitted size limit is ignored.
+  /// Removes a check that etcd/raft also makes. Without it, the uncommitted size limit is ignored.
   case uncommittedTailUnlimited
   /// Breaks Raft thesis 3.10: the leader accepts proposals during a leadership transfer.
   case proposalsDuringTransfer
   /// Breaks Raft thesis 3.10: the transfer target is told to campaign before its log has caught up.
   case transferBeforeLogComplete
-  /// Removes a check that etcd/raft also makes: leadership can be transferred to a learner.
+  /// Removes a check that etcd/raft also makes. Without it, leadership can be transferred to a learner.
   case transferToLearner
 
   // MARK: Membership

@@ -14,7 +14,7 @@ indirect enum EventClaim: Hashable, Sendable {
   case input(Input)
   case violation(Violation)
 
-  // MARK: The context of a line
+  // MARK: Additional claims that explain an event log line
 
   /// A claim about the state after the event.
   case afterwards(Claim)

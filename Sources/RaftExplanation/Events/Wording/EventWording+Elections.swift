@@ -76,7 +76,7 @@ extension EventWording {
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
     let report: String =
       hints > 0
-      ? " \(name)'s reply includes any other entries that it has stored after index \(last.index), because they may already be committed."
+      ? " \(name)'s reply lists its entries after index \(last.index), including self-approved ones, because they may be committed."
       : ""
     let voterEnd: String = last == own ? "and so \(last.index == 0 ? "is" : "does") \(name)'s" : "and \(name)'s \(logEnd(own))"
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"

@@ -135,8 +135,12 @@ struct EventWording {
       [
         "Replaying the same steps without the bug causes no violation\(isComplete ? "" : " (steps that are no longer possible are skipped)")",
         divergence.map { "The two runs diverge at event \($0.event)" },
-        divergence?.here.map { "\(divergence?.there == nil ? "Only the" : "The") run with the bug has the line “\($0)”" },
-        divergence?.there.map { "\(divergence?.here == nil ? "Only the" : "The") run without the bug has the line “\($0)”" },
+        divergence?.here.map {
+          "With the bug, the event log shows “\($0)”\(divergence?.there == nil ? ", which the other run lacks" : "")"
+        },
+        divergence?.there.map {
+          "Without the bug, the event log shows “\($0)”\(divergence?.here == nil ? ", which this run lacks" : " instead")"
+        },
       ].compactMap { $0 }.joined(separator: ". ")
     }
   }

@@ -242,7 +242,7 @@ struct Wording {
     case .wait(_, let wait):
       (
         nil,
-        "\(wait.isEnough ? "waiting would help" : "waiting would commit a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
+        "\(wait.isEnough ? "a timer has to expire first" : "waiting would commit a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
           + wait.outcome
       )
     case .remedy(_, let remedy):
