@@ -7,7 +7,7 @@ public enum SequenceRow: Hashable, Sendable {
 
   public var group: MessageGroup? { if case .messages(let group) = self { group } else { nil } }
   public var note: SequenceNote? { if case .note(let note) = self { note } else { nil } }
-  public var isPending: Bool { group?.messages.contains(where: \.status.isPending) ?? false }
+  public var isPending: Bool { group?.messages.contains { $0.status.isPending } ?? false }
 }
 
 /// A row of the sequence diagram that isn't a message, such as a client request, a commit, a crash or a partition.
@@ -121,7 +121,7 @@ extension SequenceRow {
       add(message, to: &rows, &outlines)
     }
     for note in notes { insert(note, into: &rows, &outlines) }
-    return rows.filter { $0.isPending || $0.group?.messages.allSatisfy(\.isRoutine) != true }
+    return rows.filter { $0.isPending || $0.group?.messages.allSatisfy { $0.isRoutine } != true }
   }
 
   private static func add(_ message: MessageView, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {

@@ -47,7 +47,8 @@ public enum WhyQuestion: Hashable, Sendable {
     case "elect": return .elect(try node(number, in: run) ?? run.cluster.nodes.first { $0.isAlive && $0.id != run.cluster.leader }?.id ?? 1)
     case "lag": return .lag(try node(number, in: run) ?? laggard(in: run.cluster))
     case "read":
-      return .read(number ?? run.cluster.nodes.flatMap(\.reads).map(\.number).min() ?? run.cluster.readAnswers.last?.request.number ?? 1)
+      return .read(
+        number ?? run.cluster.nodes.flatMap { $0.reads }.map { $0.number }.min() ?? run.cluster.readAnswers.last?.request.number ?? 1)
     case "fast" where number == nil: return .fastTrack
     default: throw mistake(["not"] + words, suggestion: Keyword.suggestion(for: subject, in: ["commit", "elect", "lag", "read"]))
     }
@@ -56,7 +57,7 @@ public enum WhyQuestion: Hashable, Sendable {
   private static func node(_ number: Int?, in run: Run) throws(CommandFailure) -> NodeID? {
     guard let number else { return nil }
     guard let node = run.cluster.node(NodeID(number)) else {
-      throw CommandFailure(.impossible, "there is no S\(number); the nodes are \(nodeNames(run.cluster.nodes.map(\.id)))")
+      throw CommandFailure(.impossible, "there is no S\(number); the nodes are \(nodeNames(run.cluster.nodes.map { $0.id }))")
     }
     return node.id
   }
@@ -64,7 +65,7 @@ public enum WhyQuestion: Hashable, Sendable {
   /// The member with the lowest match index.
   private static func laggard(in cluster: Cluster) -> NodeID {
     let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
-    let rest = cluster.nodes.map(\.id).filter { $0 != cluster.leader }
+    let rest = cluster.nodes.map { $0.id }.filter { $0 != cluster.leader }
     let members = rest.filter { !cluster.isRemoved($0) }
     let others = members.isEmpty ? rest : members
     return others.min { (progress?[$0]?.match ?? .max) < (progress?[$1]?.match ?? .max) } ?? 1
@@ -83,7 +84,7 @@ public enum WhyAnswer: Hashable, Sendable {
 
   public var lines: [String] {
     switch self {
-    case .reasons(let whys): whys.flatMap(\.lines)
+    case .reasons(let whys): whys.flatMap { $0.lines }
     case .missing(let answer): answer.lines
     }
   }
@@ -94,7 +95,7 @@ extension Run {
   public func answer(_ question: WhyQuestion) -> WhyAnswer {
     switch question {
     case .event(let event, let part):
-      .reasons((part.map { [$0] } ?? lines(of: event).map(\.part)).compactMap { explainWhy(event: event, part: $0) })
+      .reasons((part.map { [$0] } ?? lines(of: event).map { $0.part }).compactMap { explainWhy(event: event, part: $0) })
     case .notYet(let subject): .missing(whyNot(subject))
     }
   }

@@ -32,7 +32,7 @@ struct ForeignRunExport {
 
   var jsonLines: String {
     let header: String = JSONText.object([
-      ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray(\.json)), ("events", "\(run.stepCount)"),
+      ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray { $0.json }), ("events", "\(run.stepCount)"),
     ])
     return steps.reduce(into: header + "\n") { (text: inout String, step: Int) in
       let (line, place): (TraceEventLine, (file: String, line: Int)) = (run.line(of: step), run.location(of: step))
@@ -41,7 +41,7 @@ struct ForeignRunExport {
         ("node", line.node.jsonOrNull { name($0).json }), ("text", line.text.json),
       ]
       let broken: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation }
-      if !broken.isEmpty { members.append(("violations", broken.jsonArray(\.rule.rawValue.json))) }
+      if !broken.isEmpty { members.append(("violations", broken.jsonArray { $0.rule.rawValue.json })) }
       text += JSONText.object(members) + "\n"
     }
   }

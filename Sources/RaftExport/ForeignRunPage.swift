@@ -30,7 +30,7 @@ enum ForeignRunPage {
       let line: TraceEventLine? = current > 0 ? run.line(of: current) : nil
       let text: [String] = line.map { [($0.node.map { names[Int($0) - 1] + " " } ?? "") + $0.text] } ?? []
       var members: [(String, String)] = [
-        ("time", "\(times?[max(current - first - 1, 0)] ?? 0)"), ("lines", text.jsonArray(\.json)),
+        ("time", "\(times?[max(current - first - 1, 0)] ?? 0)"), ("lines", text.jsonArray { $0.json }),
         ("view", encoder.changes(in: view, headline: run.headline(at: current))),
       ]
       if let milestone = milestones[current], milestone.kind != .commit { members.append(("milestone", milestone.text.json)) }

@@ -54,7 +54,7 @@ public struct TraceExport {
         if !started.insert(node.id).inserted { write(node.id, "restart") }
         nodes[node.id] = Written(startCount: node.startCount)
       }
-      addLog(of: node.id, raft.replica, touched: record?.touched.filter { $0.node == node.id }.map(\.index).min())
+      addLog(of: node.id, raft.replica, touched: record?.touched.filter { $0.node == node.id }.map { $0.index }.min())
       addState(of: node.id, raft)
     }
     for fact in facts { addOutput(fact, cluster) }
@@ -101,7 +101,7 @@ public struct TraceExport {
       write(node, "return", Self.identify("w\(request.client).\(request.number)", node))
     case .readAnswered(let answer):
       // A read served under an expired lease is not guaranteed to be linearizable, so leave out its result.
-      let result: [(String, String)] = answer.request.isBeyondLease ? [] : [("value", answer.value.jsonOrNull(\.json))]
+      let result: [(String, String)] = answer.request.isBeyondLease ? [] : [("value", answer.value.jsonOrNull { $0.json })]
       write(answer.request.node, "return", Self.identify("r\(answer.request.number)", answer.request.node) + result)
     default: break
     }

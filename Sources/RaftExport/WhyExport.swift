@@ -44,7 +44,9 @@ public enum WhyExport {
       ])
     }
     let obstacles = answer.obstacles.map { JSONText.object([("node", "\($0.node)"), ("text", JSONText.string($0.text))]) }
-    let ways = answer.ways.map { JSONText.object([("steps", strings($0.steps.map(\.text))), ("outcome", JSONText.string($0.outcome))]) }
+    let ways = answer.ways.map {
+      JSONText.object([("steps", strings($0.steps.map { $0.text })), ("outcome", JSONText.string($0.outcome))])
+    }
     return JSONText.object(
       [
         ("hasHappened", "\(answer.hasHappened)"), ("headline", JSONText.string(answer.headline)), ("needs", JSONText.array(needs)),

@@ -12,7 +12,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
     switch self {
     case .quorum: ["committed", "vote"]
     case .confChange: ["enter-joint", "leave-joint", "simple"]
-    case .interaction: InteractionCommand.allCases.map(\.rawValue)
+    case .interaction: InteractionCommand.allCases.map { $0.rawValue }
     }
   }
 

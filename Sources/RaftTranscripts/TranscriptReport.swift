@@ -21,11 +21,11 @@ public struct TranscriptReport: Sendable {
   /// The result of each directive, in order.
   public var outcomes: [Outcome]
 
-  public var passed: Bool { outcomes.allSatisfy(\.passed) }
+  public var passed: Bool { outcomes.allSatisfy { $0.passed } }
 
   /// The concatenated diffs of all directives.
-  public var difference: String { outcomes.map(\.difference).joined() }
+  public var difference: String { outcomes.map { $0.difference }.joined() }
 
   /// The transcript's text with the expected outputs replaced by the actual ones.
-  public var rewritten: String { file.rewritten(with: outcomes.map(\.actual)) }
+  public var rewritten: String { file.rewritten(with: outcomes.map { $0.actual }) }
 }

@@ -50,7 +50,7 @@ public struct Configuration: Hashable, Sendable {
     ])
     var configuration: Configuration = Configuration()
     configuration.file = file
-    configuration.lines = fields.mapValues(\.value.line)
+    configuration.lines = fields.mapValues { $0.value.line }
     configuration.theme = try fields["theme"]?.string()
     configuration.color = try fields["color"]?.string()
     configuration.ascii = try fields["ascii"]?.boolean()

@@ -19,7 +19,7 @@ struct ThemeDocument {
 
   /// Builds the final theme. Each colour and role in this document overrides the one with the same name in `base`.
   func resolved(over base: ThemeDocument) throws(UserFileError) -> LoadedTheme {
-    let palette: [String: ThemeColor] = base.colors.merging(colors) { $1 }.mapValues(\.color)
+    let palette: [String: ThemeColor] = base.colors.merging(colors) { $1 }.mapValues { $0.color }
     var used: Set<String> = []
     func color(_ field: TOMLField?) throws(UserFileError) -> ThemeColor {
       guard let field else { return .terminalDefault }

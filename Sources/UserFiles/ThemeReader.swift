@@ -13,7 +13,7 @@ extension ThemeDocument {
     summary = try fields["summary"]?.string() ?? ""
     inherits = try fields["inherits"]?.word(among: ThemeLibrary.builtInNames)
     for (key, field) in try fields["colors"]?.members() ?? [] { colors[key] = (try field.color(), field.value.line) }
-    let entries: [String: TOMLField] = try fields["roles"]?.members(among: StyleRole.allCases.map(\.rawValue), noun: "role") ?? [:]
+    let entries: [String: TOMLField] = try fields["roles"]?.members(among: StyleRole.allCases.map { $0.rawValue }, noun: "role") ?? [:]
     for role in StyleRole.allCases { roles[role] = try entries[role.rawValue]?.roleEntry() }
   }
 }
@@ -27,7 +27,7 @@ extension TOMLField {
   }
 
   private func attributes() throws(UserFileError) -> Attributes {
-    let names: [String] = Attributes.named.map(\.name)
+    let names: [String] = Attributes.named.map { $0.name }
     var result: Attributes = []
     for element in try elements(expected: "a list of \(names.joined(separator: ", "))") {
       let word: String = try element.word(among: names)
@@ -43,7 +43,7 @@ extension TOMLField {
     let fields: [String: TOMLField] = try members(among: ["true", "indexed", "ansi"])
     guard var color: ThemeColor = try fields["true"]?.trueColor() else { throw error("\(name) needs true = \"#RRGGBB\"") }
     if let index: Int = try fields["indexed"]?.integer(in: 0...255) { color.indexed = UInt8(index) }
-    if let word: String = try fields["ansi"]?.word(among: ANSIColor.allCases.map(\.name) + ["default"]) {
+    if let word: String = try fields["ansi"]?.word(among: ANSIColor.allCases.map { $0.name } + ["default"]) {
       color.ansi = ANSIColor(name: word)
     }
     return color

@@ -10,7 +10,7 @@ public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible 
   public var problem: String
 
   public var description: String {
-    [file, line.map(String.init)].compactMap(\.self).map { $0 + ":" }.joined() + (file == nil ? "" : " ") + problem
+    [file, line.map(String.init)].compactMap { $0 }.map { $0 + ":" }.joined() + (file == nil ? "" : " ") + problem
   }
 }
 

@@ -37,7 +37,7 @@ struct StatusLine {
     {
       items.remove(at: last)
     }
-    var (left, right): (Int, Int) = (1, max(items.filter(\.isRight).reduce(rect.width - 1 + gap) { $0 - $1.text.columns - gap }, 0))
+    var (left, right): (Int, Int) = (1, max(items.filter { $0.isRight }.reduce(rect.width - 1 + gap) { $0 - $1.text.columns - gap }, 0))
     for item in items {
       let column: Int = item.isRight ? right : left
       canvas.write(item.text, row: 0, column: column, in: rect)
@@ -49,7 +49,7 @@ struct StatusLine {
   private func items(_ glyphs: GlyphSet) -> [Item] {
     var items: [Item] = [
       Item(text: StyledText("fastraft", .statusBarStrong, .bold), rank: 8),
-      Item(text: StyledText(view.nodes.contains(where: \.isTermKnown) ? "term \(view.term)" : "term unknown", .statusBar), rank: 5),
+      Item(text: StyledText(view.nodes.contains { $0.isTermKnown } ? "term \(view.term)" : "term unknown", .statusBar), rank: 5),
       Item(text: StyledText(leaderText, .statusBarStrong, .bold), rank: 3),
     ]
     if let partition = view.partitionText {
@@ -77,7 +77,7 @@ struct StatusLine {
   private var leaderText: String {
     let leaders: [NodeView] = view.nodes.filter { $0.role == .leader }
     guard let leader = leaders.first else { return view.nodes.contains { $0.role == .unreported } ? "no known leader" : "no leader" }
-    if leaders.count > 1 { return "leaders " + leaders.map(\.name).joined(separator: ", ") }
+    if leaders.count > 1 { return "leaders " + leaders.map { $0.name }.joined(separator: ", ") }
     return "leader \(leader.name)" + (leader.term < view.term ? " (term \(leader.term))" : "")
   }
 

@@ -10,7 +10,7 @@ extension Canvas {
   }
 
   /// Formats the key hints as one line, such as `j k scroll, Esc close`.
-  func hintText(_ keyHints: [KeyHintSpec]) -> String { hints(keyHints).map(\.text).joined(separator: ", ") }
+  func hintText(_ keyHints: [KeyHintSpec]) -> String { hints(keyHints).map { $0.text }.joined(separator: ", ") }
 
   /// Makes a line of hints that starts at `origin` clickable.
   mutating func hitHints(_ keyHints: [KeyHintSpec], separator: String, at origin: Point) {

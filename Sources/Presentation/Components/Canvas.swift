@@ -96,7 +96,7 @@ struct Canvas: Sendable {
 
   /// Draws a dialog that contains a selectable list.
   mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ keyHints: [KeyHintSpec]) {
-    let width = max(rows.map(\.columns).max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
+    let width = max(rows.map { $0.columns }.max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
     list(rows, cursor, in: box(title, keyHints, width: width, height: rows.count + 2))
   }
 }

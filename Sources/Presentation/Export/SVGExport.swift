@@ -31,8 +31,8 @@ public enum SVGExport {
     -> String
   {
     let drawn: [SVGFrame] = frames.map { SVGFrame($0.buffer, theme: theme, ground: ground) }
-    let durations: [Int] = frames.map(\.milliseconds)
-    let elements: [String] = animated(drawn.map(\.backgrounds), durations) + animated(drawn.map(\.foregrounds), durations)
+    let durations: [Int] = frames.map { $0.milliseconds }
+    let elements: [String] = animated(drawn.map { $0.backgrounds }, durations) + animated(drawn.map { $0.foregrounds }, durations)
     return document(elements, cells: frames.first?.buffer.size ?? Size(width: 1, height: 1), ground: ground, title: title)
   }
 

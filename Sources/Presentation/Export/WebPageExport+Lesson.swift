@@ -8,7 +8,7 @@ import TextFormats
 extension WebPageExport {
   /// Exports a lesson. The page shows the lesson's text and questions next to the cluster.
   public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
-    let members: [(String, String)] = PageEvents.members(of: lesson.run, showing: Set(lesson.stops.map(\.event)), names: names)
+    let members: [(String, String)] = PageEvents.members(of: lesson.run, showing: Set(lesson.stops.map { $0.event }), names: names)
     let stops: String = names.render { lesson.stops.jsonArray(json(of:)) }
     return WebPage.run.text(title: lesson.lesson.title, data: JSONText.object(members + [("start", "0"), ("stops", stops)]))
   }
@@ -16,7 +16,7 @@ extension WebPageExport {
   private static func json(of stop: LessonStop) -> String {
     var members: [(String, String)] = [
       ("event", "\(stop.event)"), ("page", "\(stop.pageNumber)"), ("title", stop.title.json),
-      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray(\.plainText.json)),
+      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray { $0.plainText.json }),
       ("reveals", "\(stop.isReveal)"),
     ]
     let pointed: [String] = stop.highlights.compactMap { highlight in
@@ -26,7 +26,7 @@ extension WebPageExport {
       case .message: nil
       }
     }
-    members.append(("pointed", pointed.sorted().jsonArray(\.json)))
+    members.append(("pointed", pointed.sorted().jsonArray { $0.json }))
     if let question = stop.question {
       let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)"]) }
       members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))

@@ -44,6 +44,6 @@ package struct KeyBinding: Sendable {
   /// A suffix for the help text, such as ` (in Messages)`. Empty if the key works in every pane or only in overlays.
   package var placeText: String {
     guard let panes, !panes.isEmpty else { return "" }
-    return " (in \(panes.map(\.title).joined(separator: ", ")))"
+    return " (in \(panes.map { $0.title }.joined(separator: ", ")))"
   }
 }

@@ -23,7 +23,7 @@ public struct KeyMap: Sendable {
   ///
   /// - Throws: If the action is unknown, a key can't be bound, or `quit` would be left without a key.
   public mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
-    let actions: [String] = bindings.map(\.action.name)
+    let actions: [String] = bindings.map { $0.action.name }
     guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {
       throw KeyMapError(
         "unknown action \"\(name)\"; \(Keyword.hint(for: name, in: actions, otherwise: "fastraft config lists the actions"))")

@@ -25,7 +25,7 @@ enum KeyName {
     case .control(let character): return "Ctrl-\(character)"
     case .alt(let character): return "Alt-\(character)"
     case .function(let number): return "F\(number)"
-    case .modified(let modifiers, let key): return prefixes.filter { modifiers.contains($0.modifier) }.map(\.name).joined() + text(key)
+    case .modified(let modifiers, let key): return prefixes.filter { modifiers.contains($0.modifier) }.map { $0.name }.joined() + text(key)
     default: return ""
     }
   }

@@ -124,7 +124,7 @@ struct RaceDrawing {
       if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
         !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
       {
-        view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter(\.isPending)
+        view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter { $0.isPending }
       }
       SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
     }

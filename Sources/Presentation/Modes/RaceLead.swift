@@ -14,8 +14,8 @@ struct RaceLead {
   /// If the number of message delays is unknown for any counted proposal, the total is measured in milliseconds instead. Omitting those
   /// proposals would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
-    let margins: [Int] = rows.compactMap(\.marginMilliseconds)
-    let delays: [Int] = rows.compactMap(\.delaysAhead)
+    let margins: [Int] = rows.compactMap { $0.marginMilliseconds }
+    let delays: [Int] = rows.compactMap { $0.delaysAhead }
     if margins.isEmpty { return nil }
     if unit == .delays && delays.count == margins.count {
       self.unit = .delays

@@ -178,7 +178,7 @@ struct RaceMode: Component {
 
   private mutating func contend() {
     let view = race.fast.view(indexes: 1...1)
-    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
+    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map { $0.id }
     guard followers.count > 1 else {
       notice = "competing proposals need two running followers"
       return

@@ -79,7 +79,7 @@ struct GalleryOverlay: ListComponent {
 
   /// Formats rows such as `lesson 12  the-fast-track  ✓  how a proposal …`.
   private static func lines(_ items: [GalleryItem], width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> [StyledText] {
-    let columns = GalleryItem.all.map(\.name.columns).max() ?? 0
+    let columns = GalleryItem.all.map { $0.name.columns }.max() ?? 0
     let room = max(width - columns - 20, 8)
     return items.map { item in
       let number = item.number.map { "\($0)" } ?? ""

@@ -86,7 +86,7 @@ struct LinksOverlay: Component {
       return
     }
     let view = context.view
-    let ids = view.rows.map(\.id)
+    let ids = view.rows.map { $0.id }
     let room = canvas.box("Links", note: "rows send, columns receive", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
     for (column, id) in ids.enumerated() {
       canvas.write(StyledText(nodeName(id), .heading, .bold), row: 0, column: 6 + column * 5, in: room)

@@ -36,7 +36,7 @@ struct PartitionOverlay: Component {
   var backdrop: Backdrop { .visible }
 
   private var sides: [[NodeID]] {
-    let chosen: [[NodeID]] = typed.allSatisfy(\.isEmpty) ? [proposal] : typed.map { $0.sorted() }
+    let chosen: [[NodeID]] = typed.allSatisfy { $0.isEmpty } ? [proposal] : typed.map { $0.sorted() }
     return (chosen + [nodes.filter { !chosen.joined().contains($0) }]).filter { !$0.isEmpty }
   }
 
@@ -62,7 +62,7 @@ struct PartitionOverlay: Component {
     let inside: [Link] = context.run.cluster.network.cutLinks.filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }
-    let line: String = "partition " + sides.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " | ")
+    let line: String = "partition " + sides.map { $0.map { $0.description }.joined(separator: " ") }.joined(separator: " | ")
     return (inside.isEmpty ? [] : [.apply(.mend(inside))]) + [.line(line)]
   }
 

@@ -87,8 +87,8 @@ struct PromptOverlay: Component {
   /// single line, which is inserted as text.
   private func question(pasted text: String) -> ConfirmationOverlay? {
     let before = editor.textBeforeCursor
-    let lines = (before + text + editor.text.dropFirst(before.count)).split(whereSeparator: \.isNewline).map(String.init)
-      .filter { !$0.allSatisfy(\.isWhitespace) }
+    let lines = (before + text + editor.text.dropFirst(before.count)).split(whereSeparator: { $0.isNewline }).map(String.init)
+      .filter { !$0.allSatisfy { $0.isWhitespace } }
     guard lines.count > 1 else { return nil }
     let shown = lines.prefix(8).map { "  " + ($0.count > 60 ? $0.prefix(59) + "…" : $0) }
     let more = lines.count > shown.count ? ["  and \(lines.count - shown.count) more"] : []

@@ -53,7 +53,7 @@ struct ClientHistoryDrawing: Sendable {
       }
       column += 1
     }
-    width = max(bars.map(\.columns.upperBound).max() ?? 0, freeForMark)
+    width = max(bars.map { $0.columns.upperBound }.max() ?? 0, freeForMark)
   }
 
   private mutating func placeInRows() {
@@ -74,12 +74,12 @@ struct ClientHistoryDrawing: Sendable {
   }
 
   /// The width of the column of client names.
-  var gutter: Int { min(rows.map(\.columns).max() ?? 0, 12) + 2 }
+  var gutter: Int { min(rows.map { $0.columns }.max() ?? 0, 12) + 2 }
 
   /// The range of columns that spans all operations that can't be linearized, or nil if there are none.
   var culpritColumns: Range<Int>? {
-    let columns: [Range<Int>] = bars.filter(\.operation.isCulprit).map(\.columns)
-    return columns.first.map { $0.lowerBound..<(columns.map(\.upperBound).max() ?? 0) }
+    let columns: [Range<Int>] = bars.filter { $0.operation.isCulprit }.map { $0.columns }
+    return columns.first.map { $0.lowerBound..<(columns.map { $0.upperBound }.max() ?? 0) }
   }
 
   /// Finds the last operation invoked at or before `time`, and returns the column at which its bar ends.
@@ -88,7 +88,7 @@ struct ClientHistoryDrawing: Sendable {
   /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.
   func lines(from first: Int, width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let window: Range<Int> = first..<first + max(width - gutter, 1)
-    let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: \.row)
+    let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: { $0.row })
     let shownMarks: [(column: Int, note: SequenceNote)] = marks.filter { window.contains($0.column) }
     var header: StyledText = StyledText()
     for (column, note) in shownMarks {
@@ -133,7 +133,7 @@ extension ClientHistoryView {
   /// Renders a sentence that says whether the history is linearizable, followed by a chart. The chart shows only the operations that can't
   /// be linearized, or every operation if none is at fault. Long charts wrap.
   func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
-    let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains(where: \.isCulprit))
+    let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains { $0.isCulprit })
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))
     let note: [StyledText] = starts.count > 8 ? [StyledText("Only the end of the history is drawn.", .dim)] : []
     return [glyphs.show(StyledText(verdict, .text, .bold))] + note

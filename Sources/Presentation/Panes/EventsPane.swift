@@ -51,7 +51,7 @@ struct EventsPane: Component, Hashable {
 
   private func lines(of trace: RenderContext.Trace, count: Int) -> [(event: Int, text: StyledText)] {
     let last: Int = trace.step - back
-    let nameWidth: Int = trace.view.nodes.map(\.name.columns).max() ?? 0
+    let nameWidth: Int = trace.view.nodes.map { $0.name.columns }.max() ?? 0
     return stride(from: max(last - count + 1, 1), through: last, by: 1).map { (step: Int) -> (Int, StyledText) in
       let line: TraceEventLine = trace.run.line(of: step)
       var text: StyledText = StyledText("\(step) ".padded(toColumns: max(7, "\(last) ".count)), .dim)
@@ -70,7 +70,7 @@ struct EventsPane: Component, Hashable {
     }
     var shown = parts.suffix(room.height)
     // If the first lines of a wrapped sentence have scrolled out of view, hide the rest of that sentence too.
-    if shown.contains(where: \.isFirst) { shown = shown.drop { !$0.isFirst } }
+    if shown.contains(where: { $0.isFirst }) { shown = shown.drop { !$0.isFirst } }
     let newest = shown.lastIndex { $0.isFirst } ?? shown.startIndex
     for (row, part) in shown.enumerated() {
       canvas.write(part.text, row: row, in: room)

@@ -43,7 +43,7 @@ extension LessonPane {
     canvas.writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: rect)
     if isAway { return }
     let more = StyledText("   other keys: experiment", .dim)
-    let columns = canvas.hints(keyHints).map(\.text).joined(separator: "   ").columns
+    let columns = canvas.hints(keyHints).map { $0.text }.joined(separator: "   ").columns
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
   }
 

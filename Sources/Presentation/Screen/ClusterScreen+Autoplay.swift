@@ -97,7 +97,7 @@ extension ClusterScreen {
 
   private var stay: Autoplay.StepKind {
     if let stop = lesson.pane?.stop, !isAwayFromLesson, run.cursor == stop.event {
-      let texts = stop.paragraphs.map(\.text) + (stop.question.map { [$0.text] + $0.options.map(\.text) } ?? [])
+      let texts = stop.paragraphs.map { $0.text } + (stop.question.map { [$0.text] + $0.options.map { $0.text } } ?? [])
       let words = texts.reduce(0) { $0 + $1.split(separator: " ").count }
       return .text(words: words, isQuestion: stop.question != nil)
     }

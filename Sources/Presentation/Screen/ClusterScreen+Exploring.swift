@@ -53,7 +53,7 @@ extension ClusterScreen {
     }
     guard !words.isEmpty else { return false }
     guard let branch = run.branches.last(where: { $0.name == words || "\($0.id)" == words }) else {
-      problem("No branch named \"\(words)\". Branches: \(run.branches.map(\.name).joined(separator: ", "))")
+      problem("No branch named \"\(words)\". Branches: \(run.branches.map { $0.name }.joined(separator: ", "))")
       return true
     }
     compare(branch: branch.id)

@@ -181,7 +181,7 @@ extension ClusterScreen {
 
   /// Moves the selection through the nodes in the order of the log rows.
   mutating func selectNode(by steps: Int) {
-    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : context().cluster.nodesBySide.map(\.id)
+    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : context().cluster.nodesBySide.map { $0.id }
     let position: Int = (ids.firstIndex(of: focus.node) ?? 0) + steps
     if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }

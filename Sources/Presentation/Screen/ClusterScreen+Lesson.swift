@@ -76,7 +76,7 @@ extension ClusterScreen {
     guard let lesson = BuiltInLesson.named(name) else {
       problem(
         "unknown lesson \"\(name)\"; "
-          + Keyword.hint(for: name, in: BuiltInLesson.all.map(\.name), otherwise: "\(keyName(of: .gallery)) lists the lessons"))
+          + Keyword.hint(for: name, in: BuiltInLesson.all.map { $0.name }, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
       return
     }
     do {

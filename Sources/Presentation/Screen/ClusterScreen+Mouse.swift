@@ -49,7 +49,7 @@ extension ClusterScreen {
   /// Closes the topmost overlay after a click outside it. In a confirmation dialog, this counts as answering no.
   private mutating func closeByClick() {
     guard let top = stack.last else { return }
-    handleInOverlay(.escape, as: top.keyHints.flatMap(\.actions).first { $0 == .close || $0 == .stay })
+    handleInOverlay(.escape, as: top.keyHints.flatMap { $0.actions }.first { $0 == .close || $0 == .stay })
   }
 
   /// Sends a click to the component that drew the target.

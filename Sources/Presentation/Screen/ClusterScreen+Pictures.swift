@@ -29,14 +29,14 @@ extension ClusterScreen {
   /// Returns an asciicast recording that steps through the events, with a marker at each milestone.
   public func recording(of events: ClosedRange<Int>, size: Size, theme: Theme, glyphs: GlyphSet) -> ExportedText {
     let title: String = scenarioTitle ?? "fastraft"
-    let milestones: [Int: [Milestone]] = Dictionary(grouping: run.milestones, by: \.event)
+    let milestones: [Int: [Milestone]] = Dictionary(grouping: run.milestones, by: { $0.event })
     var recording: ScreenRecording = ScreenRecording(size: size, theme: theme, title: title)
     var (time, state): (Int, Run) = (0, run)
     for event in events.prefix(Self.recordedEventCountMax + 1) {
       state.seek(to: event)
       var screen: ClusterScreen = ClusterScreen(run: state, scenarioTitle: title)
       if let names = preferences.messageNames { screen.use(names) }
-      let marker: String? = milestones[event].map { "\(event) " + $0.map(\.kind.name).joined(separator: ", ") }
+      let marker: String? = milestones[event].map { "\(event) " + $0.map { $0.kind.name }.joined(separator: ", ") }
       recording.add(screen.frame(size: size, glyphs: glyphs), atMilliseconds: time, marker: marker)
       time += marker == nil ? Self.millisecondsPerEvent : Self.millisecondsPerMilestone
     }

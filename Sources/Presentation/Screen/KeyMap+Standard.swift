@@ -28,7 +28,7 @@ extension KeyMap {
     }
     for component in Components.all {
       var owners: [KeyEvent: Action] = [:]
-      for action in component.allKeyHints.flatMap(\.actions) {
+      for action in component.allKeyHints.flatMap({ $0.actions }) {
         for key in keys(of: action) {
           if let owner = owners[key], owner != action, !isBuiltIn(key, owner, action) {
             return try resolving(key, owner, action, place: " in \(component.place)")
@@ -51,7 +51,7 @@ extension KeyMap {
   /// Whether the default bindings already give this key to both actions. That isn't a conflict, because a pane's own binding takes
   /// precedence.
   private func isBuiltIn(_ key: KeyEvent, _ first: Action, _ second: Action) -> Bool {
-    let owners = KeyBinding.table.filter { $0.keys.contains(key) }.map(\.action)
+    let owners = KeyBinding.table.filter { $0.keys.contains(key) }.map { $0.action }
     return owners.contains(first) && owners.contains(second)
   }
 }

@@ -59,7 +59,7 @@ extension RenderContext {
   /// Makes the selected node and the next running follower propose at the same time, so that they compete for one index.
   var contention: [ScreenAction] {
     let view = view
-    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
+    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map { $0.id }
     let first = followers.contains(selectedNode) ? selectedNode : followers.first
     guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
       return [.problem("Competing proposals need two running followers.")]

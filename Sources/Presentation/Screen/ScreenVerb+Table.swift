@@ -72,7 +72,7 @@ extension ScreenVerb {
     return typing.one(of: runs + PictureFormat.allCases.map { ("\($0.rawValue) ", $0.help) })
   }
 
-  private static let exportFormats = ExportFormat.allCases.map(\.rawValue) + PictureFormat.allCases.map(\.rawValue)
-  private static let parts = ScreenPart.allCases.map(\.rawValue).joined(separator: "|")
-  private static let explorationBounds = (OnwardBounds.Setting.allCases.map(\.rawValue) + ["states"]).map { "[\($0)=N]" }
+  private static let exportFormats = ExportFormat.allCases.map { $0.rawValue } + PictureFormat.allCases.map { $0.rawValue }
+  private static let parts = ScreenPart.allCases.map { $0.rawValue }.joined(separator: "|")
+  private static let explorationBounds = (OnwardBounds.Setting.allCases.map { $0.rawValue } + ["states"]).map { "[\($0)=N]" }
 }

@@ -63,7 +63,7 @@ extension TraceScreen {
     } else if let format = PictureFormat(rawValue: name) {
       effects.append(.picture(path: path, format, of: part))
     } else {
-      let known: [String] = ExportFormat.allCases.map(\.rawValue) + PictureFormat.allCases.map(\.rawValue)
+      let known: [String] = ExportFormat.allCases.map { $0.rawValue } + PictureFormat.allCases.map { $0.rawValue }
       report(problem: "unknown format \"\(name)\"; expected one of \(known.joined(separator: ", "))")
     }
   }

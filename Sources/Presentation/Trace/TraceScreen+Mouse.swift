@@ -30,7 +30,7 @@ extension TraceScreen {
     case (.action(let action), _): perform(action)
     case (.key(let key), _): handle(key)
     case (.beside, _):
-      if let top = stack.last { handleInOverlay(.escape, as: top.keyHints.flatMap(\.actions).first { $0 == .close || $0 == .stay }) }
+      if let top = stack.last { handleInOverlay(.escape, as: top.keyHints.flatMap { $0.actions }.first { $0 == .close || $0 == .stay }) }
     case (.nothing, _), (_, .main): break
     case (_, .pane(let pane)):
       let screenActions: [ScreenAction] = panes[pane].click(hit.target, context)

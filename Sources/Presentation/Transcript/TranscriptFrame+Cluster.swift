@@ -9,7 +9,7 @@ extension TranscriptFrame {
   /// Draws one row per node: its ID, role, term, leader, commit and applied indexes, configuration and the tail of its log.
   mutating func drawNodes(_ nodes: [InteractionNode], in rect: Rect) {
     let configs = rect.width < Self.widthOfConfigMin ? [] : nodes.map { "\($0.raft.status.config)" }
-    let configWidth = min(configs.map(\.columns).max() ?? 0, 48)
+    let configWidth = min(configs.map { $0.columns }.max() ?? 0, 48)
     let config = configWidth == 0 ? "" : "config".padded(toColumns: configWidth + 2)
     write(StyledText("  node role         t lead commit applied  \(config)log", .dim), row: 0, in: rect)
     for (row, node) in nodes.enumerated() {

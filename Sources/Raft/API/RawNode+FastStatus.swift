@@ -35,7 +35,7 @@ extension Replica {
       let voters =
         value.content == decided?.content
         ? holders(of: value.content, at: tally.index, possibleEntries)
-        : tally.votes.filter { $0.content == value.content }.map(\.voter).sorted()
+        : tally.votes.filter { $0.content == value.content }.map { $0.voter }.sorted()
       return FastTally.Candidate(content: value.content, entry: value, voters: voters)
     }
     return candidates.sorted {

@@ -6,7 +6,7 @@ extension Ready {
     var text = ""
     if let softState { text += "\(softState)\n" }
     if let hardState, !hardState.isEmpty { text += "HardState \(hardState)\n" }
-    if !readStates.isEmpty { text += "ReadStates [" + readStates.map(\.description).joined(separator: " ") + "]\n" }
+    if !readStates.isEmpty { text += "ReadStates [" + readStates.map { $0.description }.joined(separator: " ") + "]\n" }
     if !entries.isEmpty { text += "Entries:\n" + entries.describe(formatter) }
     if !slotWrites.isEmpty { text += slotWrites.reduce(into: "SlotWrites:\n") { $0 += $1.describe(formatter) + "\n" } }
     if let snapshot, !snapshot.isEmpty { text += "Snapshot \(snapshot)\n" }

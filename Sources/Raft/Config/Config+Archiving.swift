@@ -22,16 +22,30 @@ extension Config: StateArchivable {
 
   /// Archives the Boolean settings as one bit mask, so that a setting added after an archive was written reads as false.
   private mutating func serializeFlags(through archive: inout some StateArchive) {
-    let flags: [WritableKeyPath<Config, Bool>] = [
-      \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls, \.votesByContentID,
-      \.mergesMessages, \.hasRedactedPayloads,
-    ]
     var bits: UInt64 = 0
-    for (position, flag) in flags.enumerated() where self[keyPath: flag] { bits |= 1 << UInt64(position) }
+    var count: UInt64 = 0
+    forEachFlag { flag in
+      if flag { bits |= 1 << count }
+      count += 1
+    }
     archive.serialize(&bits)
+    forEachFlag { flag in
+      flag = bits & 1 == 1
+      bits >>= 1
+    }
     // Reject unknown settings, because a replay without them would differ from the real run.
-    if bits >> UInt64(flags.count) != 0 { archive.refuse("it uses a setting that this version does not know") }
-    for (position, flag) in flags.enumerated() { self[keyPath: flag] = bits >> UInt64(position) & 1 == 1 }
+    if bits != 0 { archive.refuse("it uses a setting that this version does not know") }
+  }
+
+  /// Visits the Boolean settings in the order of their bits. A new one goes last.
+  private mutating func forEachFlag(_ visit: (inout Bool) -> Void) {
+    visit(&sendsOutgrownSnapshots)
+    visit(&answersReadsOfLoneVoterAtOnce)
+    visit(&appendsEagerly)
+    visit(&avoidsStalls)
+    visit(&votesByContentID)
+    visit(&mergesMessages)
+    visit(&hasRedactedPayloads)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

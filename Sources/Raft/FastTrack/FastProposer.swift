@@ -136,7 +136,7 @@ extension FastProposer {
         lastIndex = max(lastIndex, inFlight[position].entry.index)
       }
     }
-    if isAnySettled { inFlight.removeAll(where: \.isSettled) }
+    if isAnySettled { inFlight.removeAll { $0.isSettled } }
   }
 }
 

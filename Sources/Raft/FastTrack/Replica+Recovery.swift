@@ -44,7 +44,7 @@ extension Replica {
     var index = log.lastIndex + 1
     while true {
       let reports = grants.map { voter in (voter: voter, entry: reportedEntry(of: voter, at: index, in: candidacy)) }
-      let entries = reports.compactMap(\.entry)
+      let entries = reports.compactMap { $0.entry }
       var found = recoveryChoice(among: entries)
       if !broken.isEmpty {
         found = brokenChoice(own: slots.entry(at: index), entries: entries, grants: grants.count, choice: found)

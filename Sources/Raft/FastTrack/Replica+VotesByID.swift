@@ -27,7 +27,7 @@ extension Replica {
     let threshold: Int = max(QuorumSize.classic(voters: tracker.config.voters.incoming.voters.count) - 1, 1)
     let wanted: [Entry] = counted.filter { entry in
       guard let tally: PossibleEntries.Tally = leadership.fast.possibleEntries.tally(at: entry.index) else { return false }
-      return entry.index > log.lastIndex && tally.votes.count == threshold && tally.values.allSatisfy(\.lacksPayload)
+      return entry.index > log.lastIndex && tally.votes.count == threshold && tally.values.allSatisfy { $0.lacksPayload }
     }
     guard let first: Entry = wanted.first else { return }
     send(Message(kind: .fastVote, to: voter, index: first.index, entries: wanted, reject: true))
@@ -45,7 +45,7 @@ extension Replica {
   /// Returns the values whose payloads the leader has, and which it can therefore append. A payload comes either from a vote or from the
   /// leader's own self-approved entry.
   mutating func withPayloads(_ values: [Entry], slot: Entry?) -> [Entry] {
-    guard values.contains(where: \.lacksPayload) else { return values }
+    guard values.contains(where: { $0.lacksPayload }) else { return values }
     var complete: [Entry] = []
     for value in values {
       if value.lacksPayload, let slot, slot.content == value.content {

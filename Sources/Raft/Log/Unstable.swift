@@ -47,7 +47,7 @@ package struct Unstable: Hashable, Sendable {
   @inline(__always)
   func term(at index: LogIndex) -> Term? {
     if index < offset {
-      let before = snapshot.map(\.position) ?? termBefore.map { EntryPosition(term: $0, index: offset - 1) }
+      let before = snapshot.map { $0.position } ?? termBefore.map { EntryPosition(term: $0, index: offset - 1) }
       return before?.index == index ? before?.term : nil
     }
     let position = Int(index - offset)

@@ -35,7 +35,7 @@ extension ConfChangeSingle: CustomStringConvertible {
 
 extension Array where Element == ConfChangeSingle {
   /// The operations separated by spaces, in the format accepted by ``ConfChangeSingle/list(parsing:)``.
-  public var text: String { map(\.description).joined(separator: " ") }
+  public var text: String { map { $0.description }.joined(separator: " ") }
 }
 
 extension ConfChangeKind {

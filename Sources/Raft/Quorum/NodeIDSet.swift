@@ -59,7 +59,7 @@ extension NodeIDSet: ExpressibleByArrayLiteral {
 
 extension NodeIDSet: CustomStringConvertible {
   /// The IDs in parentheses, in hexadecimal as in etcd/raft: `(9 a b)`.
-  public var description: String { "(" + ids.map(\.hexadecimalName).joined(separator: " ") + ")" }
+  public var description: String { "(" + ids.map { $0.hexadecimalName }.joined(separator: " ") + ")" }
 }
 
 extension NodeIDSet: StateArchivable {

@@ -24,7 +24,7 @@ struct Plurality {
   }
 
   private mutating func chooseMiddle(of values: [Entry], _ supporters: (ContentID) -> Int) {
-    let tied = Set(values.map(\.content)).filter { supporters($0) == self.supporters }.sorted()
+    let tied = Set(values.map { $0.content }).filter { supporters($0) == self.supporters }.sorted()
     if tied.count > 2, let middle = values.firstIndex(where: { $0.content == tied[1] }) { position = middle }
   }
 

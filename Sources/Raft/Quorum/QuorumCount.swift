@@ -42,14 +42,14 @@ public struct QuorumCount: Hashable, Sendable {
   public var halves: [Half] { outgoing.map { [incoming, $0] } ?? [incoming] }
 
   /// Whether the incoming voters have reached a quorum and, in a joint configuration, the outgoing voters have too.
-  public var isReached: Bool { halves.allSatisfy(\.isReached) }
+  public var isReached: Bool { halves.allSatisfy { $0.isReached } }
 
   /// Whether a quorum has become impossible in either half.
-  public var isOutOfReach: Bool { halves.contains(where: \.isOutOfReach) }
+  public var isOutOfReach: Bool { halves.contains { $0.isOutOfReach } }
 
   /// The voters in either half that agree, sorted by ID.
-  public var agreeing: [NodeID] { Array(Set(halves.flatMap(\.agreeing))).sorted() }
+  public var agreeing: [NodeID] { Array(Set(halves.flatMap { $0.agreeing })).sorted() }
 
   /// The voters that voted no, sorted by ID. In a joint configuration, this includes both old and new voters.
-  public var opposing: [NodeID] { Array(Set(halves.flatMap(\.opposing))).sorted() }
+  public var opposing: [NodeID] { Array(Set(halves.flatMap { $0.opposing })).sorted() }
 }

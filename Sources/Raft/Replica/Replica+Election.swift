@@ -32,7 +32,7 @@ extension Replica {
     while first <= last {
       // Scan in pages to avoid loading a long tail into memory at once.
       guard let page = try? log.slice(from: first, to: last + 1, sizeInBytesMax: 1 << 16), let end = page.last else { return true }
-      if page.contains(where: \.kind.isConfChange) { return true }
+      if page.contains(where: { $0.kind.isConfChange }) { return true }
       first = end.index + 1
     }
     return false

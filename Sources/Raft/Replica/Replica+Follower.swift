@@ -205,7 +205,7 @@ extension Replica {
       let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }
       return !isRestamped && !kept.contains { $0.index == entry.index }
     }
-    if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map(\.position), contents: lost.map(\.content))) }
+    if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map { $0.position }, contents: lost.map { $0.content })) }
   }
 
   /// Records the self-approved entries that were replaced by a different value from the leader.

@@ -107,7 +107,7 @@ package struct Replica: Sendable {
     slots.removeCovered(through: log.lastIndex)
     becomeFollower(term: term, leader: noNode)
     let last = log.lastPosition
-    let peers = tracker.voterNodes.map(\.hexadecimalName).joined(separator: ",")
+    let peers = tracker.voterNodes.map { $0.hexadecimalName }.joined(separator: ",")
     note(
       .info,
       "newRaft \(name) [peers: [\(peers)], term: \(term), commit: \(log.committed), applied: \(log.applied), "

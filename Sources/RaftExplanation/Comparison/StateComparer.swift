@@ -7,11 +7,11 @@ struct StateComparer {
   private(set) var differences: [StateDifference] = []
 
   init(_ one: Cluster, _ other: Cluster) {
-    for id in Set((one.nodes + other.nodes).map(\.id)).sorted() {
+    for id in Set((one.nodes + other.nodes).map { $0.id }).sorted() {
       note(id, "process", one, other) { $0.node(id) == nil ? "not started" : "started" }
       if let left = one.node(id), let right = other.node(id) { compare(left, right) }
     }
-    for number in Set((one.network.messages + other.network.messages).map(\.number)).sorted() {
+    for number in Set((one.network.messages + other.network.messages).map { $0.number }).sorted() {
       let count: Int = differences.count
       note(nil, "message \(number)", one, other) { Self.text(ofMessage: number, in: $0) }
       guard differences.count == count else { continue }

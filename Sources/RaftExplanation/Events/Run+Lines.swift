@@ -47,6 +47,6 @@ extension EventRecord {
 
 extension ScenarioRunner {
   public init(explaining scenario: Scenario, file: String) {
-    self.init(scenario: scenario, file: file) { events, run in run.lines(of: events).map(\.plainText) }
+    self.init(scenario: scenario, file: file) { events, run in run.lines(of: events).map { $0.plainText } }
   }
 }

@@ -31,11 +31,11 @@ func logEnd(_ position: EntryPosition) -> String { position.index == 0 ? "is emp
 func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
   guard let first = values.first, let last = values.last else { return "no entries" }
   if values.count > 4 { return "\(values.count) entries at \(indexRange(first.index, last.index)), ending with \(last.name)" }
-  guard values.map(\.index).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
+  guard values.map({ $0.index }).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
     return list(values.map { "\($0.name) at index \($0.index)" })
   }
   let areNoops: Bool = values.count > 1 && values.allSatisfy { $0.name == EntryValue.noop.phrase }
-  return "\(areNoops ? "\(values.count) no-ops" : list(values.map(\.name))) at \(indexRange(first.index, last.index))"
+  return "\(areNoops ? "\(values.count) no-ops" : list(values.map { $0.name })) at \(indexRange(first.index, last.index))"
 }
 
 func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }

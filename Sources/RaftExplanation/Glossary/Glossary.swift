@@ -50,8 +50,8 @@ public struct Glossary: Hashable, Sendable {
     let wanted = folded(typed)
     let beginning = entries.filter { folded($0.word).hasPrefix(wanted) }
     let containing = entries.filter { !folded($0.word).hasPrefix(wanted) && folded($0.word).contains(wanted) }
-    let rules = Rule.allCases.filter { $0.isOfRaft && folded($0.name).contains(wanted) }.map(\.name)
-    let words = (beginning + containing).map(\.word)
+    let rules = Rule.allCases.filter { $0.isOfRaft && folded($0.name).contains(wanted) }.map { $0.name }
+    let words = (beginning + containing).map { $0.word }
     return words + rules.filter { !words.contains($0) }
   }
 

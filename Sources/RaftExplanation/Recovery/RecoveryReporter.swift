@@ -42,10 +42,10 @@ struct RecoveryReporter {
   }
 
   private func grants(of election: Election) -> [RecoveryReport.Grant] {
-    (election.grants + lateGrants(in: election).map(\.voter)).map { voter in
+    (election.grants + lateGrants(in: election).map { $0.voter }).map { voter in
       let answers = election.answers.filter { $0.voter == voter && $0.isGrant }
       return RecoveryReport.Grant(
-        voter: voter, messages: answers.compactMap(\.message), event: answers.last?.event ?? election.event,
+        voter: voter, messages: answers.compactMap { $0.message }, event: answers.last?.event ?? election.event,
         reportedCount: reportedCount(by: voter, answers, election), isLate: !election.grants.contains(voter))
     }
   }
@@ -53,14 +53,14 @@ struct RecoveryReporter {
   /// Returns how many entries a voter reported with its vote. The candidate sends no message for its own vote. Its entries are counted in
   /// its current state during the election, and in `election.recoveries` after the election.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
-    if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
+    if voter != election.candidate { return Set(answers.flatMap { $0.indexes }).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
     return election.recoveries.count { recovery in recovery.reports.contains { $0.voter == voter && !$0.content.isNone } }
   }
 
   private func slot(_ recovery: Election.Recovery, of election: Election) -> RecoveryReport.Slot {
     let reports = recovery.reports.map { report(of: $0, at: recovery.index, from: election.source(of: $0.voter, at: recovery.index)) }
-    let voters: [NodeID] = reports.filter { $0.content == recovery.content }.map(\.voter)
+    let voters: [NodeID] = reports.filter { $0.content == recovery.content }.map { $0.voter }
     let choice = RecoveryReport.Candidate(tag: explainer.tag(recovery.content), content: recovery.content, voters: voters)
     return RecoveryReport.Slot(
       index: recovery.index, reports: reports, choice: choice, isByMajority: recovery.isByMajority, newTerm: election.term)

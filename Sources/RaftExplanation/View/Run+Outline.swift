@@ -8,7 +8,7 @@ extension Run {
   public var leaderID: NodeID? { cluster.leader }
 
   /// All nodes, including those that are down or aren't members.
-  public var nodeIDs: [NodeID] { cluster.nodes.map(\.id) }
+  public var nodeIDs: [NodeID] { cluster.nodes.map { $0.id } }
 
   /// The highest index at which any node has an entry.
   public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }

@@ -42,12 +42,12 @@ struct ViewBuilder {
 
   var links: LinkView {
     LinkView(
-      cutLinks: cluster.network.cutLinks, downNodes: cluster.nodes.filter { !$0.isAlive }.map(\.id), impairments: impairments)
+      cutLinks: cluster.network.cutLinks, downNodes: cluster.nodes.filter { !$0.isAlive }.map { $0.id }, impairments: impairments)
   }
 
   private var impairments: [LinkImpairment] {
     guard cluster.network.isImpaired || !cluster.network.blocked.isEmpty else { return [] }
-    let ids = cluster.nodes.map(\.id)
+    let ids = cluster.nodes.map { $0.id }
     return ids.flatMap { from in ids.compactMap { to in LinkImpairment(Link(from: from, to: to), in: cluster.network) } }
   }
 
@@ -73,7 +73,7 @@ struct ViewBuilder {
 
   private var pendingChange: MembershipView.Pending? {
     guard let log = leader?.raft?.replica.log, log.applied < log.lastIndex else { return nil }
-    return (log.applied + 1...log.lastIndex).lazy.compactMap { log.entry(at: $0) }.first(where: \.kind.isConfChange).map {
+    return (log.applied + 1...log.lastIndex).lazy.compactMap { log.entry(at: $0) }.first { $0.kind.isConfChange }.map {
       MembershipView.Pending(index: $0.index, tag: EntryValue($0).tag)
     }
   }
@@ -138,7 +138,7 @@ extension ViewBuilder {
     }
     let voters = raft.replica.tracker.config.voters.voters.ids
     let counted = raft.fastStatus.tallies
-    let countedIndexes: Set<LogIndex> = Set(counted.map(\.index))
+    let countedIndexes: Set<LogIndex> = Set(counted.map { $0.index })
     let open = undecidedIndexes(votes, raft.replica).filter { !countedIndexes.contains($0) }
     // Add an empty tally for each index that has no tally yet, but has a vote in flight or a self-approved entry on the leader.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
@@ -149,12 +149,12 @@ extension ViewBuilder {
 
   /// Returns the uncommitted indexes that have either a self-approved entry on the leader or a vote in flight to it, in ascending order.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
-    let announced = votes.flatMap { $0.message.entries.map(\.index) } + replica.slots.entries.map(\.index)
+    let announced = votes.flatMap { $0.message.entries.map { $0.index } } + replica.slots.entries.map { $0.index }
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()
   }
 
   private func tally(_ tally: FastTally, votes: [InFlightMessage], voters: [NodeID]) -> TallyView {
-    let heard = tally.candidates.flatMap(\.voters)
+    let heard = tally.candidates.flatMap { $0.voters }
     var candidates = tally.candidates.map {
       TallyView.Candidate(tag: explainer.value(of: $0.entry).tag, content: $0.content, voters: $0.voters, incoming: [])
     }

@@ -44,7 +44,7 @@ extension Cluster {
   /// The node whose configuration is used to answer "why not" questions. This is the leader or, if there is no leader, the running node
   /// with the most up-to-date log.
   var referenceNode: NodeID? {
-    actingLeader ?? nodes.filter(\.isAlive).max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
+    actingLeader ?? nodes.filter { $0.isAlive }.max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
   }
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
@@ -94,14 +94,14 @@ extension Cluster {
     return nodes.contains { node in
       let conflicting: [Entry] = conflictingEntries(of: node, with: leader)
       let held: [Entry] = node.logEntries(from: commits.lastIndex + 1).filter { !conflicting.contains($0) } + node.slotEntries
-      return (held + (node.raft?.replica.proposer.pending.map(\.entry) ?? [])).contains(where: matches)
+      return (held + (node.raft?.replica.proposer.pending.map { $0.entry } ?? [])).contains(where: matches)
     }
   }
 
   /// The first membership change in the node's log that it has not applied, with the configuration that the core derives from it.
   func pendingChange(at id: NodeID) -> (entry: Entry, config: TrackerConfig)? {
     guard var raft = running(id)?.raw,
-      let entry = node(id)?.logEntries(from: raft.replica.log.applied + 1).first(where: \.kind.isConfChange),
+      let entry = node(id)?.logEntries(from: raft.replica.log.applied + 1).first(where: { $0.kind.isConfChange }),
       let change = try? entry.confChange(), (try? raft.applyConfChange(change)) != nil
     else { return nil }
     return (entry, raft.replica.tracker.config)
@@ -110,12 +110,12 @@ extension Cluster {
   /// Whether an unapplied membership change, in a log or in a message, mentions the node.
   func isNamedInChange(_ id: NodeID) -> Bool {
     let stored: [Entry] = nodes.flatMap { $0.logEntries(from: ($0.raft?.replica.log.applied ?? 0) + 1) }
-    return (stored + network.messages.flatMap(\.message.entries)).contains { $0.changesMembership(of: id) }
+    return (stored + network.messages.flatMap { $0.message.entries }).contains { $0.changesMembership(of: id) }
   }
 
   func isRemoved(_ id: NodeID) -> Bool { referenceNode.map { progress(of: id, at: $0) == nil } == true && !isNamedInChange(id) }
 
-  func pendingRead(_ number: Int) -> ReadRequest? { nodes.lazy.flatMap(\.reads).first { $0.number == number } }
+  func pendingRead(_ number: Int) -> ReadRequest? { nodes.lazy.flatMap { $0.reads }.first { $0.number == number } }
 
   /// The heartbeat round that has to confirm a read at this leader.
   func round(confirming read: ReadRequest, at leader: NodeID) -> UInt64? {
@@ -128,7 +128,7 @@ extension Cluster {
 
   /// The leader that has queued the read. That node may be a deposed leader that has not stepped down yet.
   func leader(queuing read: ReadRequest) -> NodeID? {
-    nodes.map(\.id).first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
+    nodes.map { $0.id }.first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
   }
 
   func canWrite(_ id: NodeID) -> Bool { node(id)?.isWriting == true }

@@ -33,12 +33,12 @@ public struct Statement: Hashable, Sendable {
       case let number as UInt64: add(.number(number), or: "index")
       case let number as Int: add(.number(UInt64(clamping: number)), or: "count")
       case let flag as Bool: add(.flag(flag), or: "isOn")
-      case let nodes as [NodeID]: add(.numbers(nodes.map(\.value)), or: "nodes")
+      case let nodes as [NodeID]: add(.numbers(nodes.map { $0.value }), or: "nodes")
       case let value as EntryValue: add(.text(value.tag), or: "value")
       case let item as InFlightMessage: add(.number(UInt64(item.number)), or: "message")
       case let fault as Fault: fields["fix"] = .text(commands(fault.fix))
       case let count as Quorum.Count:
-        (fields["nodes"], fields["needed"]) = (.numbers(count.counted.map(\.value)), .number(UInt64(count.needed)))
+        (fields["nodes"], fields["needed"]) = (.numbers(count.counted.map { $0.value }), .number(UInt64(count.needed)))
       case let wait as WhyNot.Wait: fields["ticks"] = .number(UInt64(wait.ticks))
       default: continue
       }

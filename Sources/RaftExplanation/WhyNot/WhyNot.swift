@@ -46,7 +46,7 @@ public struct WhyNot: Hashable, Sendable {
 
     /// Describes the result of taking the steps, such as `‘x’ commits at index 2 on the fast track`.
     public var outcome: String { result.text }
-    public var text: String { steps.isEmpty ? outcome : steps.map(\.text).joined(separator: ", then ") + ": " + outcome }
+    public var text: String { steps.isEmpty ? outcome : steps.map { $0.text }.joined(separator: ", then ") + ": " + outcome }
   }
 
   /// What happens if the user just lets time pass, with all messages delivered between one tick and the next.
@@ -145,7 +145,7 @@ extension WhyNot {
 
   /// The solutions as text, normally one line each. If they can be summarized as "take any n of these steps", each line instead lists a
   /// group of interchangeable steps.
-  public var wayTexts: [String] { choice.map { $0.groups.map { $0.map(\.text).joined(separator: ", or ") } } ?? ways.map(\.text) }
+  public var wayTexts: [String] { choice.map { $0.groups.map { $0.map { $0.text }.joined(separator: ", or ") } } ?? ways.map { $0.text } }
 
   /// A compact form of the solutions: pick any `count` of the groups, and take one step from each. Nil if the solutions don't fit that
   /// pattern or have different outcomes.
@@ -155,8 +155,8 @@ extension WhyNot {
     else { return nil }
     var groups: [[Step]] = []
     var known: Set<Step> = []
-    for step in ways.flatMap(\.steps) where known.insert(step).inserted {
-      let partners: Set<Step> = Set(ways.filter { $0.steps.contains(step) }.flatMap(\.steps))
+    for step in ways.flatMap({ $0.steps }) where known.insert(step).inserted {
+      let partners: Set<Step> = Set(ways.filter { $0.steps.contains(step) }.flatMap { $0.steps })
       if let position = groups.firstIndex(where: partners.isDisjoint) { groups[position].append(step) } else { groups.append([step]) }
     }
     // `counts[k]` is the number of ways to pick k steps with at most one step from each group.

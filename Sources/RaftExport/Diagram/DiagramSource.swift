@@ -17,17 +17,17 @@ package struct DiagramSource {
     let first: Int = max(first, 1)
     firstEvent = first
     view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first))
-    times = first <= run.cursor ? run.records(first...run.cursor).map(\.time) : []
+    times = first <= run.cursor ? run.records(first...run.cursor).map { $0.time } : []
     let rows: [SequenceRow] = view.sequence.compactMap { (row: SequenceRow) -> SequenceRow? in
       guard let group = row.group else { return row }
-      return group.messages.allSatisfy(\.isRoutine) ? nil : group.filter { $0.sentIn >= first }.map(SequenceRow.messages)
+      return group.messages.allSatisfy { $0.isRoutine } ? nil : group.filter { $0.sentIn >= first }.map(SequenceRow.messages)
     }
     self.rows = rows.indices.sorted { (rows[$0].firstEvent, $0) < (rows[$1].firstEvent, $1) }.map { rows[$0] }
   }
 
   func time(of event: Int) -> UInt64 { times[event - firstEvent] }
 
-  var messages: [MessageView] { rows.compactMap(\.group).flatMap(\.messages) }
+  var messages: [MessageView] { rows.compactMap { $0.group }.flatMap { $0.messages } }
 
   /// The latency of each delivered message, in microseconds.
   var durations: [UInt64] {
@@ -39,8 +39,8 @@ package struct DiagramSource {
   /// The simulated times of all labels, sends and arrivals in the diagram.
   var drawnTimes: [UInt64] {
     let messages: [MessageView] = messages
-    let arrivals: [Int] = messages.filter { $0.status == .received }.compactMap(\.endedIn)
-    return labelTimes + (messages.map(\.sentIn) + arrivals).map(time(of:))
+    let arrivals: [Int] = messages.filter { $0.status == .received }.compactMap { $0.endedIn }
+    return labelTimes + (messages.map { $0.sentIn } + arrivals).map(time(of:))
   }
 }
 

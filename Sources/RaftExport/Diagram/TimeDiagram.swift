@@ -91,9 +91,9 @@ public struct TimeDiagram: Hashable, Sendable {
 
   /// Builds one time axis for several diagrams, so that they can be compared side by side.
   package static func axis(for sources: [DiagramSource], origin: UInt64) -> TimeAxis {
-    let durations: [UInt64] = sources.flatMap(\.durations).filter { $0 > 0 }.sorted()
+    let durations: [UInt64] = sources.flatMap { $0.durations }.filter { $0 > 0 }.sorted()
     return TimeAxis(
-      times: Set(sources.flatMap(\.drawnTimes)), labelTimes: sources.map(\.labelTimes),
+      times: Set(sources.flatMap { $0.drawnTimes }), labelTimes: sources.map { $0.labelTimes },
       delay: durations.isEmpty ? 10_000 : durations[durations.count / 2], origin: origin)
   }
 
@@ -104,7 +104,7 @@ public struct TimeDiagram: Hashable, Sendable {
       Lane(name: node.name, x: Self.gutter + 24 + position * Self.laneWidth, isLeader: node.role == .leader)
     }
     self.lanes = lanes
-    let columns: [NodeID: Int] = Dictionary(uniqueKeysWithValues: zip(nodes.map(\.id), lanes.map(\.x)))
+    let columns: [NodeID: Int] = Dictionary(uniqueKeysWithValues: zip(nodes.map { $0.id }, lanes.map { $0.x }))
     for row in source.rows {
       let y: Int = axis.y(at: source.time(of: row.firstEvent))
       let textY: Int = max(y, labels.last.map { $0.textY + TimeAxis.lineHeight } ?? 0)
@@ -117,7 +117,7 @@ public struct TimeDiagram: Hashable, Sendable {
         (label.ink, label.text) = (group.content.ink, group.content.fullText)
         if !group.content.isForeign { label.kind = names.name(of: group.content.kind) }
         (label.delay, label.route) = ("delay \(group.delay)", group.route(in: source.view))
-        label.lastEvent = group.messages.map(\.sentIn).max() ?? 0
+        label.lastEvent = group.messages.map { $0.sentIn }.max() ?? 0
         addArrows(of: group, source, columns)
       }
       labels.append(label)

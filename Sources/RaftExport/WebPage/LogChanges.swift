@@ -89,7 +89,7 @@ struct LogChanges {
     if old.slots != new.slots {
       for slot in Set(old.slots).symmetricDifference(new.slots) { include(slot.index) }
     }
-    for message in old.waitingWrites.difference(from: new.waitingWrites).map(\.element) {
+    for message in old.waitingWrites.difference(from: new.waitingWrites).map({ $0.element }) {
       for entry in message.storageWrite.entries { include(entry.index) }
       for case .insert(let entry) in message.storageWrite.slotWrites { include(entry.index) }
     }

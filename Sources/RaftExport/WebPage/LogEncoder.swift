@@ -37,7 +37,7 @@ struct LogEncoder {
   /// `cells`.
   var members: [(String, String)] {
     // Abbreviate all values at once, so that each value keeps the same label throughout the run.
-    let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)
+    let labels: ValueLabels = ValueLabels(cells.map { $0.value }, length: Self.valueLength)
     let first: LogIndex = versions.keys.min() ?? 1
     let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }
     return [
@@ -77,6 +77,6 @@ struct LogEncoder {
     let members: [(String, String)] = [
       ("state", state.json), ("value", labels[cell.value].json), ("term", cell.term.jsonOrNull { "\($0)" }),
     ]
-    return JSONText.object(members + flags.filter(\.isSet).map { ($0.name, "true") })
+    return JSONText.object(members + flags.filter { $0.isSet }.map { ($0.name, "true") })
   }
 }

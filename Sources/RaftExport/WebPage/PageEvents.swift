@@ -74,7 +74,7 @@ package struct PageEvents {
 
   private mutating func view(isRoutine: Bool) -> String {
     lastShown = run.cursor
-    let isIdle: Bool = run.cluster.network.messages.allSatisfy(\.isHeartbeat)
+    let isIdle: Bool = run.cluster.network.messages.allSatisfy { $0.isHeartbeat }
     // Most events of a long run are heartbeats, which don't change the sequence diagram, so reuse its rows.
     let kept: [SequenceRow]? = isRoutine && isIdle ? restingRows : nil
     let last: LogIndex = max(run.indexLast, 1)
@@ -97,7 +97,7 @@ package struct PageEvents {
   /// Drops the message history that is no longer visible. Keeping it would make every later view slower to build.
   private mutating func forgetMessages(before rows: [SequenceRow]) {
     let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
-    guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
+    guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap { $0.endedIn }.min() }).min() else { return }
     let count: Int = rows.reduce(0) { $0 + ($1.group?.messages.count { $0.endedIn ?? 0 >= start } ?? 0) }
     // Trimming drops every note that precedes the oldest remaining message. To preserve the notes that are still visible, keep one extra
     // message that is older than the visible rows.
@@ -106,7 +106,7 @@ package struct PageEvents {
 
   /// Returns the most recent rows of the sequence diagram, plus earlier rows whose messages are still in flight.
   private static func visible(_ rows: [SequenceRow]) -> [SequenceRow] {
-    let earlier: [SequenceRow] = rows.dropLast(rowCount).filter(\.isPending)
+    let earlier: [SequenceRow] = rows.dropLast(rowCount).filter { $0.isPending }
     return Array(earlier.prefix(pendingRowCountMax - rowCount)) + Array(rows.suffix(rowCount))
   }
 

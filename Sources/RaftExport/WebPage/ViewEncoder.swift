@@ -60,7 +60,7 @@ struct ViewEncoder {
   private mutating func references(to tallies: ArraySlice<VoteTally>) -> String {
     let known: [(tally: VoteTally, reference: String)] = recentTallies
     recentTallies = tallies.map { tally in known.first { $0.tally == tally } ?? (tally, part(Self.json(of: tally))) }
-    return recentTallies.jsonArray(\.reference)
+    return recentTallies.jsonArray { $0.reference }
   }
 
   private mutating func rows(of view: ClusterView) -> String {
@@ -106,9 +106,9 @@ struct ViewEncoder {
       JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
     }
     return JSONText.object([
-      ("term", view.nodes.contains(where: \.isTermKnown) ? "\(view.term)" : "\"?\""), ("track", (view.isComplete ? track : "trace").json),
+      ("term", view.nodes.contains { $0.isTermKnown } ? "\(view.term)" : "\"?\""), ("track", (view.isComplete ? track : "trace").json),
       ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
-      ("faults", faults.jsonArray(\.json)), ("membership", view.membership.jsonOrNull(\.json)),
+      ("faults", faults.jsonArray { $0.json }), ("membership", view.membership.jsonOrNull { $0.json }),
     ])
   }
 
@@ -116,7 +116,7 @@ struct ViewEncoder {
     JSONText.object([
       ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json),
       ("term", node.isTermKnown ? "\(node.term)" : "\"?\""),
-      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray(\.json)),
+      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray { $0.json }),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
     ])
   }
@@ -135,7 +135,7 @@ struct ViewEncoder {
       ])
     }
     return JSONText.object([
-      ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("note", tally.note.jsonOrNull(\.json)),
+      ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("note", tally.note.jsonOrNull { $0.json }),
       ("thresholds", tally.thresholds.jsonArray { JSONText.array([$0.text.json, "\($0.isReached)"]) }),
     ])
   }

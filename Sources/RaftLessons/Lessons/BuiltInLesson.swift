@@ -49,7 +49,7 @@ public struct BuiltInLesson: Hashable, Sendable {
     BuiltInLesson("tour", PackageResources.tour_lesson),
   ]
 
-  private static let titles = all.map(\.title)
+  private static let titles = all.map { $0.title }
 
   /// The lesson's position in the course, counted from 1.
   public static func number(ofTitle title: String) -> Int? { titles.firstIndex(of: title).map { $0 + 1 } }

@@ -25,7 +25,7 @@ public struct Lesson: Hashable, Sendable {
     /// If set, the paragraph is a diagram of node groups instead of text.
     public var sets: LessonSets?
 
-    public var text: String { spans.map(\.text).joined() }
+    public var text: String { spans.map { $0.text }.joined() }
 
     /// The paragraph's text or, if the paragraph is a diagram, the diagram drawn for a monospaced font.
     public var plainText: String { sets?.lines.joined(separator: "\n") ?? text }
@@ -49,7 +49,7 @@ public struct Lesson: Hashable, Sendable {
 
   /// The number of statements in the lesson's text, expectations and questions that are checked when the lesson runs.
   public var claimCount: Int {
-    pages.flatMap(\.items).reduce(0) { count, item in
+    pages.flatMap { $0.items }.reduce(0) { count, item in
       switch item {
       case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
       case .step(let step): if step.command.claim != nil { count + 1 } else { count }

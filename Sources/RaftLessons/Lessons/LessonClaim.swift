@@ -31,7 +31,7 @@ enum LessonClaim {
       }
       return [word.hasPrefix("s") ? NodeID(word.dropFirst()) : acceptingNumbers ? NodeID(word) : nil]
     }
-    return nodes.isEmpty || nodes.contains(nil) ? nil : Set(nodes.compactMap(\.self))
+    return nodes.isEmpty || nodes.contains(nil) ? nil : Set(nodes.compactMap { $0 })
   }
 
   private static func normal(_ text: String) -> String {

@@ -20,7 +20,7 @@ struct LessonNumbers {
   /// - Parameter commands: All commands of the lesson, because text may mention nodes that join later.
   init(commands: [String]) {
     for words in commands.map(LessonWord.words(of:)) where ["add", "joint", "learner"].contains(words.first?.text) {
-      nodeNames.formUnion(words.compactMap(\.number).map { "S\($0)" })
+      nodeNames.formUnion(words.compactMap { $0.number }.map { "S\($0)" })
     }
   }
 
@@ -47,7 +47,7 @@ struct LessonNumbers {
   ///
   /// - Parameter sources: The commands and claims that accompany `text` in the lesson.
   func problem(in text: String, beside sources: [String]) -> String? {
-    let known = Set(sources.flatMap(LessonWord.words(of:)).flatMap(\.numbers))
+    let known = Set(sources.flatMap(LessonWord.words(of:)).flatMap { $0.numbers })
     let words = LessonWord.words(of: text)
     var subject: LessonWord.Subject?
     var values: [String] = []

@@ -70,7 +70,7 @@ struct LessonParser {
       guard error.problem.hasPrefix("unknown command") else { throw error }
       throw CommandSyntaxError(
         error.problem, expected: "a command, or | before text",
-        suggestion: Keyword.suggestion(for: keyword, in: Self.directives.keys.sorted() + [error.suggestion].compactMap(\.self)))
+        suggestion: Keyword.suggestion(for: keyword, in: Self.directives.keys.sorted() + [error.suggestion].compactMap { $0 }))
     }
     if commands.settingsLine == lineNumber && !lesson.pages.isEmpty {
       throw CommandSyntaxError("the cluster line comes too late", expected: "the cluster line before the first page")
@@ -185,7 +185,7 @@ extension LessonParser {
     try add(
       .question(
         LessonQuestion(
-          line: lineNumber, text: spans.map(\.text).joined(), query: query, options: [], isAnsweredByNode: query.namesNodes,
+          line: lineNumber, text: spans.map { $0.text }.joined(), query: query, options: [], isAnsweredByNode: query.namesNodes,
           claims: spans.filter { $0.claim != nil })))
   }
 
@@ -240,7 +240,7 @@ extension LessonParser {
   }
 
   private mutating func check(_ question: LessonQuestion) throws(CommandSyntaxError) {
-    if question.isAnsweredByNode || question.options.count >= 2 && question.options.count(where: \.isRight) == 1 { return }
+    if question.isAnsweredByNode || question.options.count >= 2 && question.options.count(where: { $0.isRight }) == 1 { return }
     lineNumber = question.line
     throw CommandSyntaxError(
       "a question needs at least two options, exactly one of them right",

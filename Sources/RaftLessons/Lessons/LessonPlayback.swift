@@ -29,7 +29,7 @@ public struct LessonPlayback: Sendable {
     self.lesson = lesson
     self.file = file
     run = Run(settings: lesson.settings)
-    numbers = checksProse ? LessonNumbers(commands: lesson.steps.map(\.text)) : nil
+    numbers = checksProse ? LessonNumbers(commands: lesson.steps.map { $0.text }) : nil
     expectedViolations = lesson.steps.expectedViolations
     for (number, page) in lesson.pages.enumerated() { try play(page, number: number + 1) }
     run.seek(to: stops.first?.event ?? 0)
@@ -130,7 +130,7 @@ extension LessonPlayback {
   private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop, claims: [Lesson.Span] = []) {
     guard numbers != nil else { return }
     numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
-    let claimed: [String] = (stop.paragraphs.flatMap(\.spans) + claims).filter { $0.claim != nil }.map(\.text)
+    let claimed: [String] = (stop.paragraphs.flatMap { $0.spans } + claims).filter { $0.claim != nil }.map { $0.text }
     guard let problem: String = numbers?.problem(in: text, beside: stop.commandLines + claimed) else { return }
     proseWarnings.append(FileWarning(line: line, message: problem))
   }
@@ -191,6 +191,6 @@ extension LessonPlayback {
 
 extension Lesson {
   fileprivate var steps: [Scenario.Step] {
-    pages.flatMap(\.items).compactMap { if case .step(let step) = $0 { step } else { nil } }
+    pages.flatMap { $0.items }.compactMap { if case .step(let step) = $0 { step } else { nil } }
   }
 }

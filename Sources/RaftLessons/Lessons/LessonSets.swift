@@ -24,7 +24,7 @@ public struct LessonSets: Hashable, Sendable {
   /// The diagram as lines of text: a header, one row per group, and a row for the intersection.
   public var lines: [String] {
     let last = groups.count == 2 ? "in both" : "in all"
-    let width = (groups.map(\.name.count) + [last.count]).max() ?? 0
+    let width = (groups.map { $0.name.count } + [last.count]).max() ?? 0
     let names = nodes.map { Self.padded(nodeName($0), to: Self.columnWidth) }.joined()
     let rows = groups.map { Self.padded($0.name, to: width + 2) + bar($0.nodes) }
     return [Self.padded("", to: width + 2) + names] + rows + [Self.padded(last, to: width + 2) + (shared.isEmpty ? "nobody" : bar(shared))]

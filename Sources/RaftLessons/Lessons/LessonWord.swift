@@ -19,7 +19,7 @@ struct LessonWord {
   ]
   private static let punctuation: Set<Character> = [".", ",", ":", ";", "?", "!", "(", ")", "‘", "’", "“", "”", "\"", "|", "{", "}"]
 
-  static func words(of text: String) -> [LessonWord] { text.split(whereSeparator: \.isWhitespace).map(LessonWord.init) }
+  static func words(of text: String) -> [LessonWord] { text.split(whereSeparator: { $0.isWhitespace }).map(LessonWord.init) }
 
   private init(_ raw: Substring) {
     let bare = raw.drop { Self.punctuation.contains($0) }
@@ -29,7 +29,7 @@ struct LessonWord {
     let isQuoted = raw.contains("‘") && raw.contains("’")
     value = isQuoted ? word : nil
     let name = word.split(whereSeparator: { $0 == "'" || $0 == "’" }).first.map(String.init) ?? ""
-    nodeName = !isQuoted && name.first == "S" && name.count > 1 && name.dropFirst().allSatisfy(\.isNumber) ? name : nil
+    nodeName = !isQuoted && name.first == "S" && name.count > 1 && name.dropFirst().allSatisfy { $0.isNumber } ? name : nil
     endsSentence = [".", "?", "!", ":"].contains { raw.hasSuffix($0) }
     endsClause = endsSentence || raw.hasSuffix(",")
   }

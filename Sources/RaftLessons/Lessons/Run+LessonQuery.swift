@@ -34,11 +34,11 @@ extension Run {
   private func answerAboutIndexes(_ query: LessonQuery) -> String {
     switch query {
     case .holders(let index, let tag):
-      return nodeNames(cluster.nodes.filter { $0.isAlive && Self.held($0, index) == tag }.map(\.id))
+      return nodeNames(cluster.nodes.filter { $0.isAlive && Self.held($0, index) == tag }.map { $0.id })
     case .committed(let index): return cluster.commits[index]?.tag ?? "nothing"
     case .track(let index): return cluster.commits[index].map { $0.track == .fast ? "fast" : "classic" } ?? "none"
     case .aware(let index):
-      return nodeNames(cluster.nodes.filter { ($0.raft?.replica.log.frontier ?? 0) >= index }.map(\.id))
+      return nodeNames(cluster.nodes.filter { ($0.raft?.replica.log.frontier ?? 0) >= index }.map { $0.id })
     case .index(let tag): return cluster.commits.records.first { $0.tag == tag }.map { "\($0.index)" } ?? "nowhere"
     case .delays(let isEverywhere): return delays(isEverywhere) ?? "unknown"
     case .votes(let index, let tag): return "\(votes(index, tag))"
@@ -46,7 +46,7 @@ extension Run {
       let reason = cluster.leader.flatMap { cluster.running($0)?.fastStatus.closedReason }
       return settings.fastPath && cluster.leader != nil && reason == nil ? "open" : "closed"
     case .broken:
-      let names = cluster.violations.map(\.checker)
+      let names = cluster.violations.map { $0.checker }
       return names.isEmpty ? "none" : Set(names).sorted().joined(separator: ", ")
     default: return answerAboutRecovery(query)
     }
@@ -72,7 +72,7 @@ extension Run {
   var groupSizes: Set<Int> {
     let members = membership
     return [
-      cluster.nodes.count, cluster.nodes.count(where: \.isAlive), members.voters.count, members.votersOutgoing.count, members.classicQuorum,
+      cluster.nodes.count, cluster.nodes.count { $0.isAlive }, members.voters.count, members.votersOutgoing.count, members.classicQuorum,
       members.fastQuorum, recovery()?.grantCount ?? 0,
     ]
   }
@@ -118,7 +118,7 @@ extension Run {
     guard let request = cluster.requests.last,
       let record = cluster.commits.records.last(where: { $0.request == request.id })
     else { return nil }
-    let live = cluster.nodes.filter(\.isAlive).map(\.id)
+    let live = cluster.nodes.filter { $0.isAlive }.map { $0.id }
     let found = isEverywhere ? cluster.commits.delays(of: record.index, at: live) : record.delaysAtLeader
     return found.map { "\($0)" }
   }

@@ -181,10 +181,10 @@ extension Race {
   /// The overall score of the race so far.
   public var standing: RaceScore {
     let rows = rows
-    let compared = rows.compactMap(\.delaysAhead)
+    let compared = rows.compactMap { $0.delaysAhead }
     return RaceScore(
-      proposalCount: rows.count, fastCommitCount: rows.count(where: \.fast.isCommitted),
-      classicCommitCount: rows.count(where: \.classic.isCommitted), comparedCount: compared.count, delaysAhead: compared.reduce(0, +),
-      microsecondsAhead: rows.compactMap(\.microsecondsAhead).reduce(0, +), fallBackCount: rows.count { !$0.fast.fallBacks.isEmpty })
+      proposalCount: rows.count, fastCommitCount: rows.count { $0.fast.isCommitted },
+      classicCommitCount: rows.count { $0.classic.isCommitted }, comparedCount: compared.count, delaysAhead: compared.reduce(0, +),
+      microsecondsAhead: rows.compactMap { $0.microsecondsAhead }.reduce(0, +), fallBackCount: rows.count { !$0.fast.fallBacks.isEmpty })
   }
 }

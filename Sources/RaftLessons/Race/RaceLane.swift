@@ -159,7 +159,7 @@ extension RaceLane {
   func progress(of submission: Submission) -> RaceProgress {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
     let outcome: ProposalResult = result(of: submission)
-    let inFlight: Int = cluster.network.messages.filter { $0.request == first.request }.map(\.delay).max() ?? 1
+    let inFlight: Int = cluster.network.messages.filter { $0.request == first.request }.map { $0.delay }.max() ?? 1
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
     return RaceProgress(
       isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : max(inFlight - 1, 0),

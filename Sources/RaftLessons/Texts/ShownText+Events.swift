@@ -6,7 +6,7 @@ extension ShownText {
   ///
   /// - Parameter known: The sentence patterns seen so far, which are skipped.
   public static func told(in run: Run, file: String, known: inout Set<String>) -> [ShownText] {
-    let values = Set(run.cluster.requests.map(\.value.tag).filter { !$0.contains("=") })
+    let values = Set(run.cluster.requests.map { $0.value.tag }.filter { !$0.contains("=") })
     var texts: [ShownText] = []
     for event in stride(from: 1, through: run.eventCount, by: 1) {
       let place = "\(file): event \(event)"

@@ -30,7 +30,7 @@ extension ShownText {
   public static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
     var run = try LessonPlayback(lesson, file: file).run
     run.seek(to: run.eventCount)
-    let values = Set(run.cluster.requests.map(\.value.tag).filter { !$0.contains("=") })
+    let values = Set(run.cluster.requests.map { $0.value.tag }.filter { !$0.contains("=") })
     let title = [ShownText("\(file): title", lesson.title), ShownText("\(file): teaches", lesson.teaches)]
     return title
       + lesson.pages.flatMap { page in
@@ -50,7 +50,7 @@ extension ShownText {
   public static func comments(ofScenario text: String, file: String) -> [ShownText] {
     var texts: [ShownText] = []
     var isOpen = false
-    for (number, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+    for (number, line) in text.split(omittingEmptySubsequences: false, whereSeparator: { $0.isNewline }).enumerated() {
       guard line.hasPrefix("#") else {
         isOpen = false
         continue

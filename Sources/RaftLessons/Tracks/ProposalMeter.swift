@@ -68,8 +68,8 @@ struct ProposalMeter: Sendable {
 
   /// Records which nodes have learned of each commit.
   private mutating func noteKnowledge(_ cluster: Cluster) {
-    let live = cluster.nodes.filter(\.isAlive)
-    let known = live.map(\.observed.frontier).min() ?? 0
+    let live = cluster.nodes.filter { $0.isAlive }
+    let known = live.map { $0.observed.frontier }.min() ?? 0
     for position in proposals.indices {
       guard let index = proposals[position].result.index, proposals[position].result.delaysEverywhere == nil else { continue }
       let proposer = proposals[position].request.client
@@ -81,7 +81,7 @@ struct ProposalMeter: Sendable {
       if known >= index && proposals[position].result.microsecondsEverywhere == nil {
         proposals[position].result.microsecondsEverywhere = elapsed
       }
-      proposals[position].result.delaysEverywhere = cluster.commits.delays(of: index, at: live.map(\.id))
+      proposals[position].result.delaysEverywhere = cluster.commits.delays(of: index, at: live.map { $0.id })
     }
   }
 }

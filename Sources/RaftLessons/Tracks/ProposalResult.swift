@@ -38,5 +38,5 @@ public struct ProposalResult: Hashable, Sendable {
     return "committed at index \(index) (\(track == .fast ? "fast" : "classic") track) after \(delays)" + reasons
   }
 
-  private var reasons: String { fallBacks.isEmpty ? "" : " (" + fallBacks.map(\.text).joined(separator: "; ") + ")" }
+  private var reasons: String { fallBacks.isEmpty ? "" : " (" + fallBacks.map { $0.text }.joined(separator: "; ") + ")" }
 }

@@ -42,7 +42,7 @@ public struct TrackFigures: Hashable, Sendable, Codable {
 
   /// Pools the measurements of several clusters.
   init(_ meters: [ProposalMeter]) {
-    let results = meters.flatMap(\.proposals).map(\.result)
+    let results = meters.flatMap { $0.proposals }.map { $0.result }
     let messageCount = meters.reduce(0) { $0 + $1.messageCount }
     let byteCount = meters.reduce(0) { $0 + $1.byteCount }
     proposalCount = results.count
@@ -50,12 +50,12 @@ public struct TrackFigures: Hashable, Sendable, Codable {
     fastCount = results.count { $0.track == .fast }
     func milliseconds(_ value: (ProposalResult) -> UInt64?) -> Spread? { Spread(results.compactMap(value).map { Double($0) / 1000 }) }
     func delays(_ value: (ProposalResult) -> Int?) -> Spread? { Spread(results.compactMap(value).map(Double.init)) }
-    millisecondsAtLeader = milliseconds(\.microseconds)
-    millisecondsAtProposer = milliseconds(\.microsecondsAtProposer)
-    millisecondsEverywhere = milliseconds(\.microsecondsEverywhere)
-    delaysAtLeader = delays(\.delaysToCommit)
-    delaysAtProposer = delays(\.delaysAtProposer)
-    delaysEverywhere = delays(\.delaysEverywhere)
+    millisecondsAtLeader = milliseconds { $0.microseconds }
+    millisecondsAtProposer = milliseconds { $0.microsecondsAtProposer }
+    millisecondsEverywhere = milliseconds { $0.microsecondsEverywhere }
+    delaysAtLeader = delays { $0.delaysToCommit }
+    delaysAtProposer = delays { $0.delaysAtProposer }
+    delaysEverywhere = delays { $0.delaysEverywhere }
     messagesPerEntry = Double(messageCount) / Double(max(results.count, 1))
     bytesPerEntry = Double(byteCount) / Double(max(results.count, 1))
   }

@@ -12,7 +12,7 @@ extension FaultCommand: LosslessStringConvertible {
   /// Parses a one-line command. Returns nil if it is invalid.
   public init?(_ line: String) {
     let words = line.split(separator: " ").map(String.init)
-    guard line.utf8.count <= Self.byteCountMax, !line.contains(where: \.isNewline), let verb = words.first else { return nil }
+    guard line.utf8.count <= Self.byteCountMax, !line.contains(where: { $0.isNewline }), let verb = words.first else { return nil }
     let rest = words.dropFirst()
     guard let fault = words == ["heal"] ? .heal : Self.ofLinks(verb, rest) ?? Self.ofNode(verb, rest) else { return nil }
     // Commands are forwarded in canonical form, which can be longer than the input.
@@ -42,7 +42,7 @@ extension FaultCommand: LosslessStringConvertible {
       changes = [.latency(milliseconds: number)] + (number <= 100 ? [.loss(percent: number)] : [])
     }
     guard !links.isEmpty, let change = changes.first(where: { $0.words == [verb] + words.dropFirst(links.count) }) else { return nil }
-    return .links(links.flatMap(\.self), change)
+    return .links(links.flatMap { $0 }, change)
   }
 
   private static func ofNode(_ verb: String, _ words: ArraySlice<String>) -> FaultCommand? {

@@ -65,7 +65,7 @@ public enum FaultCommand: Hashable, Sendable {
   /// The nodes that must execute the command, in ascending order. Empty if the command applies to all nodes.
   public var nodes: [NodeID] {
     switch self {
-    case .links(let directions, _): NodeIDSet(directions.map(\.from)).ids
+    case .links(let directions, _): NodeIDSet(directions.map { $0.from }).ids
     case .heal: []
     case .node(let node, _): [node]
     }

@@ -30,7 +30,7 @@ extension MergeReport {
   }
 
   /// A description of each inconsistency found, including the file name. Empty if there are none.
-  public var problems: [String] { nodes.flatMap(\.problems) + (firstUnsent.map { [$0] } ?? []) }
+  public var problems: [String] { nodes.flatMap { $0.problems } + (firstUnsent.map { [$0] } ?? []) }
 
   fileprivate static func counted(_ count: Int, _ word: String) -> String { "\(count) \(word)\(count == 1 ? "" : "s")" }
 }

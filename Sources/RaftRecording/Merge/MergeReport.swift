@@ -40,5 +40,5 @@ public struct MergeReport: Sendable {
   public package(set) var firstUnsent: String?
 
   /// Whether the recordings are consistent. Gaps don't count as inconsistencies.
-  public var agrees: Bool { unsentCount == 0 && nodes.allSatisfy(\.problems.isEmpty) }
+  public var agrees: Bool { unsentCount == 0 && nodes.allSatisfy { $0.problems.isEmpty } }
 }

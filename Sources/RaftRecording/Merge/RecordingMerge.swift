@@ -36,7 +36,7 @@ package struct RecordingMerge: Sendable {
     fastPath = first.header.config.enableFastPath
     inFlight = InFlightMessages(
       comparesPayloads: recordings.allSatisfy { $0.header.hashesPayloads == first.header.hashesPayloads }, isBounded: first.isStream)
-    for id in Set(recordings.map(\.header.config.id)).sorted() {
+    for id in Set(recordings.map { $0.header.config.id }).sorted() {
       let own = recordings.filter { $0.header.config.id == id }.sorted {
         ($0.header.recorderStart, $0.header.inputCount) < ($1.header.recorderStart, $1.header.inputCount)
       }
@@ -51,7 +51,7 @@ package struct RecordingMerge: Sendable {
   /// The results so far. They are complete once ``next()`` has returned the last step.
   package var report: MergeReport {
     var report = counts
-    report.nodes = timelines.map(\.report)
+    report.nodes = timelines.map { $0.report }
     return report
   }
 

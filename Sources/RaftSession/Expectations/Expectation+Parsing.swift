@@ -112,13 +112,13 @@ extension Expectation {
     reader.skip("is", "=")
     for role in Role.allCases where reader.take(role.word) { return role }
     if reader.keyword == "learner" { throw CommandSyntaxError("a learner's role is follower", expected: "members to check the voters") }
-    throw reader.unexpected("a role (\(Role.allCases.map(\.word).joined(separator: ", ")))")
+    throw reader.unexpected("a role (\(Role.allCases.map { $0.word }.joined(separator: ", ")))")
   }
 
   private static func violation(from reader: inout TokenReader) throws(CommandSyntaxError) -> String {
     let properties = Invariants.catalogue + [Cluster.leaseProperty]
     for property in properties where reader.take(property.name) { return property.name }
-    throw reader.unexpected("a safety property (\(properties.map(\.name).joined(separator: ", ")))")
+    throw reader.unexpected("a safety property (\(properties.map { $0.name }.joined(separator: ", ")))")
   }
 }
 

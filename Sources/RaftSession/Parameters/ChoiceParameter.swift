@@ -5,7 +5,7 @@ import RaftSimulation
 package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
   fileprivate let choices: KeyValuePairs<String, Value>
 
-  private var names: [String] { choices.map(\.key) }
+  private var names: [String] { choices.map { $0.key } }
   package var usage: String { names.joined(separator: "|") }
   package var words: [WordKind] { [.words(names)] }
 

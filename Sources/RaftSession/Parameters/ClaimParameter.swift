@@ -1,6 +1,6 @@
 /// Parses the assertion that follows `expect` in a command.
 package struct ClaimParameter: Parameter {
-  package var usage: String { Expectation.forms.map(\.usage).joined(separator: " | ") }
+  package var usage: String { Expectation.forms.map { $0.usage }.joined(separator: " | ") }
   package var words: [WordKind] { [.words(Expectation.firstWords), .node, .value] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation { try .read(from: &reader) }

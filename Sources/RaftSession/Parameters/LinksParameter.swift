@@ -81,12 +81,12 @@ package struct GroupsParameter: Parameter {
       } else {
         groups[groups.count - 1].append(try reader.node())
       }
-    } while !reader.isAtEnd || groups.allSatisfy(\.isEmpty)
+    } while !reader.isAtEnd || groups.allSatisfy({ $0.isEmpty })
     return groups.filter { !$0.isEmpty }
   }
 
   package func text(_ written: [[NodeSelector]]) -> String {
-    written.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " | ")
+    written.map { $0.map { $0.description }.joined(separator: " ") }.joined(separator: " | ")
   }
 }
 

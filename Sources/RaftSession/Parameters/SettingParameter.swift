@@ -4,7 +4,7 @@ import RaftSimulation
 package struct SettingParameter: InputParameter {
   package var usage: String { "prevote=on|off checkquorum=on|off inflight=MESSAGES inflight-bytes=BYTES uncommitted=BYTES, one of them" }
   package var words: [WordKind] {
-    [.words(NodeSetting.Name.allCases.flatMap { name in [1, 0].map { NodeSetting(name, $0) }.filter(\.isSwitch).map(\.text) })]
+    [.words(NodeSetting.Name.allCases.flatMap { name in [1, 0].map { NodeSetting(name, $0) }.filter { $0.isSwitch }.map { $0.text } })]
   }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeSetting {

@@ -14,7 +14,7 @@ extension Run {
     // Leave out "a" and "i", because in an explanation they could be mistaken for English words.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
     // Requests from real clients are not in `cluster.requests`, so for a recorded run also exclude recently committed values.
-    let used = Set(cluster.requests.map(\.value.tag) + (settings.isRecorded ? cluster.commits.records.suffix(200).map(\.tag) : []))
+    let used = Set(cluster.requests.map { $0.value.tag } + (settings.isRecorded ? cluster.commits.records.suffix(200).map { $0.tag } : []))
     var values: [String] = []
     var round = 0
     while values.count < count {

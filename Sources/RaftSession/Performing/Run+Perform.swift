@@ -15,7 +15,7 @@ extension Run {
     guard let command else { return PerformResult() }
     var result: PerformResult = try perform(command)
     if let warning: String = command.warnings.first {
-      result.note = ["warning: \(warning)", result.note].compactMap(\.self).joined(separator: ". ")
+      result.note = ["warning: \(warning)", result.note].compactMap { $0 }.joined(separator: ". ")
     }
     return result
   }

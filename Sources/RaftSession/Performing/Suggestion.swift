@@ -67,7 +67,7 @@ extension Run {
   }
 
   private func linkCandidates() -> [Suggestion] {
-    let ids = cluster.nodes.map(\.id)
+    let ids = cluster.nodes.map { $0.id }
     return ids.flatMap { from in
       ids.filter { $0 != from }.map { Suggestion(text: "\(from)>\($0)", help: "from \(nodeName(from)) to \(nodeName($0)) only") }
     }

@@ -68,7 +68,7 @@ package struct LiveHistory: Sendable {
     if !end.isAtLiveHead { end.checkout(0) }
     let cluster: Cluster = end.cluster
     // Include only running nodes and the members they know of. This leaves out nodes that were removed and have stopped.
-    let members: [NodeID] = cluster.nodes.filter(\.isAlive).flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
+    let members: [NodeID] = cluster.nodes.filter { $0.isAlive }.flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
     let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
     var next: Run = Run(settings: cluster.settings.showing(nodes))
     for node in cluster.nodes {

@@ -97,7 +97,7 @@ package struct LiveSession: Sendable {
   /// Returns an empty run with the live cluster's settings, or nil if the settings are not known yet.
   package func run(at now: UInt64) -> Run? {
     guard let startedAt, now >= startedAt + Self.warmUpTime, hasBegun(at: now) else { return nil }
-    guard var settings = try? RecordedNodeTraits.settings(for: kinds.sorted { $0.key < $1.key }.map(\.value)) else { return nil }
+    guard var settings = try? RecordedNodeTraits.settings(for: kinds.sorted { $0.key < $1.key }.map { $0.value }) else { return nil }
     if let tick = steps.tickMicroseconds { settings.tickMicroseconds = tick }
     return Run(settings: settings)
   }

@@ -19,7 +19,7 @@ struct RecordedNodeTraits: Sendable {
   ///
   /// - Throws: If there are too many nodes, if an ID is out of range, or if only some of the recordings contain payloads.
   static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
-    let nodes = Set(kinds.flatMap(\.nodes)).sorted()
+    let nodes = Set(kinds.flatMap { $0.nodes }).sorted()
     let (countMax, idMax): (Int, NodeID) = (ClusterSettings.nodeCountMax, ClusterSettings.nodeIDMax)
     if let other = nodes.last(where: { $0 == 0 || $0 > idMax }) {
       throw .init(description: "node \(other) cannot be shown: the screen supports IDs 1 to \(idMax); fastraft open --check accepts any ID")
@@ -28,13 +28,13 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "\(nodes.count) nodes cannot be shown: the screen supports \(countMax); fastraft open --check accepts any number")
     }
-    if Set(kinds.map(\.hashesPayloads)).count > 1 {
+    if Set(kinds.map { $0.hashesPayloads }).count > 1 {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
     // If the nodes were upgraded during recording, the first recordings have the old settings. Prefer the settings of an upgraded node.
     // A node counts as upgraded if it uses asynchronous storage writes.
-    return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
+    return (kinds.first { $0.config.asyncStorageWrites } ?? kinds[0]).settings.showing(nodes)
   }
 
   private var settings: ClusterSettings {

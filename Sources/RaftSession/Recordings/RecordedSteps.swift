@@ -81,7 +81,7 @@ struct RecordedSteps {
 
   /// The average tick interval of the node with the most ticks, or nil until some node has ticked twice.
   var tickMicroseconds: UInt64? {
-    let clock = clocks.sorted { $0.key < $1.key }.map(\.value).max { $0.count < $1.count }
+    let clock = clocks.sorted { $0.key < $1.key }.map { $0.value }.max { $0.count < $1.count }
     guard let clock, clock.count > 1 else { return nil }
     return max((clock.last - clock.first) / (clock.count - 1), 1)
   }

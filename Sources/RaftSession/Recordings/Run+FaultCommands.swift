@@ -11,7 +11,7 @@ extension Run {
     // or cut off may be stale.
     let canonical: String? = (try? Command.parse(line))?.description
     // The fault command parser does not understand quotes or comments, so skip any text that contains them.
-    let candidates: [String] = [line, canonical].compactMap(\.self).filter {
+    let candidates: [String] = [line, canonical].compactMap { $0 }.filter {
       !$0.unicodeScalars.contains(where: "\"#“”„‘‚".unicodeScalars.contains)
     }
     if let fault: FaultCommand = candidates.lazy.compactMap({ FaultCommand(namingLeader(in: $0)) }).first {

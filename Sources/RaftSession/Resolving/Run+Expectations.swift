@@ -123,7 +123,7 @@ extension Run {
 
   private func checkViolation(_ name: String) -> ExpectationOutcome {
     let found = (cluster.violations + cluster.unpromised).filter { $0.checker == name }
-    let others = cluster.violations.map(\.checker).joined(separator: ", ")
+    let others = cluster.violations.map { $0.checker }.joined(separator: ", ")
     return .when(
       !found.isEmpty, found.first?.description ?? (others.isEmpty ? "no safety property is broken" : "the only violations are of \(others)")
     )
@@ -137,7 +137,7 @@ extension Run {
     let place = isEverywhere ? "everywhere" : "at the leader"
     let found =
       isEverywhere
-      ? cluster.commits.delays(of: record.index, at: cluster.nodes.filter(\.isAlive).map(\.id)) : record.delaysAtLeader
+      ? cluster.commits.delays(of: record.index, at: cluster.nodes.filter { $0.isAlive }.map { $0.id }) : record.delaysAtLeader
     guard let found else { return .fails("no unbroken chain of messages led from the proposal to the commit \(place)") }
     return .when(found == count, "\(record.tag) was committed \(place) after \(counted(found, "message delay"))")
   }
@@ -164,7 +164,7 @@ extension Run {
   private func nodesThatMustKnow(_ claim: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
     switch claim.node {
     case nil: []
-    case .all: cluster.nodes.filter(\.isAlive)
+    case .all: cluster.nodes.filter { $0.isAlive }
     case .some(let selector): [try node(selector)]
     }
   }
@@ -178,7 +178,7 @@ extension Run {
     guard let record else {
       return claim.index.map { "nothing is committed at index \($0)" } ?? "\(claim.tag) is not committed"
     }
-    let unaware = nodes.filter { !knows($0, record.index) }.map(\.id)
+    let unaware = nodes.filter { !knows($0, record.index) }.map { $0.id }
     let track = record.track == .fast ? "fast" : "classic"
     let ignorance = unaware.isEmpty ? "" : ", and the commit has not reached \(nodeNames(unaware))"
     return "\(record.tag) is committed at index \(record.index) (\(track) track)\(ignorance)"

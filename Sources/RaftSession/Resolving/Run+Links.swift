@@ -6,8 +6,8 @@ extension Run {
   func links(_ selectors: [LinkSelector]) throws(CommandFailure) -> [Link] {
     var links: Set<Link> = []
     for selector in selectors {
-      let senders: [NodeID] = selector.from == .all ? cluster.nodes.map(\.id) : [try known(selector.from)]
-      let receivers: [NodeID] = selector.to == .all ? cluster.nodes.map(\.id) : [try known(selector.to)]
+      let senders: [NodeID] = selector.from == .all ? cluster.nodes.map { $0.id } : [try known(selector.from)]
+      let receivers: [NodeID] = selector.to == .all ? cluster.nodes.map { $0.id } : [try known(selector.to)]
       if senders.count == 1 && senders == receivers { throw impossible("a node has no link to itself") }
       for from in senders {
         for to in receivers where to != from { links.formUnion(selector.isOneWay ? [Link(from: from, to: to)] : Link.both(from, to)) }
@@ -31,7 +31,7 @@ extension Run {
         group[id] = number
       }
     }
-    let ids = cluster.nodes.map(\.id)
+    let ids = cluster.nodes.map { $0.id }
     return ids.flatMap { from in
       ids.filter { $0 != from && (group[$0] ?? groups.count) != (group[from] ?? groups.count) }.map { Link(from: from, to: $0) }
     }

@@ -16,7 +16,7 @@ extension Run {
       let matching = try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }
       guard nth <= matching.count else { throw noSuchMessage(selector, matching.count) }
       return [matching[nth - 1].number]
-    case .all(let pattern): return try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }.map(\.number)
+    case .all(let pattern): return try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }.map { $0.number }
     }
   }
 

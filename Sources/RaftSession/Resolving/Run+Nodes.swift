@@ -5,7 +5,7 @@ extension Run {
   func impossible(_ reason: String) -> CommandFailure { CommandFailure(.impossible, reason) }
 
   private func unknownNode(_ id: NodeID) -> CommandFailure {
-    impossible("there is no \(nodeName(id)); there are \(nodeNames(cluster.nodes.map(\.id)))")
+    impossible("there is no \(nodeName(id)); there are \(nodeNames(cluster.nodes.map { $0.id }))")
   }
 
   private func leader() throws(CommandFailure) -> NodeID {
@@ -39,13 +39,13 @@ extension Run {
 
   /// Resolves a selector to one running node or, for `all`, to every running node.
   func live(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
-    if selector == .all { return cluster.nodes.filter(\.isAlive).map(\.id) }
+    if selector == .all { return cluster.nodes.filter { $0.isAlive }.map { $0.id } }
     return [try running(selector)]
   }
 
   /// Resolves a selector to one crashed node or, for `all`, to every crashed node.
   func dead(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
-    if selector == .all { return cluster.nodes.filter { !$0.isAlive }.map(\.id) }
+    if selector == .all { return cluster.nodes.filter { !$0.isAlive }.map { $0.id } }
     let id = try known(selector)
     if cluster.node(id)?.isAlive == true { throw impossible("\(nodeName(id)) is already up") }
     return [id]

@@ -6,46 +6,70 @@ import TextFormats
 package enum ScenarioSettings {
   /// All settings, in the order in which they are written to the settings line. The parser, the writer and the manual all use this table.
   package static let all: [ClusterOption] = [
-    .number("nodes", 1...ClusterSettings.nodeCountMax, \.nodeCount, isAlwaysWritten: true, "The number of voters."),
+    .number(
+      "nodes", 1...ClusterSettings.nodeCountMax, { $0.nodeCount }, { $0.nodeCount = $1 }, isAlwaysWritten: true, "The number of voters."),
     .seed,
-    .flag("fast", \.fastPath, "Fast Raft. This is the default."),
-    .flag("classic", \.fastPath, sets: false, "Classic Raft, without the fast track."),
-    .flag("prevote", \.preVote, "A node holds a pre-vote before it increases its term."),
-    .flag("checkquorum", \.checkQuorum, "A leader steps down when it loses contact with a quorum."),
-    .flag("volatile", \.isApplicationDurable, sets: false, "After a crash the application restarts from the latest snapshot."),
-    .flag("bootstrap", \.bootstrap, "The initial members are added by log entries."),
-    .flag("slow-disks", \.hasSlowDisks, "Writes are asynchronous: each completes in an event of its own."),
-    .flag("lease-reads", \.readsByLease, "Leaders serve reads under a lease. Needs `checkquorum`."),
-    .flag("leads-when-removed", \.leadsWhenRemoved, "A removed leader does not step down."),
-    .flag("yields", \.yieldsUnderContention, "Proposers switch to the classic track while their proposals collide."),
-    .flag("eager", \.appendsEagerly, "The leader appends a fast proposal at once, without waiting for votes."),
-    .flag("avoid-stalls", \.avoidsStalls, "A proposer that lags or was removed uses the classic track."),
-    .flag("votes-by-id", \.votesByContentID, "Fast votes carry a content ID instead of the value."),
-    .flag("merge-messages", \.mergesMessages, "A node merges messages of the same kind that it sends to the same peer at once."),
-    .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
+    .flag("fast", { $0.fastPath }, { $0.fastPath = $1 }, "Fast Raft. This is the default."),
+    .flag("classic", { $0.fastPath }, { $0.fastPath = $1 }, sets: false, "Classic Raft, without the fast track."),
+    .flag("prevote", { $0.preVote }, { $0.preVote = $1 }, "A node holds a pre-vote before it increases its term."),
+    .flag("checkquorum", { $0.checkQuorum }, { $0.checkQuorum = $1 }, "A leader steps down when it loses contact with a quorum."),
+    .flag(
+      "volatile", { $0.isApplicationDurable }, { $0.isApplicationDurable = $1 }, sets: false,
+      "After a crash the application restarts from the latest snapshot."),
+    .flag("bootstrap", { $0.bootstrap }, { $0.bootstrap = $1 }, "The initial members are added by log entries."),
+    .flag("slow-disks", { $0.hasSlowDisks }, { $0.hasSlowDisks = $1 }, "Writes are asynchronous: each completes in an event of its own."),
+    .flag("lease-reads", { $0.readsByLease }, { $0.readsByLease = $1 }, "Leaders serve reads under a lease. Needs `checkquorum`."),
+    .flag("leads-when-removed", { $0.leadsWhenRemoved }, { $0.leadsWhenRemoved = $1 }, "A removed leader does not step down."),
+    .flag(
+      "yields", { $0.yieldsUnderContention }, { $0.yieldsUnderContention = $1 },
+      "Proposers switch to the classic track while their proposals collide."),
+    .flag(
+      "eager", { $0.appendsEagerly }, { $0.appendsEagerly = $1 }, "The leader appends a fast proposal at once, without waiting for votes."),
+    .flag("avoid-stalls", { $0.avoidsStalls }, { $0.avoidsStalls = $1 }, "A proposer that lags or was removed uses the classic track."),
+    .flag("votes-by-id", { $0.votesByContentID }, { $0.votesByContentID = $1 }, "Fast votes carry a content ID instead of the value."),
+    .flag(
+      "merge-messages", { $0.mergesMessages }, { $0.mergesMessages = $1 },
+      "A node merges messages of the same kind that it sends to the same peer at once."),
+    .flag("recorded", { $0.isRecorded }, { $0.isRecorded = $1 }, "The run comes from recordings of real nodes."),
     .recordedIDs,
-    .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
-    .number("heartbeat", 1...999, \.heartbeatTicks, units: ticks, "The heartbeat interval, in ticks."),
-    .duration("tick", 1...60_000_000, \.tickMicroseconds, "The length of a tick."),
-    .duration("latency", 0...60_000_000, \.latencyMicroseconds, "The minimum time that a message takes."),
-    .duration("jitter", 0...60_000_000, \.jitterMicroseconds, "The maximum random delay added to the latency."),
-    .number("learners", 0...ClusterSettings.nodeCountMax - 1, \.learnerCount, "The number of initial learners."),
-    .number("message", 0...1 << 30, \.messageBytesMax, units: bytes, "The maximum total size of the entries in one append, in bytes."),
-    .number("window", 1...1 << 16, \.limits.fastWindow, "How many indexes beyond the end of its log a node accepts fast proposals for."),
-    .number("proposals", 1...1 << 16, \.limits.fastProposalsMax, "The maximum number of pending fast proposals per node."),
+    .number("election", 2...1000, { $0.electionTicks }, { $0.electionTicks = $1 }, units: ticks, "The election timeout, in ticks."),
+    .number("heartbeat", 1...999, { $0.heartbeatTicks }, { $0.heartbeatTicks = $1 }, units: ticks, "The heartbeat interval, in ticks."),
+    .duration("tick", 1...60_000_000, { $0.tickMicroseconds }, { $0.tickMicroseconds = $1 }, "The length of a tick."),
+    .duration(
+      "latency", 0...60_000_000, { $0.latencyMicroseconds }, { $0.latencyMicroseconds = $1 }, "The minimum time that a message takes."),
+    .duration(
+      "jitter", 0...60_000_000, { $0.jitterMicroseconds }, { $0.jitterMicroseconds = $1 }, "The maximum random delay added to the latency."),
     .number(
-      "repeats", 1...1 << 16, \.limits.fastVoteRepeatsMax,
+      "learners", 0...ClusterSettings.nodeCountMax - 1, { $0.learnerCount }, { $0.learnerCount = $1 }, "The number of initial learners."),
+    .number(
+      "message", 0...1 << 30, { $0.messageBytesMax }, { $0.messageBytesMax = $1 }, units: bytes,
+      "The maximum total size of the entries in one append, in bytes."),
+    .number(
+      "window", 1...1 << 16, { $0.limits.fastWindow }, { $0.limits.fastWindow = $1 },
+      "How many indexes beyond the end of its log a node accepts fast proposals for."),
+    .number(
+      "proposals", 1...1 << 16, { $0.limits.fastProposalsMax }, { $0.limits.fastProposalsMax = $1 },
+      "The maximum number of pending fast proposals per node."),
+    .number(
+      "repeats", 1...1 << 16, { $0.limits.fastVoteRepeatsMax }, { $0.limits.fastVoteRepeatsMax = $1 },
       "How many earlier votes a node resends with each fast vote, in case they were lost."),
-    .number("decide", 1...1000, \.limits.fastDecisionTicks, units: ticks, "How many ticks a leader waits for a fast quorum."),
     .number(
-      "resend", 1...1000, \.limits.fastRetransmitTicks, units: ticks, "How many ticks a node waits before it resends a fast proposal."),
-    .number("backoff", 1...1000, \.limits.fastBackOffTicksMax, units: ticks, "The maximum backoff after contention, in ticks."),
-    .number("inflight", 1...1 << 16, \.limits.inflightMessagesMax, "The maximum number of unacknowledged appends per follower."),
+      "decide", 1...1000, { $0.limits.fastDecisionTicks }, { $0.limits.fastDecisionTicks = $1 }, units: ticks,
+      "How many ticks a leader waits for a fast quorum."),
     .number(
-      "inflight-bytes", 0...1 << 30, \.limits.inflightBytesMax, units: bytes,
+      "resend", 1...1000, { $0.limits.fastRetransmitTicks }, { $0.limits.fastRetransmitTicks = $1 }, units: ticks,
+      "How many ticks a node waits before it resends a fast proposal."),
+    .number(
+      "backoff", 1...1000, { $0.limits.fastBackOffTicksMax }, { $0.limits.fastBackOffTicksMax = $1 }, units: ticks,
+      "The maximum backoff after contention, in ticks."),
+    .number(
+      "inflight", 1...1 << 16, { $0.limits.inflightMessagesMax }, { $0.limits.inflightMessagesMax = $1 },
+      "The maximum number of unacknowledged appends per follower."),
+    .number(
+      "inflight-bytes", 0...1 << 30, { $0.limits.inflightBytesMax }, { $0.limits.inflightBytesMax = $1 }, units: bytes,
       "The maximum size of unacknowledged appends per follower, in bytes; 0 is unlimited."),
     .number(
-      "uncommitted", 0...1 << 30, \.limits.uncommittedBytesMax, units: bytes,
+      "uncommitted", 0...1 << 30, { $0.limits.uncommittedBytesMax }, { $0.limits.uncommittedBytesMax = $1 }, units: bytes,
       "The maximum size of a leader's uncommitted entries, in bytes; 0 is unlimited."),
     .mutants,
   ]
@@ -57,9 +81,9 @@ package enum ScenarioSettings {
 
   /// Returns whether a line starts with the name of a setting followed by `=`.
   static func isAssignment(_ words: [Token]) -> Bool {
-    let start: String = words.prefix(2).compactMap(\.keyword).joined()
+    let start: String = words.prefix(2).compactMap { $0.keyword }.joined()
     guard let end: String.Index = start.firstIndex(of: "=") else { return false }
-    return Keyword.match(String(start[..<end]), in: all.map(\.name)) != nil
+    return Keyword.match(String(start[..<end]), in: all.map { $0.name }) != nil
   }
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
@@ -72,7 +96,7 @@ package enum ScenarioSettings {
       guard let option: ClusterOption = all.first(where: { reader.take($0.name) }) else {
         throw CommandSyntaxError(
           "unknown setting \(SourceText.excerpt(word))", expected: "a setting such as nodes=5, seed=1 or classic (see fastraft manual)",
-          suggestion: Keyword.suggestion(for: word, in: all.map(\.name)))
+          suggestion: Keyword.suggestion(for: word, in: all.map { $0.name }))
       }
       guard seen.insert(option.name).inserted else {
         let hint: String = option.name == "break" ? "; break=M4,M8 names several rules" : ""
@@ -131,43 +155,46 @@ package struct ClusterOption: Sendable {
 }
 
 extension ClusterOption {
+  fileprivate typealias Getter<Value> = @Sendable (ClusterSettings) -> Value
+  fileprivate typealias Setter<Value> = @Sendable (inout ClusterSettings, Value) -> Void
+
   /// A Boolean option. `name` or `name on` sets the field to `value`, and `name off` sets the opposite.
   fileprivate static func flag(
-    _ name: String, _ field: WritableKeyPath<ClusterSettings, Bool> & Sendable, sets value: Bool = true, _ help: String
+    _ name: String, _ get: @escaping Getter<Bool>, _ set: @escaping Setter<Bool>, sets value: Bool = true, _ help: String
   ) -> ClusterOption {
     ClusterOption(
       name: name, usage: name, help: help,
       read: { reader, settings throws(CommandSyntaxError) in
-        settings[keyPath: field] = reader.take("on") || !reader.take("off") ? value : !value
+        set(&settings, reader.take("on") || !reader.take("off") ? value : !value)
       },
-      text: { $0[keyPath: field] == value ? name : nil })
+      text: { get($0) == value ? name : nil })
   }
 
   fileprivate static func number<Number: FixedWidthInteger & Sendable>(
-    _ name: String, _ range: ClosedRange<Int>, _ field: WritableKeyPath<ClusterSettings, Number> & Sendable, units: [String] = [],
+    _ name: String, _ range: ClosedRange<Int>, _ get: @escaping Getter<Number>, _ set: @escaping Setter<Number>, units: [String] = [],
     isAlwaysWritten: Bool = false, _ help: String
   ) -> ClusterOption {
-    let usual: Number = ClusterSettings()[keyPath: field]
+    let usual: Number = get(ClusterSettings())
     return ClusterOption(
       name: name, usage: "\(name)=\(range.lowerBound)…\(range.upperBound)", help: "\(help) Default: \(usual).",
       read: { reader, settings throws(CommandSyntaxError) in
         let expected: String = "\(name)=\(range.lowerBound) to \(name)=\(range.upperBound)"
-        settings[keyPath: field] = Number(try reader.number(expected, in: range, units: units))
+        set(&settings, Number(try reader.number(expected, in: range, units: units)))
       },
-      text: { isAlwaysWritten || $0[keyPath: field] != usual ? "\(name)=\($0[keyPath: field])" : nil })
+      text: { isAlwaysWritten || get($0) != usual ? "\(name)=\(get($0))" : nil })
   }
 
   fileprivate static func duration(
-    _ name: String, _ range: ClosedRange<UInt64>, _ field: WritableKeyPath<ClusterSettings, UInt64> & Sendable, _ help: String
+    _ name: String, _ range: ClosedRange<UInt64>, _ get: @escaping Getter<UInt64>, _ set: @escaping Setter<UInt64>, _ help: String
   ) -> ClusterOption {
-    let usual: UInt64 = ClusterSettings()[keyPath: field]
+    let usual: UInt64 = get(ClusterSettings())
     return ClusterOption(
       name: name, usage: "\(name)=MICROSECONDS", help: "\(help) Default: \(usual).",
       read: { reader, settings throws(CommandSyntaxError) in
         let expected: String = "\(range.lowerBound) to \(range.upperBound) microseconds, or a unit as in \(name)=80ms"
-        settings[keyPath: field] = try reader.duration(expected, unit: 1, in: range)
+        set(&settings, try reader.duration(expected, unit: 1, in: range))
       },
-      text: { $0[keyPath: field] != usual ? "\(name)=\($0[keyPath: field])" : nil })
+      text: { get($0) != usual ? "\(name)=\(get($0))" : nil })
   }
 
   fileprivate static let seed: ClusterOption = ClusterOption(

@@ -79,8 +79,8 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
       NodeSelector.range(keyword: side) ?? side.split(separator: ",").map(NodeSelector.init(keyword:))
     }
     guard sides.count == 2, sides.joined().count > 2, !sides.joined().contains(nil) else { return nil }
-    return sides[0].compactMap(\.self).flatMap { from in
-      sides[1].compactMap(\.self).map { LinkSelector(from: from, to: $0, isOneWay: true) }
+    return sides[0].compactMap { $0 }.flatMap { from in
+      sides[1].compactMap { $0 }.map { LinkSelector(from: from, to: $0, isOneWay: true) }
     }
   }
 
@@ -90,7 +90,7 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
   /// Formats a list of links for a command. A single two-way link is written as `1 2`.
   package static func words(for links: [LinkSelector]) -> String {
     guard links.count == 1, !links[0].isOneWay, links[0].from != .all, links[0].to != .all else {
-      return links.map(\.description).joined(separator: " ")
+      return links.map { $0.description }.joined(separator: " ")
     }
     return "\(links[0].from) \(links[0].to)"
   }

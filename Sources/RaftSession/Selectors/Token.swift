@@ -65,7 +65,7 @@ extension Token {
   package static func commandWords(of line: String) throws(CommandSyntaxError) -> [Token] {
     // Ignore a line that is a `//` comment or the fence of a Markdown code block.
     if ["//", "```"].contains(where: { line.unicodeScalars.drop(while: SourceText.isSpace).starts(with: $0.unicodeScalars) }) { return [] }
-    var words: [Token] = Array(try words(of: withoutBackticks(line)).drop(while: \.isLinePrefix))
+    var words: [Token] = Array(try words(of: withoutBackticks(line)).drop(while: { $0.isLinePrefix }))
     if let first: Token = words.first, !first.isQuoted, first.text.unicodeScalars.first == ":" {
       words[0] = Token(String(first.text.unicodeScalars.dropFirst()))
     }

@@ -93,7 +93,7 @@ package struct TokenReader {
   }
 
   /// The text of the remaining tokens, as written.
-  var remainingWords: [String] { tokens[position...].map(\.text) }
+  var remainingWords: [String] { tokens[position...].map { $0.text } }
 }
 
 // Reading keys, values, numbers and durations.
@@ -129,7 +129,7 @@ extension TokenReader {
   ///
   /// A single token such as `(x)` is a valid value and is left unchanged.
   mutating func unwrapLogBlock() {
-    let words: [String] = tokens[position...].prefix(6).prefix { !$0.isQuoted && $0.text.utf8.count < 1000 }.map(\.text)
+    let words: [String] = tokens[position...].prefix(6).prefix { !$0.isQuoted && $0.text.utf8.count < 1000 }.map { $0.text }
     guard words.count > 1,
       words[0].unicodeScalars.first.map("[({".unicodeScalars.contains) == true || words[1].hasPrefix("t") || words[1] == "✓"
     else { return }

@@ -76,7 +76,7 @@ extension Command {
       let typed: String = first.keyword ?? first.text
       throw CommandSyntaxError(
         "unknown command \(SourceText.excerpt(first.text))", expected: "a command such as propose, crash or expect (see fastraft manual)",
-        suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map(\.name) + ["cluster", "repeat"].filter { $0 != typed }))
+        suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map { $0.name } + ["cluster", "repeat"].filter { $0 != typed }))
     }
     var reader: TokenReader = TokenReader(arguments, usage: verb.usage)
     var command: Command = try verb.parse(&reader)
@@ -96,7 +96,7 @@ extension Command {
     if verb.name == put.name { return (verb, splittingAssignment(in: arguments)) }
     guard [cut.name, mend.name, heal.name].contains(verb.name) else { return (verb, arguments) }
     let last: String = arguments.last?.keyword ?? ""
-    let lastTwo: String = arguments.suffix(2).compactMap(\.keyword).joined()
+    let lastTwo: String = arguments.suffix(2).compactMap { $0.keyword }.joined()
     let isForOneKind: Bool =
       arguments.count > 1
       && (last.hasPrefix("msg") || MessageNames.kind(last) != nil || MessageNames.kind(lastTwo) != nil
@@ -117,7 +117,7 @@ extension Command {
     let parts: [Token] = words[1].text.unicodeScalars.split(separator: "=", omittingEmptySubsequences: false).map {
       Token(String($0), isQuoted: words[1].isQuoted)
     }
-    return parts.count == 2 && !parts.contains(where: \.text.isEmpty) ? [words[0]] + parts : words
+    return parts.count == 2 && !parts.contains { $0.text.isEmpty } ? [words[0]] + parts : words
   }
 }
 

@@ -100,7 +100,7 @@ extension DurablePromises {
     guard let campaign = campaigns[message.from], campaign.term == message.term else { return nil }
     let stored = disk.slots.filter { $0.index > disk.lastIndex() }
     guard stored != campaign.slots else { return nil }
-    let indexes = Set(stored.map(\.index)).symmetricDifference(campaign.slots.map(\.index)).min()
+    let indexes = Set(stored.map { $0.index }).symmetricDifference(campaign.slots.map { $0.index }).min()
     return "asks for votes in term \(message.term), but the slots on its disk differ from those in memory"
       + (indexes.map { " at index \($0)" } ?? "")
   }

@@ -23,7 +23,7 @@ extension Cluster {
 
   /// Returns the live nodes that can exchange messages with node `id`, including that node itself, sorted by ID.
   func reach(of id: NodeID) -> [NodeID] {
-    nodes.filter { $0.isAlive && isConnected(id, $0.id) }.map(\.id)
+    nodes.filter { $0.isAlive && isConnected(id, $0.id) }.map { $0.id }
   }
 
   /// Returns whether a leader or voter can reach a quorum of its own configuration. A leader that has removed itself still qualifies,
@@ -42,7 +42,7 @@ extension Cluster {
   /// Whether the cluster is quiescent: there is a leader, and every member the leader can reach has replicated, committed and applied the
   /// leader's whole log and has no pending votes, proposals or reads.
   public var isSettled: Bool {
-    if nodes.contains(where: \.isWriting) { return false }
+    if nodes.contains(where: { $0.isWriting }) { return false }
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }

@@ -90,7 +90,7 @@ extension Cluster {
   private mutating func replay(_ input: NodeInput, at position: Int) {
     let id = nodes[position].id
     switch input {
-    case .bootstrap(let peers): draft.add(.recorded(id, .founded(peers.map(\.id).sorted())))
+    case .bootstrap(let peers): draft.add(.recorded(id, .founded(peers.map { $0.id }.sorted())))
     case .tick, .tickQuiesced: draft.add(.ticked(id))
     case .campaign: draft.add(.campaignAsked(id))
     case .propose(let payloads): draft.add(.recorded(id, .proposed(payloads.map { EntryValue(Entry(data: $0)) })))
@@ -135,7 +135,7 @@ extension Cluster {
     let late = network.messages.filter { $0.sentAt + Self.messageLossTimeout < time }
     if late.isEmpty { return }
     for item in late { _ = network.take(item.number) }
-    for id in nodes.map(\.id) {
+    for id in nodes.map({ $0.id }) {
       let count = late.count { $0.message.to == id && !$0.isHeartbeat }
       if count > 0 && node(id)?.recorded?.isKnown == true { draft.add(.recorded(id, .lost(count: count, to: id))) }
     }

@@ -17,7 +17,7 @@ extension Cluster {
   }
 
   private func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID], _ states: [HardState]) -> QuorumCount? {
-    let core = running(candidate) ?? nodes.lazy.compactMap(\.raft).first
+    let core = running(candidate) ?? nodes.lazy.compactMap { $0.raft }.first
     return core?.replica.count { voter in
       guard let position = position(of: voter), !fresh.contains(voter) else { return nil }
       let state = states[position]

@@ -3,7 +3,7 @@ import Raft
 extension Cluster {
   /// The reasons why the cluster is not yet quiescent, one per problem. Empty if the cluster is quiescent.
   package var unsettledReasons: [String] {
-    let writing = nodes.filter(\.isWriting)
+    let writing = nodes.filter { $0.isWriting }
     if !writing.isEmpty { return writing.map { "\(nodeName($0.id)) has \(counted($0.waitingWrites.count, "write")) waiting for its disk" } }
     guard let id = leader, let leader = running(id) else { return [leaderless] }
     if !isQuorumAlive { return ["\(nodeName(id)) is the leader but cannot reach a quorum"] }
@@ -22,7 +22,7 @@ extension Cluster {
 
   /// Describes why no quorum is available.
   package var noQuorumReason: String {
-    let stalled = nodes.filter { $0.isAlive && $0.isDiskStalled }.map(\.id)
+    let stalled = nodes.filter { $0.isAlive && $0.isDiskStalled }.map { $0.id }
     if stalled.isEmpty { return "no quorum is up and connected" }
     return "no quorum is up, connected and able to write: \(stalled.count == 1 ? "the disk" : "the disks") of \(nodeNames(stalled)) "
       + (stalled.count == 1 ? "is stalled" : "are stalled")
@@ -40,7 +40,7 @@ extension Cluster {
     let term = nodes.compactMap { $0.raft?.replica.term }.max() ?? 0
     return candidates.isEmpty
       ? "term \(term) has no leader, and no node has started an election"
-      : "term \(term) has no leader; \(nodeNames(candidates.map(\.id))) campaigned"
+      : "term \(term) has no leader; \(nodeNames(candidates.map { $0.id })) campaigned"
   }
 
   private func lag(of node: SimulatedNode, behind leader: RunningNode) -> String? {

@@ -45,6 +45,6 @@ extension CountedIndex {
   /// Returns whether the leader has only the content IDs of the values proposed for `index`, and none of their payloads (rule E2).
   private static func awaitsPayload(at index: LogIndex, _ leader: Replica) -> Bool {
     leader.slots.entry(at: index) == nil
-      && leader.leadership?.fast.possibleEntries.tally(at: index)?.values.allSatisfy(\.lacksPayload) == true
+      && leader.leadership?.fast.possibleEntries.tally(at: index)?.values.allSatisfy { $0.lacksPayload } == true
   }
 }

@@ -35,7 +35,7 @@ extension MemberChange {
   /// Describes several changes, grouped by kind: `make S4 and S5 voters, and remove S2`.
   package static func words(for changes: [MemberChange]) -> String {
     let parts = Kind.allCases.compactMap { kind -> String? in
-      let nodes = changes.filter { $0.kind == kind }.map(\.node)
+      let nodes = changes.filter { $0.kind == kind }.map { $0.node }
       if nodes.count < 2 { return nodes.first.map { MemberChange(kind: kind, node: $0).words } }
       switch kind {
       case .add: return "make \(nodeNames(nodes)) voters"

@@ -39,7 +39,7 @@ public struct Election: Hashable, Sendable {
     public var isLate: Bool
 
     /// The indexes of the reported entries.
-    public var indexes: [LogIndex] { entries.map(\.index) }
+    public var indexes: [LogIndex] { entries.map { $0.index } }
   }
 
   /// A value that the new leader recovered from the entries in its vote responses, because the value may have been committed on the fast

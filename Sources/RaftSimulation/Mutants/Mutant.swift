@@ -77,5 +77,5 @@ extension [Mutant] {
   package var broken: BrokenRules { reduce(into: []) { set, mutant in for rule in mutant.rules { set.insert(rule) } } }
 
   /// The mutants' names separated by commas, as accepted by the scenario setting `break=`.
-  package var names: String { map(\.name).joined(separator: ",") }
+  package var names: String { map { $0.name }.joined(separator: ",") }
 }

@@ -83,11 +83,11 @@ extension RandomSchedule {
   /// Returns the live nodes in random order, starting with those that have no entry at the last committed index.
   private func liveNodesLaggingFirst(_ draw: EventDraw) -> [NodeID] {
     let index = cluster.commits.lastIndex
-    let ranks = cluster.nodes.filter(\.isAlive).map { node in
+    let ranks = cluster.nodes.filter { $0.isAlive }.map { node in
       let drawn = randomness.draw(.target, subject: draw.rawValue << 8 + node.id.value, ordinal: ordinal, below: 1 << 16)
       return (id: node.id, rank: (holds(node, index) ? 1 << 16 : 0) + drawn)
     }
-    return ranks.sorted { ($0.rank, $0.id) < ($1.rank, $1.id) }.map(\.id)
+    return ranks.sorted { ($0.rank, $0.id) < ($1.rank, $1.id) }.map { $0.id }
   }
 
   private func holds(_ node: SimulatedNode, _ index: LogIndex) -> Bool {

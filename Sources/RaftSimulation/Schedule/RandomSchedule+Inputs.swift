@@ -46,7 +46,7 @@ extension RandomSchedule {
     }
     if draw.selects(swarm.read), let node = anyLive() { return .read(node: node, key: key()) }
     if draw.selects(swarm.campaign), let node = anyLive() { return .campaign(node) }
-    if draw.selects(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map(\.id), .transferee)) }
+    if draw.selects(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map { $0.id }, .transferee)) }
     if draw.selects(swarm.compact), let node = anyLive() {
       return happens(.isSnapshotOnly, 500) ? .snapshot(node) : .compact(node, nil)
     }
@@ -122,7 +122,7 @@ extension RandomSchedule {
     else {
       return nil
     }
-    let others = cluster.nodes.filter { $0.isAlive && $0.id != leader }.map(\.id)
+    let others = cluster.nodes.filter { $0.isAlive && $0.id != leader }.map { $0.id }
     if others.isEmpty { return nil }
     let candidate = any(others, .candidateAfterFastCommit)
     // Sometimes start a membership change first.
@@ -203,21 +203,21 @@ extension RandomSchedule {
   }
 
   private func restart() -> Input? {
-    let down = cluster.nodes.filter { !$0.isAlive }.map(\.id)
+    let down = cluster.nodes.filter { !$0.isAlive }.map { $0.id }
     return down.isEmpty ? nil : .restart(any(down, .node))
   }
 
   private func cut() -> Input? {
-    let ids = cluster.nodes.map(\.id)
+    let ids = cluster.nodes.map { $0.id }
     let open = ids.flatMap { from in ids.filter { $0 != from }.map { Link(from: from, to: $0) } }.filter { !cluster.network.isCut($0) }
     return open.isEmpty ? nil : .cut([any(open, .cutLink)])
   }
 
   private func partition() -> Input? {
-    let ids = cluster.nodes.map(\.id)
+    let ids = cluster.nodes.map { $0.id }
     let isInside = ids.map { happens(.partitionSide, 400, of: $0.value) }
-    let inside = zip(ids, isInside).filter(\.1).map(\.0)
-    let outside = zip(ids, isInside).filter { !$0.1 }.map(\.0)
+    let inside = zip(ids, isInside).filter { $0.1 }.map { $0.0 }
+    let outside = zip(ids, isInside).filter { !$0.1 }.map { $0.0 }
     let links = inside.flatMap { one in outside.flatMap { Link.both(one, $0) } }.filter { !cluster.network.isCut($0) }
     return links.isEmpty ? nil : .cut(links.sorted())
   }

@@ -63,7 +63,7 @@ struct Commits: Sendable {
             + "\(replay.describe(known.entry)) there (\(replay.place(known.position)))."
         }
       } else if term ?? .max < known.term ?? .max || (known.entry.value == nil && entry.value != nil) {
-        (known.term, known.entry.value) = ([term, known.term].compactMap(\.self).min(), known.entry.value ?? entry.value)
+        (known.term, known.entry.value) = ([term, known.term].compactMap { $0 }.min(), known.entry.value ?? entry.value)
         byIndex[index] = known
       }
     }

@@ -38,7 +38,7 @@ struct Findings {
   /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.
   var sorted: [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
-    let first: Int = violations.map(\.step).min() ?? 0
+    let first: Int = violations.map { $0.step }.min() ?? 0
     func rank(_ finding: Finding) -> (Int, Int, String) {
       (finding.step, TraceRule.allCases.firstIndex(of: finding.rule) ?? 0, finding.certainty.rawValue)
     }

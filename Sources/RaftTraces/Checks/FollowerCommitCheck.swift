@@ -70,7 +70,7 @@ struct FollowerCommitCheck {
     let term: Int = max(end.term ?? 0, match.term)
     let entries: [TraceEntry?] = window.lines.map { replay.logs.entry(at: commit, in: history[$0].log) }
     // Skip two legal cases: the node may have been the leader when it committed, or the entry is from the current leader's term.
-    let terms: [Int] = [history[line].term, term].compactMap(\.self)
+    let terms: [Int] = [history[line].term, term].compactMap { $0 }
     if terms.contains(where: { elections[$0]?.node == node }) && !isFollower(node, line) { return }
     if entries.contains(where: { $0?.term ?? -1 >= min(history[line].term ?? term, term) }) { return }
     let isFollowing: Bool = isFollower(node, line) || (match.term > 0 && match.term == history[line].term && history[line].role != .leader)

@@ -135,14 +135,14 @@ struct LogCheck {
     let first: Int = min(history.nearest(.send, from: line, direction: -1) ?? line, previous ?? line)
     let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
     if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
-    let appends: [TraceMessage] = received.compactMap(\.self).filter(\.isAppend)
+    let appends: [TraceMessage] = received.compactMap { $0 }.filter { $0.isAppend }
     // An append that covers the index may conflict with the entry or fail the consistency check. Either case justifies deleting the entry.
     let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
     if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
       return
         "The append that it received (\(replay.place(append.position))) ends at index \(index - 1) and says nothing about later entries."
     }
-    let terms: Set<Int> = Set((line...end).compactMap { history[$0].term } + appends.compactMap(\.details.term))
+    let terms: Set<Int> = Set((line...end).compactMap { history[$0].term } + appends.compactMap { $0.details.term })
     let latest: [Int] = terms.filter { $0 >= history[line].term ?? 0 }
     let leadersHaveIt: Bool = latest.allSatisfy { term in
       removed.term == term || elections[term].flatMap { replay.logs.entry(at: index, in: $0.log) }?.term == removed.term

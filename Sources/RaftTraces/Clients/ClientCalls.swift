@@ -89,7 +89,9 @@ struct ClientCalls: Sendable {
     for key in histories.keys.sorted() where !unknown.contains(key) {
       var history: [KeyOperation] = histories[key] ?? []
       // Only the earliest violation is reported. Once one is found, check the remaining keys only up to the time of that violation.
-      if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
+      if let end = earliest.compactMap({ $0.end }).max() {
+        history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end }
+      }
       let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
       switch verdict {
       case .linearizable: break
@@ -105,8 +107,8 @@ struct ClientCalls: Sendable {
     if undecidedCount > 0 { skipReason = "keys with too many concurrent operations: \(undecidedCount)" }
     if histories.isEmpty { skipReason = "needs get, put or append with a value" }
     verdict = "The history is linearizable."
-    guard let last = earliest.filter({ $0.kind == .get }).compactMap(\.end).max() else { return }
-    culprits = Set(earliest.map(\.number))
+    guard let last = earliest.filter({ $0.kind == .get }).compactMap({ $0.end }).max() else { return }
+    culprits = Set(earliest.map { $0.number })
     verdict =
       earliest.count == 1
       ? "No write explains the highlighted operation." : "The \(earliest.count) highlighted operations cannot be linearized."
@@ -126,7 +128,7 @@ struct ClientCalls: Sendable {
   }
 
   private static func text(of call: Call, _ replay: Replay) -> String {
-    let name: String = [call.report.operation.map(replay.text) ?? "call", call.report.key.map(replay.text)].compactMap(\.self).joined(
+    let name: String = [call.report.operation.map(replay.text) ?? "call", call.report.key.map(replay.text)].compactMap { $0 }.joined(
       separator: " ")
     func text(_ value: Symbol?) -> String { value.map(replay.text).flatMap { $0.isEmpty ? nil : $0 } ?? "nothing" }
     switch kind(of: call, replay.events.source.symbols) {

@@ -38,7 +38,7 @@ struct CulpritSearch {
   private mutating func removing(_ range: Range<Int>, from operations: [KeyOperation]) -> [KeyOperation] {
     let gets: [KeyOperation] = operations.indices.filter { !range.contains($0) && operations[$0].kind == .get }.map { operations[$0] }
     let hasAppends: Bool = operations.contains { $0.kind == .append }
-    let results: Set<ArraySlice<UInt8>> = hasAppends ? [] : Set(gets.map(\.value))
+    let results: Set<ArraySlice<UInt8>> = hasAppends ? [] : Set(gets.map { $0.value })
     budget -= operations.count
     return operations.indices.filter { (position: Int) -> Bool in
       let operation: KeyOperation = operations[position]

@@ -59,7 +59,7 @@ struct KeySearch {
 
   private init(_ operations: [KeyOperation]) {
     self.operations = operations
-    for result in operations.filter({ $0.kind == .get }).map(\.value).sorted(by: { $0.lexicographicallyPrecedes($1) })
+    for result in operations.filter({ $0.kind == .get }).map({ $0.value }).sorted(by: { $0.lexicographicallyPrecedes($1) })
     where result != results.last { results.append(result) }
   }
 

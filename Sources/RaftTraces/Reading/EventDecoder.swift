@@ -26,7 +26,7 @@ enum EventDecoder {
     if let error = fields.error { throw error }
     guard let name = name(in: fields) else {
       let word: String = fields.scanner.string(try fields.require(.event, fields[.event]))
-      throw LineError("unknown event \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: Name.allCases.map(\.rawValue)))")
+      throw LineError("unknown event \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: Name.allCases.map { $0.rawValue }))")
     }
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
@@ -93,7 +93,7 @@ enum EventDecoder {
     guard let span = fields[.role], span.start < span.end else { return nil }
     if let role = roles[span, in: fields.scanner] { return role }
     let word: String = fields.scanner.string(span)
-    throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map(\.rawValue)))")
+    throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map { $0.rawValue }))")
   }
 
   /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a field with an unexpected type is

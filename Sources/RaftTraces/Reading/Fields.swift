@@ -84,7 +84,7 @@ struct Fields {
   func list(_ field: Field) throws(LineError) -> [JSONSpan] {
     guard let span = self[field] else { return [] }
     guard span.kind == .array else { throw LineError("\"\(field)\" must be a list") }
-    return scanner.children(of: span).map(\.value)
+    return scanner.children(of: span).map { $0.value }
   }
 }
 

@@ -150,7 +150,7 @@ public struct TraceReader: Sendable {
     }
     if unknownNames.contains(name) { return true }
     let word: String = source.symbols[name]
-    guard Keyword.suggestion(for: word, in: EventDecoder.Name.allCases.map(\.rawValue)) == nil else { return false }
+    guard Keyword.suggestion(for: word, in: EventDecoder.Name.allCases.map { $0.rawValue }) == nil else { return false }
     unknownNames.insert(name)
     if unknownEvents.count < Self.problemCountMax {
       unknownEvents.append("\(source.files[Int(line.file)]):\(line.number): unknown event \(SourceText.excerpt(word)) is kept as a note")

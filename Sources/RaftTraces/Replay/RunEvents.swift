@@ -29,7 +29,7 @@ extension RunEvents {
   /// Splits the files into runs. Files that cover different nodes are merged into one run. If each file covers the whole cluster, the files
   /// are treated as separate runs.
   static func runs(in source: TraceSource) -> [RunEvents] {
-    var files: [[Segment]] = segments(in: source).filter { $0.contains(where: \.hasEvents) }
+    var files: [[Segment]] = segments(in: source).filter { $0.contains { $0.hasEvents } }
     let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
     let groups: [[Segment]]
     if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
@@ -37,13 +37,13 @@ extension RunEvents {
     } else {
       // If all files have the same number of segments, the nth segment of each belongs to the nth run, and an empty segment means that the
       // node took no part in that run. If the numbers differ, drop the empty segments.
-      if Set(files.map(\.count)).count > 1 { files = files.map { $0.filter(\.hasEvents) } }
-      groups = (0..<(files.map(\.count).max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
+      if Set(files.map { $0.count }).count > 1 { files = files.map { $0.filter { $0.hasEvents } } }
+      groups = (0..<(files.map { $0.count }.max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
     }
-    return groups.map { $0.filter(\.hasEvents) }.filter { !$0.isEmpty }.map { (parts: [Segment]) -> RunEvents in
+    return groups.map { $0.filter { $0.hasEvents } }.filter { !$0.isEmpty }.map { (parts: [Segment]) -> RunEvents in
       RunEvents(
         source: source, order: parts.count == 1 ? parts[0].order : merge(parts, source),
-        title: parts.lazy.compactMap(\.title).first.map { source.symbols[$0] }, isTotallyOrdered: parts.count == 1)
+        title: parts.lazy.compactMap { $0.title }.first.map { source.symbols[$0] }, isTotallyOrdered: parts.count == 1)
     }
   }
 
@@ -82,7 +82,7 @@ extension RunEvents {
     }
     func key(_ id: Symbol, _ receiver: Symbol) -> Int { Int(id.number) << 32 | Int(receiver.number) }
     var unsent: Set<Int> = []
-    for position in parts.lazy.flatMap(\.order) {
+    for position in parts.lazy.flatMap({ $0.order }) {
       if case .send(let send) = source.events[Int(position)].body, let id = send.id { unsent.insert(key(id, send.to)) }
     }
     var (order, next, times): ([Int32], [Int], [Int]) = ([], parts.map { _ in 0 }, parts.map { _ in .min })

@@ -70,7 +70,7 @@ public struct TraceReport {
     let skipped: [SkippedCheck] = run.skippedChecks
     // Don't list `durableLog` as checked, because a trace can only suggest that a restart lost an entry and can never prove it.
     let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule != .durableLog && !skipped.contains { $0.rule == rule } }
-    return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map(\.rawValue).joined(separator: ", "))]
+    return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map { $0.rawValue }.joined(separator: ", "))]
       + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)
   }
 

@@ -24,7 +24,7 @@ extension TraceRun {
     if step > 0, let count = replay.messages.ambiguousReceives[Int32(step - 1)], let node = line(of: step).node {
       notes.append(SequenceNote(.other, event: step, node: node, text: "\(view.name(of: node)) receives one of \(count) matching sends"))
     }
-    view.messages = messages.filter(\.status.isPending)
+    view.messages = messages.filter { $0.status.isPending }
     view.sequence = SequenceRow.rows(messages: messages, notes: notes)
     view.tallies = tallies(states(at: step), at: step, view)
     return view
@@ -35,11 +35,11 @@ extension TraceRun {
     let (states, names): ([NodeState], [String]) = (states(at: step), nodeNames)
     let range: ClosedRange<Int> = Int(indexes.lowerBound)...Int(indexes.upperBound)
     let leader: NodeState? = latestLeader(states)
-    let committed: Int = states.compactMap(\.commit).max() ?? 0
+    let committed: Int = states.compactMap { $0.commit }.max() ?? 0
     var view: ClusterView = ClusterView()
     view.isComplete = false
     view.lastIndex = lastIndex(at: step)
-    view.term = Term(states.filter { !$0.isDown }.compactMap(\.term).max() ?? 0)
+    view.term = Term(states.filter { !$0.isDown }.compactMap { $0.term }.max() ?? 0)
     view.fastTrack = replay.isFast ? .open : .unsupported
     view.violatedProperty = firstViolation.flatMap { $0.step <= step ? $0.rule.rawValue : nil }
     view.columns = range.map { (index: Int) -> LogColumn in
@@ -78,7 +78,7 @@ extension TraceRun {
   /// Returns the log indexes whose display may change at event number `step`, or nil if none does.
   public func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
     let (last, previous): (LogIndex, LogIndex) = (lastIndex(at: step), lastIndex(at: step - 1))
-    var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap(\.index)
+    var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap { $0.index }
     if last > previous { starts.append(Int(previous) + 1) }
     for (new, old) in zip(states(at: step), states(at: step - 1)) {
       if new.incarnation != old.incarnation || new.log.snapshotIndex != old.log.snapshotIndex || new.log.hasKnownEnd != old.log.hasKnownEnd
@@ -168,7 +168,7 @@ extension TraceRun {
       tally.note = "Nodes that report having the entry. The leader may not know of them yet."
       tallies.append(tally)
     }
-    guard let term = states.compactMap(\.term).max() else { return tallies }
+    guard let term = states.compactMap({ $0.term }).max() else { return tallies }
     var tally: VoteTally = VoteTally(title: "term \(term)", purpose: .election)
     let winner: Node? = elections[term].flatMap { $0.position < step ? $0.node : nil }
     for candidate in replay.allNodes where states.contains(where: { $0.term == term && $0.vote == .node(candidate) }) {

@@ -103,7 +103,7 @@ extension TraceRun {
   private func words(for report: ClientReport, verb: String) -> String {
     let parts: [Symbol?] = [report.operation, report.key, report.value ?? nil]
     return (["client", report.client.map(replay.text), verb, "#" + replay.text(report.id)] + parts.map { $0.map(replay.text) })
-      .compactMap(\.self).joined(separator: " ")
+      .compactMap { $0 }.joined(separator: " ")
   }
 
   private func summary(of message: TraceMessage) -> String {
@@ -129,7 +129,7 @@ extension TraceRun {
       content.value = end == index ? "empty after \(index)" : end == index + 1 ? "\(end)" : "\(index + 1)-\(end)"
     }
     let commit: String? = message.isAppend ? details.commit.map { "commit \($0)" } : nil
-    content.detail = [details.term.map { "term \($0)" }, commit].compactMap(\.self).joined(separator: ", ")
+    content.detail = [details.term.map { "term \($0)" }, commit].compactMap { $0 }.joined(separator: ", ")
     return content
   }
 

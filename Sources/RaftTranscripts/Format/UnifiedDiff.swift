@@ -23,8 +23,8 @@ struct UnifiedDiff {
   private static func steps(_ old: [String], _ new: [String]) -> [Step] {
     if old.count > pairsMax / max(1, new.count) { return old.map(Step.removed) + new.map(Step.added) }
     let difference = new.difference(from: old) { $0.hasSameBytes(as: $1) }
-    var removals = difference.removals.map(\.offset)[...]
-    var insertions = difference.insertions.map(\.offset)[...]
+    var removals = difference.removals.map { $0.offset }[...]
+    var insertions = difference.insertions.map { $0.offset }[...]
     var steps: [Step] = []
     var (row, column) = (0, 0)
     while row < old.count || column < new.count {
@@ -49,7 +49,7 @@ struct UnifiedDiff {
     var text = ""
     var (old, new) = (firstLine, firstLine)
     var position = 0
-    while let change = steps[position...].firstIndex(where: \.isChange) {
+    while let change = steps[position...].firstIndex(where: { $0.isChange }) {
       let start = max(position, change - Self.contextLines)
       let end = endOfHunk(from: change)
       for step in steps[position..<start] where !step.isChange { (old, new) = (old + 1, new + 1) }

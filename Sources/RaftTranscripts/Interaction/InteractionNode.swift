@@ -32,7 +32,7 @@ public struct InteractionNode: Sendable {
     for entry in entries {
       let change = try reportingErrors { try entry.confChange() }
       let confState = try reportingErrors { try change.map { try raft.applyConfChange($0) } }
-      raft.storage.apply(entry, payload: change.map(\.asV2.context) ?? entry.data, confState: confState)
+      raft.storage.apply(entry, payload: change.map { $0.asV2.context } ?? entry.data, confState: confState)
     }
   }
 }

@@ -48,7 +48,7 @@ extension ClusterModel where Steps == MacroSteps {
   private func addChange(_ node: NodeID, _ summary: NodeSummary, _ steps: inout [ScheduleStep]) {
     guard summary.stage != .after, summary.lastIndex < bounds.userIndexMax else { return }
     let appliedCount = summary.stage == .joint ? 1 : 0
-    if table.log(summary.log).entries.count(where: \.kind.isConfChange) <= appliedCount { steps.add(.change(leader: node)) }
+    if table.log(summary.log).entries.count(where: { $0.kind.isConfChange }) <= appliedCount { steps.add(.change(leader: node)) }
   }
 
   private func addSnapshots(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {

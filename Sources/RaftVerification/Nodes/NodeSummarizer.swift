@@ -25,7 +25,7 @@ struct NodeSummarizer {
   private func addPendingValues(_ values: inout ValueSet) {
     var entries = node.diskEntries + node.raft.storage.slots
     for write in node.waitingWrites {
-      entries += write.entries + write.responses.flatMap(\.entries)
+      entries += write.entries + write.responses.flatMap { $0.entries }
       for case .insert(let entry) in write.slotWrites { entries.append(entry) }
     }
     for entry in entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }

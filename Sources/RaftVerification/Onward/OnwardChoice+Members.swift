@@ -9,7 +9,7 @@ extension OnwardChoice {
     func choice(_ input: Input) -> OnwardChoice { OnwardChoice(kind: .change, inputs: [input], node: leader) }
     if configuration.isJoint { return [choice(.leaveJoint)] }
     let voters = Array(configuration.voters)
-    let others = cluster.nodes.map(\.id).filter { !voters.contains($0) }
+    let others = cluster.nodes.map { $0.id }.filter { !voters.contains($0) }
     let additions = others.map { choice(.member(MemberChange(kind: .add, node: $0))) }
     let removals = voters.count > 1 ? voters.map { choice(.member(MemberChange(kind: .remove, node: $0))) } : []
     let swaps = others.flatMap { incoming in

@@ -83,7 +83,7 @@ extension OnwardChoice {
 
   /// The sorted keys that clients have used, or a default key if there are none.
   private static func keys(in cluster: Cluster) -> [String] {
-    let known = Set(cluster.clientHistory.operations.map(\.key)).sorted()
+    let known = Set(cluster.clientHistory.operations.map { $0.key }).sorted()
     return known.isEmpty ? ["k"] : known
   }
 }

@@ -57,7 +57,7 @@ struct SimulationModel: SearchModel {
   }
 
   func counterexample(_ steps: [OnwardStep], from start: Void, _ violation: Violation) -> OnwardReport.Counterexample {
-    .init(steps: steps.map(\.inputs), violation: violation)
+    .init(steps: steps.map { $0.inputs }, violation: violation)
   }
 }
 

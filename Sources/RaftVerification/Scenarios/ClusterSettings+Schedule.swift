@@ -15,5 +15,5 @@ extension ClusterSettings {
   }
 
   /// The number of competing values in a schedule. On the fast track, the replay uses one learner to propose each value.
-  static func valueCount(of schedule: [ScheduleStep]) -> Int { (schedule.compactMap(\.step.value).max() ?? -1) + 1 }
+  static func valueCount(of schedule: [ScheduleStep]) -> Int { (schedule.compactMap { $0.step.value }.max() ?? -1) + 1 }
 }

@@ -63,7 +63,7 @@ extension ExplorationReport.Counterexample {
   /// Returns every variant of the schedule obtained by swapping the values x and y at some indexes. In the simulation, the lowest content
   /// ID always wins a tie, so only some variants reproduce the violation.
   private func relabelledSchedules(_ bounds: ExplorationBounds) -> [[ScheduleStep]] {
-    let indexes = Set(schedule.compactMap(\.step.index)).sorted()
+    let indexes = Set(schedule.compactMap { $0.step.index }).sorted()
     return (0..<(1 << indexes.count)).map { bits in
       let swapped = Set(indexes.indices.filter { bits >> $0 & 1 == 1 }.map { indexes[$0] })
       return schedule.map { ScheduleStep($0.step.swappingValues(at: swapped)) }

@@ -90,7 +90,7 @@ struct MessageScenarioWriter {
       return other.kind == message.kind && other.from == message.from && other.to == message.to && other.term == message.term
         && other.index == message.index && other.logTerm == message.logTerm && other.reject == message.reject
         && other.commit == message.commit && other.fastCommit == message.fastCommit
-        && other.entries.map(\.index) == message.entries.map(\.index) && other.snapshot?.index == message.snapshot?.index
+        && other.entries.map { $0.index } == message.entries.map { $0.index } && other.snapshot?.index == message.snapshot?.index
     }
   }
 
@@ -110,7 +110,7 @@ extension ExplorationReport.Counterexample {
   /// If the schedule breaks a tie differently from the Raft core, this method searches for a counterexample that uses the core's
   /// tie-break, and converts that one instead. The search visits at most `statesMax` states.
   public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
-    if schedule.allSatisfy(\.ties.isEmpty) { return written(bounds, mutants, title) }
+    if schedule.allSatisfy({ $0.ties.isEmpty }) { return written(bounds, mutants, title) }
     var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, granularity: .singleMessages)
     explorer.explore(states: .max, statesMax: statesMax)
     return explorer.report.counterexample?.written(bounds, mutants, title)

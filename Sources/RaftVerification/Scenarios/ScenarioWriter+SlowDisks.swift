@@ -34,7 +34,7 @@ extension ScenarioWriter {
   private static func isSame(_ disk: MemoryStorage, _ target: MemoryStorage) -> Bool {
     disk.hardState.term == target.hardState.term && (disk.hardState.vote == nil) == (target.hardState.vote == nil)
       && disk.lastIndex() == target.lastIndex() && (try? disk.term(at: disk.lastIndex())) == (try? target.term(at: target.lastIndex()))
-      && disk.slots.map(\.index) == target.slots.map(\.index) && disk.hardState.incarnation == target.hardState.incarnation
+      && disk.slots.map { $0.index } == target.slots.map { $0.index } && disk.hardState.incarnation == target.hardState.incarnation
   }
 
   private func isNeededAgain(_ message: Message, to id: NodeID) -> Bool {
@@ -56,7 +56,7 @@ extension ScenarioWriter {
         let other = $0.message
         return other.kind == message.kind && other.from == message.from && other.to == id && other.term == message.term
           && other.index == message.index && other.logTerm == message.logTerm && !other.reject
-          && other.entries.map(\.index) == message.entries.map(\.index)
+          && other.entries.map { $0.index } == message.entries.map { $0.index }
       }
       guard let found else { return false }
       // The same granted vote may be delivered both before and after the candidate restarts.

@@ -169,7 +169,7 @@ private struct TimedCluster: Sendable {
     inputs.append(input)
     let commitCount: Int = cluster.commits.records.count
     let record: EventRecord = cluster.apply(input)
-    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map(\.tag)
+    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map { $0.tag }
     for case .decision(_, let decision) in record.facts {
       if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
       if case .proposalSettled(.unknown(let content, _)) = decision, let value: String = values[content] { resolved.append(value) }

@@ -26,7 +26,7 @@ public struct FullTrace: Hashable, Sendable {
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
       "voters": TraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
     ])
-    lines = [heading] + buffer.take().map(\.value)
+    lines = [heading] + buffer.take().map { $0.value }
   }
 
   /// Records the trace of a run up to its cursor.

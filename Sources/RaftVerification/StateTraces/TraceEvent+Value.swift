@@ -68,7 +68,7 @@ extension TraceValue {
   /// Encodes the net effect of a configuration change on the voters. If a node appears more than once, its last change wins.
   private static func value(of change: ConfChangeV2) -> TraceValue {
     let steps = change.changes.filter { $0.kind != .updateNode && $0.node != noNode }
-    let nodes = NodeIDSet(steps.map(\.node)).ids
+    let nodes = NodeIDSet(steps.map { $0.node }).ids
     let added = nodes.filter { node in steps.last { $0.node == node }?.kind == .addNode }
     return TraceValue([
       "kind": .word(change.leavesJoint ? "leave" : change.entersJoint.useJoint ? "enter" : "simple"), "add": TraceValue(added),

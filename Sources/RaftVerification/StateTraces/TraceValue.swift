@@ -36,7 +36,7 @@ public enum TraceValue: Hashable, Sendable {
     case .number(let number): "\(number)"
     case .word(let word): JSONText.string(word)
     case .truth(let truth): "\(truth)"
-    case .list(let values): JSONText.array(values.map(\.json))
+    case .list(let values): JSONText.array(values.map { $0.json })
     case .record(let fields): JSONText.object(fields.map { ($0.name, $0.value.json) })
     }
   }

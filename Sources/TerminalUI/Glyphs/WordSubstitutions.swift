@@ -14,7 +14,7 @@ public struct WordSubstitutions: Hashable, Sendable {
     self.words = words
     let first = words.keys.min() ?? ""
     let last = words.keys.max() ?? ""
-    beginning = zip(first.utf8, last.utf8).prefix { $0 == $1 }.map(\.0)
+    beginning = zip(first.utf8, last.utf8).prefix { $0 == $1 }.map { $0.0 }
   }
 
   /// Applies the substitutions to `text`, matching whole words only.

@@ -31,7 +31,7 @@ public enum ColorChoice: String, CaseIterable, Hashable, Sendable {
     let most = Self.mostDepth(environment: environment, terminalColorCount: terminalColorCount)
     guard most > .monochrome else { return .monochrome }
     switch self {
-    case .auto: return environment("NO_COLOR").map(\.isEmpty) ?? true ? most : .monochrome
+    case .auto: return environment("NO_COLOR").map { $0.isEmpty } ?? true ? most : .monochrome
     case .always: return most
     case .never: return .monochrome
     case .ansi16: return .ansi16

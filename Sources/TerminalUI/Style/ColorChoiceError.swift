@@ -3,6 +3,6 @@ public struct ColorChoiceError: Error, Hashable, Sendable, CustomStringConvertib
   public var value: String
 
   public var description: String {
-    "--color '\(value)' is unknown; expected one of \(ColorChoice.allCases.map(\.rawValue).joined(separator: ", "))"
+    "--color '\(value)' is unknown; expected one of \(ColorChoice.allCases.map { $0.rawValue }.joined(separator: ", "))"
   }
 }

@@ -13,7 +13,7 @@ public struct RGB: Hashable, Sendable {
   /// Parses `#RRGGBB`. Returns nil for any other format.
   public init?(hex: String) {
     let digits = hex.dropFirst()
-    guard hex.hasPrefix("#"), digits.utf8.count == 6, digits.allSatisfy(\.isHexDigit), let value = UInt32(digits, radix: 16) else {
+    guard hex.hasPrefix("#"), digits.utf8.count == 6, digits.allSatisfy({ $0.isHexDigit }), let value = UInt32(digits, radix: 16) else {
       return nil
     }
     self.init(red: UInt8(value >> 16), green: UInt8(value >> 8 & 0xFF), blue: UInt8(value & 0xFF))

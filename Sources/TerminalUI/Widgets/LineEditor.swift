@@ -84,7 +84,7 @@ public struct LineEditor: Hashable, Sendable {
 
   /// Inserts pasted text at the cursor, replacing line breaks with spaces.
   private mutating func insert(pasted text: String) {
-    let line = text.split(whereSeparator: \.isNewline).joined(separator: " ").filter { !$0.unicodeScalars.allSatisfy(Self.isControl) }
+    let line = text.split(whereSeparator: { $0.isNewline }).joined(separator: " ").filter { !$0.unicodeScalars.allSatisfy(Self.isControl) }
     guard let first = line.first else { return }
     insert(first)
     let rest = Array(line.dropFirst())

@@ -48,7 +48,7 @@ package enum SourceText {
   /// the text would otherwise be a single line, because in other text they may be part of a quoted value.
   package static func lines(of text: String) -> [String] {
     let lines: [String] = ordinaryLines(of: text)
-    guard lines.dropFirst().allSatisfy(\.isEmpty), lines[0].unicodeScalars.contains(where: isRareLineBreak) else { return lines }
+    guard lines.dropFirst().allSatisfy({ $0.isEmpty }), lines[0].unicodeScalars.contains(where: isRareLineBreak) else { return lines }
     return lines[0].unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: isRareLineBreak).map { String($0) }
       + lines.dropFirst()
   }

@@ -161,7 +161,7 @@ extension TOMLParser {
     if let scalar: Unicode.Scalar = simple[letter] { return scalar }
     let count: Int = letter == "u" ? 4 : letter == "U" ? 8 : 0
     let digits: ArraySlice<Unicode.Scalar> = rest.prefix(count)
-    guard digits.count == count, digits.allSatisfy(\.properties.isASCIIHexDigit),
+    guard digits.count == count, digits.allSatisfy({ $0.properties.isASCIIHexDigit }),
       let code: UInt32 = UInt32(String(String.UnicodeScalarView(digits)), radix: 16), let scalar: Unicode.Scalar = Unicode.Scalar(code)
     else { throw TOMLError(line: line, problem: "invalid escape; write a backslash as \\\\") }
     rest.removeFirst(count)

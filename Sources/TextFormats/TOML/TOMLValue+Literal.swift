@@ -20,7 +20,7 @@ extension TOMLValue.Content {
     guard let radix: Int = ["0x": 16, "0o": 8, "0b": 2][String(word.prefix(2))] else {
       return isDecimal(word[...]) ? Int(word.filter { $0 != "_" }) : nil
     }
-    return isDigits(word.dropFirst(2), \.isHexDigit) ? Int(word.dropFirst(2).filter { $0 != "_" }, radix: radix) : nil
+    return isDigits(word.dropFirst(2), { $0.isHexDigit }) ? Int(word.dropFirst(2).filter { $0 != "_" }, radix: radix) : nil
   }
 
   private static func isFloat(_ word: String) -> Bool {
@@ -38,7 +38,7 @@ extension TOMLValue.Content {
   }
 
   /// Returns whether the text consists of digits and underscores, with a digit on each side of every underscore.
-  private static func isDigits(_ text: Substring, _ isDigit: (Character) -> Bool = \.isNumber) -> Bool {
+  private static func isDigits(_ text: Substring, _ isDigit: (Character) -> Bool = { $0.isNumber }) -> Bool {
     text.split(separator: "_", omittingEmptySubsequences: false).allSatisfy { !$0.isEmpty && $0.allSatisfy(isDigit) }
   }
 
@@ -60,7 +60,7 @@ extension TOMLValue.Content {
       return false
     }
     var rest: Substring = text.dropFirst(8)
-    if rest.first == ".", rest.dropFirst().first?.isNumber == true { rest = rest.dropFirst().drop(while: \.isNumber) }
+    if rest.first == ".", rest.dropFirst().first?.isNumber == true { rest = rest.dropFirst().drop(while: { $0.isNumber }) }
     if rest.isEmpty || !allowsOffset { return rest.isEmpty }
     guard let offset: [Int] = fields(of: rest, shapedLike: rest.first == "+" ? "+00:00" : "-00:00") else { return rest == "z" }
     return offset[0] < 24 && offset[1] < 60

@@ -8,7 +8,7 @@ public struct OutputFile: Hashable, Sendable {
 
   /// Validates the name without touching the file system.
   public init(named name: String, environment: (String) -> String?) throws(OutputFileError) {
-    if name.allSatisfy(\.isWhitespace) { throw .nameIsEmpty }
+    if name.allSatisfy({ $0.isWhitespace }) { throw .nameIsEmpty }
     if name.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) { throw .nameHasControlCharacter }
     path = UserPath.expanded(name, environment: environment)
   }

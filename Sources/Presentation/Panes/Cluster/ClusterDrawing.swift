@@ -100,7 +100,7 @@ struct ClusterDrawing {
     let groups: [MessageGroup] =
       messages.count <= Self.singleLabelLimit
       ? messages.map(MessageGroup.init)
-      : view.sequence.compactMap(\.group).flatMap { group in
+      : view.sequence.compactMap { $0.group }.flatMap { group in
         [MessageView.Status.inFlight, .held].compactMap { status in group.filter { $0.status == status } }
       }
     var hidden: Int = 0
@@ -148,7 +148,7 @@ struct ClusterDrawing {
 
   /// Draws the nodes as a plain list. Used when the pane is too small to draw a box for each node or to show each side of a partition.
   private func drawList(in room: Rect, on canvas: inout Canvas) {
-    let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map(\.nodes)
+    let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map { $0.nodes }
     for (row, group) in groups.enumerated() {
       var line: StyledText = StyledText()
       if !view.network.sides.isEmpty { line = caption(view.network.sides[row], width: 0).padded(toColumns: 10) + StyledText("┃", .linkCut) }

@@ -15,7 +15,7 @@ struct ClusterGeometry {
   init?(_ view: ClusterView, in room: Rect) {
     for width in Self.boxWidths {
       let fits: Bool =
-        view.network.sides.isEmpty ? placeRing(view.nodes.map(\.id), width, in: room) : placeSides(view.network.sides, width, in: room)
+        view.network.sides.isEmpty ? placeRing(view.nodes.map { $0.id }, width, in: room) : placeSides(view.network.sides, width, in: room)
       if fits { return }
     }
     return nil

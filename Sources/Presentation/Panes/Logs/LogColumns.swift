@@ -47,7 +47,7 @@ struct LogColumns {
   private static func width(of columns: [Column]) -> Int { columns.reduce(-1) { $0 + $1.width + 1 } }
 
   private static func columns(_ view: ClusterView, _ density: Density, _ glyphs: GlyphSet) -> [Column] {
-    let labels: ValueLabels = ValueLabels(view.nodes.flatMap { $0.cells.map(\.value) }, length: density.valueLength)
+    let labels: ValueLabels = ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
     return view.columns.indices.map { position in
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
       let blocks: [LogBlock] = view.nodes.map {

@@ -46,7 +46,7 @@ struct LogsDrawing {
   func draw(in rect: Rect, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
     let labels: [StyledText] = labels(canvas.glyphs)
-    let labelWidth: Int = max(labels.map(\.columns).max() ?? 0, 10) + 1
+    let labelWidth: Int = max(labels.map { $0.columns }.max() ?? 0, 10) + 1
     let columns: LogColumns = LogColumns(view, width: rect.width - labelWidth, glyphs: canvas.glyphs)
 
     // Use spare rows for the legend first, then for a taller header, and then for spacing between the nodes.
@@ -89,9 +89,9 @@ struct LogsDrawing {
 
   private func labels(_ glyphs: GlyphSet) -> [StyledText] {
     let roles: [String] = view.nodes.map { $0.role == .leader ? "LEADER" : $0.role.rawValue }
-    let roleWidth: Int = max(roles.map(\.count).max() ?? 0, 9)
-    let termWidth: Int = view.nodes.map(\.termText.count).max() ?? 1
-    let nameWidth: Int = view.nodes.map(\.name.columns).max() ?? 0
+    let roleWidth: Int = max(roles.map { $0.count }.max() ?? 0, 9)
+    let termWidth: Int = view.nodes.map { $0.termText.count }.max() ?? 1
+    let nameWidth: Int = view.nodes.map { $0.name.columns }.max() ?? 0
     return zip(view.nodes, roles).map { node, role in
       var text: StyledText = StyledText(node.id == selectedNode ? glyphs.pointer : " ", .borderFocused, .bold)
       text.append(node.name.padded(toColumns: nameWidth + 1), node.isRunning ? Style(.text, .bold) : Style(.crashed))
@@ -170,10 +170,10 @@ struct LogsDrawing {
 
   /// Formats the legend. Rare symbols are listed only while they are on the screen.
   private func key(width: Int, _ glyphs: GlyphSet) -> StyledText {
-    let cells: [LogCell] = view.nodes.flatMap(\.cells)
+    let cells: [LogCell] = view.nodes.flatMap { $0.cells }
     let isClassic: Bool = view.fastTrack == .unsupported
     var parts: [StyledText] = []
-    if cells.contains(where: \.isViolation) { parts.append(StyledText("!! unsafe", .error, [.bold, .reverse])) }
+    if cells.contains(where: { $0.isViolation }) { parts.append(StyledText("!! unsafe", .error, [.bold, .reverse])) }
     if cells.contains(where: { !$0.isKnown || (!view.isComplete && $0.value == "?") }) { parts.append(StyledText("? not reported", .dim)) }
     if !isClassic { parts.append(StyledText("(self-approved)", Style(.selfApproved, .bold, on: .slot))) }
     parts.append(isClassic ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApproved, .reverse))

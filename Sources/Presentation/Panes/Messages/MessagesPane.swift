@@ -19,7 +19,7 @@ struct MessagesPane: Component, Hashable {
     KeyHintSpec(.changeLook, label: "unfold all"), KeyHintSpec(.zoomOut, .zoomIn, label: "zoom", place: .help),
   ]
   static let allKeyHints: [KeyHintSpec] =
-    (messageKeyHints + viewKeyHints).map(\.listedInKeyTable) + [
+    (messageKeyHints + viewKeyHints).map { $0.listedInKeyTable } + [
       KeyHintSpec(.olderIndexes, .newerIndexes, label: "Go back or forward by a page.", place: .help)
     ]
   private static let delayStepMicroseconds: UInt64 = 10_000
@@ -44,7 +44,7 @@ struct MessagesPane: Component, Hashable {
   mutating func select(_ number: MessageNumber?) { chosen = number.map { .message($0) } }
 
   mutating func settle(_ run: Run) {
-    let pending: [MessageNumber] = run.messagesInFlight.map(\.number)
+    let pending: [MessageNumber] = run.messagesInFlight.map { $0.number }
     if case .message(let number)? = chosen, pending.contains(number) {
       // A message stays selected while it is in flight.
     } else {
@@ -88,14 +88,14 @@ struct MessagesPane: Component, Hashable {
   }
 
   private mutating func move(by steps: Int, _ view: ClusterView) {
-    let items: [SequenceItem] = SequenceLines(view, mode: mode == .queue ? .queue : .unfolded).lines.flatMap(\.items)
+    let items: [SequenceItem] = SequenceLines(view, mode: mode == .queue ? .queue : .unfolded).lines.flatMap { $0.items }
     guard !items.isEmpty else { return }
     let position: Int = selected.flatMap(items.firstIndex) ?? items.count
     chosen = items[min(max(position + steps, 0), items.count - 1)]
   }
 
   private func message(in view: ClusterView) -> MessageView? {
-    view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first { $0.number == selectedMessage }
+    view.sequence.lazy.compactMap { $0.group }.flatMap { $0.messages }.first { $0.number == selectedMessage }
   }
 
   private mutating func selectCause(_ context: RenderContext) -> [ScreenAction] {

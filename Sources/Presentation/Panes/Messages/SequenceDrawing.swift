@@ -27,7 +27,7 @@ struct SequenceDrawing {
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
       spacing = min(max((width - gutter - label) / count, 3), 10)
       // In a very large cluster, omit the lifelines that don't fit. Message labels still name those nodes.
-      nodes = view.nodes.prefix(max((width - gutter - 24) / spacing, 9)).map(\.id)
+      nodes = view.nodes.prefix(max((width - gutter - 24) / spacing, 9)).map { $0.id }
     }
 
     var labelColumn: Int { gutter + 4 + (nodes.count - 1) * spacing }
@@ -51,8 +51,8 @@ struct SequenceDrawing {
   /// Draws the diagram inside an existing frame, and writes the diagram's legend on the frame's lower edge.
   func draw(in room: Rect, framedBy frame: Rect, on canvas: inout Canvas) {
     let lines: [SequenceLine] = draw(in: room, on: &canvas)
-    let shown: [MessageView] = lines.flatMap(\.messages)
-    let hidden: Int = view.messages.count - shown.count(where: \.status.isPending)
+    let shown: [MessageView] = lines.flatMap { $0.messages }
+    let hidden: Int = view.messages.count - shown.count { $0.status.isPending }
     var parts: [String] = ["● sender", "▶ received", "○ ▷ in flight"]
     if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
     if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
@@ -81,7 +81,7 @@ struct SequenceDrawing {
     let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected)
       .visible(height: room.height - 1, selected: selected, highlights: highlights, allowsSpacers: allowsSpacers)
     let future: SequenceLine = SequenceLine(
-      content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map(\.id), hasWall: !view.network.sides.isEmpty)
+      content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map { $0.id }, hasWall: !view.network.sides.isEmpty)
     for row in 0..<room.height - 1 { draw(row < lines.count ? lines[row] : future, lanes, in: room.row(row + 1), on: &canvas) }
     return lines
   }
@@ -120,7 +120,7 @@ struct SequenceDrawing {
 
   /// Returns the columns of the dividers between the sides of a partition. Returns no columns if the lifelines are not grouped by side.
   private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
-    guard line.hasWall, view.network.sides.flatMap(\.nodes) == lanes.nodes else { return [] }
+    guard line.hasWall, view.network.sides.flatMap({ $0.nodes }) == lanes.nodes else { return [] }
     return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
   }
 
@@ -129,7 +129,7 @@ struct SequenceDrawing {
     let label: Rect = row.columns(lanes.labelColumn)
     let words: SequenceLabel = SequenceLabel(view: view, names: names, prefersNames: prefersNames, glyphs: canvas.glyphs)
     canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)
-    canvas.hit(row, .message((group.messages.first(where: \.status.isPending) ?? group.messages[0]).number))
+    canvas.hit(row, .message((group.messages.first { $0.status.isPending } ?? group.messages[0]).number))
 
     guard let hub = lanes.column(of: group.hub) else { return }
     let style: Style = Style(group.content.role)
@@ -147,7 +147,7 @@ struct SequenceDrawing {
       }
       guard group.isReply else { continue }
       // If replies arrive from both the left and the right, each direction needs its own arrowhead.
-      let column: Int = sides.contains(where: \.isEmpty) ? hub : hub + direction
+      let column: Int = sides.contains { $0.isEmpty } ? hub : hub + direction
       canvas.put(Self.arrowhead(pointsLeft: direction > 0, isFilled: solid > 0), style, column: column, in: row)
     }
     if !group.isReply { canvas.put("●", style, column: hub, in: row) }

@@ -48,7 +48,7 @@ struct SequenceLine {
 
   var isPending: Bool {
     if case .write = content { return true }
-    return messages.contains(where: \.status.isPending)
+    return messages.contains { $0.status.isPending }
   }
 }
 
@@ -68,7 +68,7 @@ struct SequenceLines {
   ///
   /// - Parameter unfolding: A message whose group is expanded to one line per message.
   init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil) {
-    var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map(\.id)
+    var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map { $0.id }
     var hasWall: Bool = !view.network.sides.isEmpty
     let writes: [SequenceLine.Content] = view.nodes.flatMap { node in
       node.pendingWrites.enumerated().map { .write(node.id, position: $0.offset, text: $0.element) }

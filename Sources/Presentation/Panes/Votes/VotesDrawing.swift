@@ -14,8 +14,8 @@ struct VotesDrawing {
   func lines(width: Int, height: Int) -> [StyledText] {
     if view.tallies.isEmpty && !view.isComplete { return StyledText("The trace reports no votes here.", .dim).wrapped(toColumns: width) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
-    let titleWidth: Int = tallies.map(\.title.count).max() ?? 0
-    let wanted: Int = titleWidth + 1 + (tallies.flatMap(\.options).map(\.label.columns).max() ?? 0) + 1
+    let titleWidth: Int = tallies.map { $0.title.count }.max() ?? 0
+    let wanted: Int = titleWidth + 1 + (tallies.flatMap { $0.options }.map { $0.label.columns }.max() ?? 0) + 1
     let free: Int = width - Self.resultWidth
     let step: Int = free - 3 * view.nodes.count >= min(wanted, 15) ? 3 : 2
     let labelWidth: Int = max(min(wanted, free - step * view.nodes.count), 0)
@@ -28,7 +28,7 @@ struct VotesDrawing {
         rows(option, of: tally, title: number == 0 ? tally.title : "", titleWidth: titleWidth, labelWidth: labelWidth, step: step)
       }
       guard position == 0 || tally.outcome == .open else { return block }
-      if explained.insert(tally.thresholds.map(\.text)).inserted { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
+      if explained.insert(tally.thresholds.map { $0.text }).inserted { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
       return block + (tally.note.map { glyphs.show(StyledText("  " + $0, .dim)).wrapped(toColumns: width, hangingIndent: 2) } ?? [])
     }
     while blocks.count > 1 && blocks.joined().count >= height { blocks.removeLast() }
@@ -76,7 +76,7 @@ struct VotesDrawing {
 
   /// The legend entries for the vote symbols that are in use.
   var key: [StyledText] {
-    let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap(\.options).flatMap(\.marks.values))
+    let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
       (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "cut off"),
     ]
@@ -97,7 +97,7 @@ struct VotesDrawing {
     // outcome, but in a joint configuration either the old or the new voters may be short of a quorum.
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
     return StyledText.joining(
-      parts + (thresholds.filter { !$0.isReached } + thresholds.filter(\.isReached)).map(text), within: width, glyphs)
+      parts + (thresholds.filter { !$0.isReached } + thresholds.filter { $0.isReached }).map(text), within: width, glyphs)
   }
 }
 

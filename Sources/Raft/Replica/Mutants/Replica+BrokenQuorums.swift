@@ -14,7 +14,7 @@ extension Replica {
     if broken.contains(.commitByUnion) { return MajorityConfig(voters.voters).committedIndex { progress[$0]?.match } }
     if broken.contains(.commitByIncomingHalf) { return voters.incoming.committedIndex { progress[$0]?.match } }
     if broken.contains(.learnersAcknowledge) {
-      let matches = progress.pairs.map(\.progress.match).sorted(by: >)
+      let matches = progress.pairs.map { $0.progress.match }.sorted(by: >)
       return matches[QuorumSize.classic(voters: voters.incoming.voters.count) - 1]
     }
     return min(indexMatched(in: voters.incoming), indexMatched(in: voters.outgoing))

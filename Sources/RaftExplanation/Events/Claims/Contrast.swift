@@ -93,7 +93,7 @@ enum Contrast: Hashable, Sendable {
   /// Returns the event's lines in the event log, plus one line for each message that the event sent.
   private static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
     guard let record else { return [] }
-    return run.lines(of: record).filter { $0.kind != .violation }.map(\.sentence)
+    return run.lines(of: record).filter { $0.kind != .violation }.map { $0.sentence }
       + record.context.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
   }
 }

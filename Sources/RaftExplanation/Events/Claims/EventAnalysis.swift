@@ -81,7 +81,7 @@ struct EventAnalysis {
     case .decision(let node, .fastProposed(let index, _, let attempt)):
       // In a single event, a node may send a retried proposal only to the leader and broadcast other proposals. To detect such a retry,
       // check whether one receiver is sent more proposals than any other.
-      let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
+      let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map { $0.link.to }
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
       return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
@@ -157,7 +157,7 @@ struct EventAnalysis {
   private var sent: [EventClaim] {
     var claims: [EventClaim] = []
     for first in context.sent {
-      let receivers: [NodeID] = context.sent.filter { $0.link.from == first.link.from && $0.kind == first.kind }.map(\.link.to)
+      let receivers: [NodeID] = context.sent.filter { $0.link.from == first.link.from && $0.kind == first.kind }.map { $0.link.to }
       let claim: EventClaim = .sent(node: first.link.from, kind: first.kind, to: Set(receivers).sorted())
       if !claims.contains(claim) { claims.append(claim) }
     }

@@ -99,7 +99,7 @@ extension Transition {
       return isLogged(index, content) && byMajority == (2 * reports.count { $0.content == content } > grants.count)
         && reports.allSatisfy { report in
           let entries: [Entry] =
-            report.voter == id ? before.node(id)?.slotEntries ?? [] : answers.filter { $0.voter == report.voter }.flatMap(\.entries)
+            report.voter == id ? before.node(id)?.slotEntries ?? [] : answers.filter { $0.voter == report.voter }.flatMap { $0.entries }
           return entries.first { $0.index == index }?.content ?? ContentID.none == report.content
         }
     case .recoveryEnded(let index, let grants):
@@ -155,7 +155,7 @@ extension Transition {
   /// Checks that `count` lists the same voters as the node's configuration, and that it requires a classic quorum. Each half of a joint
   /// configuration is checked separately.
   private func isTally(_ count: QuorumCount, at id: NodeID) -> Bool {
-    ever(id) { $0.count { _ in nil }.halves.map(\.voters) == count.halves.map(\.voters) }
+    ever(id) { $0.count { _ in nil }.halves.map { $0.voters } == count.halves.map { $0.voters } }
       && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }
   }
 

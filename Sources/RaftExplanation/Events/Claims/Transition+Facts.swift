@@ -143,7 +143,7 @@ extension Transition {
     case .beginsAgain(let applied): beginning == .afterGap && after.replica(of: id)?.log.applied == applied
     case .continues: beginning == .continues
     case .ends(let reason): step.event == .ends(reason) && after.node(id)?.isUnknown == true
-    case .founded(let members): takes { if case .bootstrap(let peers) = $0 { peers.map(\.id).sorted() == members } else { nil } }
+    case .founded(let members): takes { if case .bootstrap(let peers) = $0 { peers.map { $0.id }.sorted() == members } else { nil } }
     case .proposed(let values):
       takes { if case .propose(let data) = $0 { data.map { EntryValue(Entry(data: $0)) } == values } else { nil } }
     case .proposedChange(let shown): takes { if case .proposeConfChange(let change) = $0 { value(change) == shown } else { nil } }

@@ -25,7 +25,7 @@ struct Transition {
 
   func sends(_ id: NodeID, _ test: (Message) -> Bool) -> Bool {
     sent.contains { $0.sender == id && test($0.message) }
-      || after.node(id)?.waitingWrites.flatMap(\.responses).contains(where: test) == true
+      || after.node(id)?.waitingWrites.flatMap { $0.responses }.contains(where: test) == true
       || after.node(id)?.isAlive == false
   }
 
@@ -50,11 +50,11 @@ struct Transition {
         stride(from: first, through: $0.log.applied, by: 1).contains { after.commits[$0]?.entry.kind.isConfChange == true }
       }
     case .sent(let node, let kind, let receivers):
-      return Set(sent.filter { $0.sender == node && $0.message.kind == kind }.map(\.message.to)).sorted() == receivers
+      return Set(sent.filter { $0.sender == node && $0.message.kind == kind }.map { $0.message.to }).sorted() == receivers
     case .nothingSent: return sent.isEmpty
     case .proposalSent(let node, let index, let only):
       let proposals: [InFlightMessage] = sent.filter { $0.sender == node && $0.message.kind == .fastProposal && $0.message.index == index }
-      let receivers: Set<NodeID> = Set(proposals.map(\.message.to))
+      let receivers: Set<NodeID> = Set(proposals.map { $0.message.to })
       return only.map { receivers == [$0] } ?? ever(node) { $0.tracker.progress.ids.allSatisfy { $0 == node || receivers.contains($0) } }
     case .voteNotSent(let node): return !sent.contains { $0.sender == node && $0.message.kind == .fastVote && !$0.message.reject }
     case .countsOwnEntries(let node, let index): return now(node) { $0.role != .leader || $0.tracker.progress.hasMatched(index, node) }

@@ -221,7 +221,7 @@ extension EventWording {
     // because an earlier entry does. If the sender is no longer the leader, use the index of the last entry in its message.
     var end: LogIndex = message?.entries.last?.index ?? .max
     for case .leaderLastIndex(_, let last) in claims.facts where claims.details.isEmpty { end = last }
-    let replaced: [LogIndex] = positions.map(\.index).filter { $0 <= end }
+    let replaced: [LogIndex] = positions.map { $0.index }.filter { $0 <= end }
     let who: String = "\(nodeName(leader)), \(leaderTitle)"
     let place: String = replaced.count == positions.count ? "there" : "at \(indexRange(replaced.first ?? 0, replaced.last ?? 0))"
     let cause: String =

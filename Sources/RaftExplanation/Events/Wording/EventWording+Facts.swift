@@ -290,7 +290,7 @@ extension EventWording {
     case .continues: line(node, "continues its recording in another file")
     case .ends(let reason): line(node, "is in an unknown state from here on: \(reason)", .fault)
     case .founded(let members): line(node, "starts a new cluster with \(nodeNames(members))", .membership)
-    case .proposed(let values): line(node, "is asked to propose \(list(values.map(\.phrase)))")
+    case .proposed(let values): line(node, "is asked to propose \(list(values.map { $0.phrase }))")
     case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
     case .appliedChange(let value): line(node, "applies \(value.phrase)", .membership)
     case .readAsked: line(node, "receives a read request", .read)

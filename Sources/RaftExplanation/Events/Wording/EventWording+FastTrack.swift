@@ -210,14 +210,14 @@ extension EventWording {
     -> Line
   {
     let (value, majority): (String, Int) = (explainer.quoted(content), QuorumSize.reports(grants: grants.count))
-    let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
+    let supporters: [NodeID] = reports.filter { $0.content == content }.map { $0.voter }
     let isUnanimous: Bool = grants.count > 1 && supporters.count == grants.count
     let voters: String =
       isUnanimous
       ? grants.count == 2 ? "both nodes" : "all \(grants.count) nodes" : "\(supporters.count) of the \(counted(grants.count, "node"))"
     let share: String = "\(voters) that elected \(nodeName(node)) reported it"
     // Find the value that a majority reported, if any. It differs from the recovered value only if a safety rule is disabled.
-    let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
+    let rival: ContentID? = reports.map { $0.content }.first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
       rival != nil
       ? "If a value was committed on the fast track, a majority of the nodes that elect the next leader will report it."

@@ -168,7 +168,7 @@ struct EventWording {
   /// depends on.
   private func line(for violation: Violation) -> Line {
     let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
-    let off: [Rule] = settings.mutants.flatMap(\.switchedOff).compactMap(explainer.cited)
+    let off: [Rule] = settings.mutants.flatMap { $0.switchedOff }.compactMap(explainer.cited)
     let rule: Rule? = off.first(where: rules.contains) ?? off.first ?? rules.first
     let note: String =
       settings.mutants.first { $0.hasEffect(on: rule) }.map { ". \(explainer.switchedOff($0, rule: rule).asSentence)" } ?? ""
@@ -177,7 +177,7 @@ struct EventWording {
     }
     let isRaft: Bool = violation.diskFault == nil
     let basis: String = list(
-      (rules.isEmpty ? [violation.rule] : rules.map(\.phrase)) + (isRaft ? [] : ["disks that never lose acknowledged writes"]))
+      (rules.isEmpty ? [violation.rule] : rules.map { $0.phrase }) + (isRaft ? [] : ["disks that never lose acknowledged writes"]))
     let claim: String = Invariants.claim(of: violation.checker, fastPath: settings.fastPath)
     let title: String = "SAFETY BROKEN\(isRaft ? "" : " BY A DISK FAULT") (\(violation.checker))"
     let fault: String = violation.diskFault.map { ". The cause is that \($0)" } ?? ""

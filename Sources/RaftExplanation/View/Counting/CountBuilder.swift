@@ -43,7 +43,7 @@ struct CountBuilder {
   }
 
   private func ballots(_ count: QuorumCount, _ state: (NodeID) -> Ballot.State) -> [Ballot] {
-    let voters = Set(count.halves.flatMap(\.voters)).sorted()
+    let voters = Set(count.halves.flatMap { $0.voters }).sorted()
     let agreeing = count.agreeing
     return voters.map { Ballot(voter: $0, state: agreeing.contains($0) ? .agrees : state($0)) }
   }
@@ -51,7 +51,7 @@ struct CountBuilder {
   /// The elections in progress, newest first.
   private var elections: [CountView] {
     let asking = cluster.nodes.filter { $0.isAlive && $0.raft?.replica.role == .preCandidate }.compactMap(preVote)
-    return asking + cluster.elections.elections.suffix(cluster.nodes.count).reversed().filter(\.isRunning).compactMap(view)
+    return asking + cluster.elections.elections.suffix(cluster.nodes.count).reversed().filter { $0.isRunning }.compactMap(view)
   }
 
   private func preVote(at node: SimulatedNode) -> CountView? {
@@ -131,7 +131,7 @@ struct CountBuilder {
     guard let leader, let replica = leader.raft?.replica, let leadership = replica.leadership else { return [] }
     let readOnly = leadership.readOnly
     return readOnly.pending.reversed().compactMap { pending in
-      guard let request = cluster.nodes.flatMap(\.reads).first(where: { $0.context == pending.request.entries.first?.data }) else {
+      guard let request = cluster.nodes.flatMap({ $0.reads }).first(where: { $0.context == pending.request.entries.first?.data }) else {
         return nil
       }
       let count = replica.count { $0 == leader.id || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }

@@ -75,7 +75,7 @@ struct HeadlineBuilder {
     case .restarted(let node, _): return Headline(.neutral, "\(nodeName(node)) restarts from its disk.")
     case .linksCut:
       guard let partition = view.partitionText else { return nil }
-      let side: NetworkView.Side? = view.network.sides.first(where: \.hasQuorum)
+      let side: NetworkView.Side? = view.network.sides.first { $0.hasQuorum }
       let detail: String = side.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."
       return Headline(.fault, "The network splits: \(partition).", detail)
     case .linksHealed where cluster.network.cutLinks.isEmpty: return Headline(.neutral, "The network is healed.")
@@ -89,7 +89,7 @@ struct HeadlineBuilder {
   private func route(_ node: NodeID, _ decision: Decision) -> Headline? {
     switch decision {
     case .fastProposed(let index, _, _):
-      let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map(\.to)
+      let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map { $0.to }
       guard !receivers.isEmpty else { return nil }
       let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
       return Headline(.neutral, "\(nodeName(node)) sends it to \(names) for index \(index).")

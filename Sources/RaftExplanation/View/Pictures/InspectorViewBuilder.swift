@@ -9,7 +9,7 @@ extension Run {
   /// - Parameter isBrief: Whether to list only the first keys of the node's store.
   public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
     let touched: [TouchedEntry] = record(of: cursor)?.touched ?? []
-    let changed: [LogIndex] = view.columns.map(\.index).filter { touched.contains(TouchedEntry(node: node, index: $0)) }
+    let changed: [LogIndex] = view.columns.map { $0.index }.filter { touched.contains(TouchedEntry(node: node, index: $0)) }
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: touched, window: (changed.first ?? 1)...(changed.last ?? 1))
     let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, isFast: settings.fastPath, keyLimit: isBrief ? 6 : .max)
     var sections: [InspectorView.Section] = details.rows.filter { $0.id == node }.map(builder.section)
@@ -18,7 +18,7 @@ extension Run {
         item: item, text: text(of: item), status: cluster.network.status(of: item), statusIfReleased: cluster.network.linkStatus(of: item))
       sections.append(builder.section(flow))
     } else if let message,
-      let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,
+      let event = view.sequence.lazy.compactMap({ $0.group }).flatMap({ $0.messages }).first(where: { $0.number == message })?.endedIn,
       let ended = endedMessage(message, in: event)
     {
       // Put this message first: it is no longer in flight, so it is shown only because the user selected it.

@@ -30,7 +30,7 @@ struct LogViewBuilder {
   func nodes(indexes: ClosedRange<LogIndex>?) -> [NodeView] {
     rows.map { row in
       var node: NodeView = NodeView(id: row.id, name: nodeName(row.id), role: role(of: row), term: row.term)
-      node.pendingWrites = row.waitingWrites.map(\.text)
+      node.pendingWrites = row.waitingWrites.map { $0.text }
       if let clock = row.electionClock, clock.timeoutTicks > 0, [.follower, .candidate, .preCandidate].contains(node.role) {
         node.timer = Double(max(clock.timeoutTicks - clock.elapsedTicks, 0)) / Double(clock.timeoutTicks)
       }
@@ -102,7 +102,7 @@ extension Cluster {
       node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
     }
     // Elections are sorted by start time, not by term, so collect the winners of the last few elections and pick the highest term.
-    for election in elections.elections.reversed().lazy.filter(\.isWon).prefix(nodes.count) {
+    for election in elections.elections.reversed().lazy.filter({ $0.isWon }).prefix(nodes.count) {
       leaders.append((election.candidate, election.term))
     }
     return leaders.max { $0.term < $1.term }

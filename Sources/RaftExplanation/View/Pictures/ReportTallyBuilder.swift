@@ -14,13 +14,13 @@ struct ReportTallyBuilder {
 
   /// The tallies for elections in progress, including reports that are still in flight.
   var open: [VoteTally] {
-    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter(\.isRunning)
+    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter { $0.isRunning }
     guard !running.isEmpty else { return [] }
     let responses: [Message] = cluster.network.messages.compactMap { $0.message.kind == .voteResponse ? $0.message : nil }
     return running.flatMap { election -> [VoteTally] in
       let grants: [Message] = responses.filter { $0.to == election.candidate && $0.term == election.term && !$0.reject }
       let own: [Entry] = cluster.node(election.candidate)?.raft.map { Array($0.replica.slots.entries) } ?? []
-      let indexes: Set<LogIndex> = Set(election.answers.flatMap(\.indexes) + (grants.flatMap(\.entries) + own).map(\.index))
+      let indexes: Set<LogIndex> = Set(election.answers.flatMap { $0.indexes } + (grants.flatMap { $0.entries } + own).map { $0.index })
       return indexes.sorted().prefix(Self.indexCount).map { index in
         var reports: [Report] = election.grants.map { voter in
           let entries: [Entry] = voter == election.candidate ? own : election.source(of: voter, at: index)?.entries ?? []
@@ -29,7 +29,7 @@ struct ReportTallyBuilder {
         for grant in grants where !election.grants.contains(grant.from) {
           if let entry = grant.entries.first(where: { $0.index == index }) { reports.append((grant.from, entry.content, .inFlight)) }
         }
-        return tally(reports, at: index, in: election, entries: own + grants.flatMap(\.entries))
+        return tally(reports, at: index, in: election, entries: own + grants.flatMap { $0.entries })
       }
     }
   }
@@ -37,7 +37,7 @@ struct ReportTallyBuilder {
   /// The outcome of the latest successful election. `event` is the event in which the leader won, `isCommitted` is whether the values it
   /// recovered are committed yet, and `tallies` shows how it chose those values.
   var decided: (event: Int, isCommitted: Bool, tallies: [VoteTally]) {
-    guard let election = cluster.elections.elections.last(where: \.isWon), case .won(let event) = election.outcome else {
+    guard let election = cluster.elections.elections.last(where: { $0.isWon }), case .won(let event) = election.outcome else {
       return (0, true, [])
     }
     let tallies: [VoteTally] = election.recoveries.prefix(Self.indexCount).map { recovery in
@@ -60,8 +60,8 @@ struct ReportTallyBuilder {
     -> VoteTally
   {
     var tally: VoteTally = VoteTally(title: "report \(index)", purpose: .election)
-    let voters: [NodeID] = election.count?.halves.flatMap(\.voters) ?? reports.map(\.voter)
-    let known: [Entry] = entries + election.answers.flatMap(\.entries)
+    let voters: [NodeID] = election.count?.halves.flatMap { $0.voters } ?? reports.map { $0.voter }
+    let known: [Entry] = entries + election.answers.flatMap { $0.entries }
     var contents: [ContentID?] = []
     for report in reports where !contents.contains(report.content) { contents.append(report.content) }
     tally.options = (contents.filter { $0 != nil } + contents.filter { $0 == nil }).map { content in

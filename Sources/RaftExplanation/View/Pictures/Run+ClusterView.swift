@@ -55,7 +55,7 @@ extension Run {
     var network: NetworkView = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
-      network = NetworkView(nodes: rows.map(\.id)) {
+      network = NetworkView(nodes: rows.map { $0.id }) {
         cut.contains(Link(from: $0, to: $1))
       } hasQuorum: { side in
         let running: [NodeID] = side.filter { !links.downNodes.contains($0) }

@@ -21,7 +21,7 @@ extension Run {
   /// The most significant line of an event.
   public func mainLine(of event: Int) -> EventLine? {
     let lines: [EventLine] = lines(of: event)
-    let weight: Int? = lines.map(\.kind.weight).max()
+    let weight: Int? = lines.map { $0.kind.weight }.max()
     // If the event elected a leader, prefer the line about the election to the line about the leader's no-op.
     if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
       let elected = lines.last(where: { $0.kind == .election })
@@ -29,7 +29,7 @@ extension Run {
       return elected
     }
     // Prefer the first line about recovery, because the last one only reports where recovery ended.
-    if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
+    if weight == LineKind.recovery.weight, !lines.contains(where: { $0.kind.isCommit }) { return lines.first { $0.kind == .recovery } }
     return lines.last { $0.kind.weight == weight }
   }
 

@@ -15,7 +15,7 @@ struct TallyViewBuilder {
   var tallies: [VoteTally] {
     let builder: CountBuilder = details.counts
     let counts: [CountView] = builder.open
-    let elections: [VoteTally] = counts.filter(\.isElection).map(tally)
+    let elections: [VoteTally] = counts.filter { $0.isElection }.map(tally)
     let fast: [VoteTally] = details.lazyTallies.filter { cluster.commits[$0.index] == nil }.enumerated().map { (position, source) in
       position < countMax ? tally(source.view()) : VoteTally(title: "index \(source.index)", purpose: .fastTrack)
     }
@@ -41,7 +41,7 @@ struct TallyViewBuilder {
       if let tally = tally(commit) { found.append((commit.event, tally)) }
       index -= 1
     }
-    return found.sorted { $0.event > $1.event }.map(\.tally)
+    return found.sorted { $0.event > $1.event }.map { $0.tally }
   }
 
   /// Removes the committed indexes from the range that an acknowledgement tally covers. The leader keeps counting acknowledgements for an
@@ -57,7 +57,7 @@ struct TallyViewBuilder {
   private func tally(_ source: TallyView) -> VoteTally {
     var tally: VoteTally = VoteTally(title: "index \(source.index)", purpose: .fastTrack)
     let leader: NodeID? = details.leader?.id
-    let voters: [NodeID] = source.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + source.silent
+    let voters: [NodeID] = source.candidates.flatMap { $0.voters + $0.incoming.map { $0.voter } } + source.silent
     tally.options = source.candidates.map { candidate in
       let marks: [(NodeID, VoteTally.Mark)] = voters.map { voter in
         if candidate.voters.contains(voter) { return (voter, voter == leader ? .own : .counted) }
@@ -69,7 +69,7 @@ struct TallyViewBuilder {
       return option
     }
     // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
-    tally.options = tally.options.filter { !$0.isRival } + tally.options.filter(\.isRival)
+    tally.options = tally.options.filter { !$0.isRival } + tally.options.filter { $0.isRival }
     tally.thresholds = [
       VoteTally.Threshold(
         "\(counted(source.classicQuorum, "vote")) to choose a value", isReached: source.voteCount >= source.classicQuorum),
@@ -128,7 +128,7 @@ struct TallyViewBuilder {
     let isFast: Bool = commit.track == .fast
     var tally: VoteTally = VoteTally(title: "index \(commit.index)", purpose: isFast ? .fastTrack : .replication)
     let agreeing: [NodeID] = count.agreeing
-    let marks: [(NodeID, VoteTally.Mark)] = count.halves.flatMap(\.voters).map { voter in
+    let marks: [(NodeID, VoteTally.Mark)] = count.halves.flatMap { $0.voters }.map { voter in
       (voter, !agreeing.contains(voter) ? .missing : voter == commit.committedBy ? .own : .counted)
     }
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(marks) { first, _ in first })]

@@ -13,7 +13,7 @@ struct ValueNames {
 
   init(history: MessageHistory, cluster: Cluster, rows: [NodeRow]) {
     registry = cluster.values
-    var values: [String] = history.notes.compactMap(\.value)
+    var values: [String] = history.notes.compactMap { $0.value }
     var firstMessages: [LogIndex: MessageNumber] = [:]
     var previous: [Entry] = []
     func add(_ item: InFlightMessage, to firstProposals: inout [LogIndex: ContentID]) {

@@ -173,7 +173,7 @@ extension Claim {
       return cluster.settings.fastPath && cluster.running(leader).map { $0.fastStatus.closedReason == closure } == true
     case .undecided(let leader, let index, let voted, let needed):
       guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
-      return (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted() == voted
+      return (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted() == voted
         && replica.decisionQuorum(voters: replica.tracker.voterNodes.count) == needed
     case .fastVoted(let node, let leader, let index, let value):
       return cluster.tally(at: index, of: leader)?.candidates.contains {
@@ -181,7 +181,7 @@ extension Claim {
       } == true
     case .fastQuorumLost(let leader, let index):
       // Count the leader as a possible vote for every value, because it votes for whichever value it chooses.
-      let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []
+      let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
       let isLost: Bool = Quorum.fastVotes(index: index).counts(at: leader, in: cluster).allSatisfy { count in
         count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
       }
@@ -203,7 +203,7 @@ extension Claim {
     case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
     case .noFastCommit(let leader, let voters, let needed):
       let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
-      return !probes.contains(where: \.commitsFast) && FastProbe.best(of: probes)?.voters == voters
+      return !probes.contains { $0.commitsFast } && FastProbe.best(of: probes)?.voters == voters
         && cluster.replica(of: leader).map { $0.fastCommitQuorum(voters: $0.tracker.voterNodes.count) } == needed
     case .enough(let goal, let opening, let way):
       var end: Cluster = cluster.applying(opening)

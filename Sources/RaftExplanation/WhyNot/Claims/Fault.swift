@@ -39,10 +39,10 @@ enum Fault: Hashable, Sendable {
 extension Cluster {
   /// Every active fault.
   var faults: [Fault] {
-    let ids: [NodeID] = nodes.map(\.id)
+    let ids: [NodeID] = nodes.map { $0.id }
     let links: [Link] = ids.flatMap { from in ids.map { Link(from: from, to: $0) } }
     return ids.flatMap(faults(of:)) + links.flatMap { faults(on: $0, MessageKind.allCases) }
-      + network.messages.filter(\.isHeld).map { .held($0.number, $0.link) }
+      + network.messages.filter { $0.isHeld }.map { .held($0.number, $0.link) }
   }
 
   func faults(of id: NodeID) -> [Fault] {
@@ -51,7 +51,7 @@ extension Cluster {
       (!node.isAlive, .down(id)), (node.crashPoint != nil, .armedCrash(id)), (node.isDiskStalled, .stalledDisk(id)),
       (node.isApplicationHeld, .pausedApplication(id)),
     ]
-    return conditions.filter(\.0).map(\.1)
+    return conditions.filter { $0.0 }.map { $0.1 }
   }
 
   /// The faults that affect these kinds of message on a link.

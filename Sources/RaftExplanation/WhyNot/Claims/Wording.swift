@@ -256,7 +256,7 @@ extension Wording {
 
   private static func instructions(_ remedy: Remedy) -> String {
     var inputs: [Input] = []
-    for input in remedy.faults.flatMap(\.fix) {
+    for input in remedy.faults.flatMap({ $0.fix }) {
       if case .mend(let links) = input, case .mend(let earlier)? = inputs.last {
         inputs[inputs.count - 1] = .mend(earlier + links)
       } else {

@@ -15,7 +15,7 @@ struct CommitQuestion: Question {
       // A deposed leader can still commit with acknowledgements that were sent before its term ended.
       findings.search = goal.ways(in: cluster, isBroad: false, candidates: steps)
       findings = leaderless(findings)
-      if index <= (cluster.nodes.map(\.lastLogIndex).max() ?? 0) + 1 { findings.summary += lostProposal }
+      if index <= (cluster.nodes.map { $0.lastLogIndex }.max() ?? 0) + 1 { findings.summary += lostProposal }
       return findings
     }
     findings.search = goal.search(in: cluster, candidates: steps)
@@ -49,7 +49,7 @@ struct CommitQuestion: Question {
     if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
     let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
     if held.isEmpty { return stuckProposal?.message.entries.first }
-    return Set(held.map(\.data)).count == 1 ? held.first : nil
+    return Set(held.map { $0.data }).count == 1 ? held.first : nil
   }
 
   private func committed(_ record: CommitRecord, _ goal: Goal) -> Findings {
@@ -82,7 +82,7 @@ struct CommitQuestion: Question {
       findings.rule = .r6
     }
     addQuorum(.acknowledgements(index: counted), at: leader, to: &findings)
-    for id in cluster.nodes.map(\.id) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
+    for id in cluster.nodes.map({ $0.id }) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
 
   /// Adds to `findings` why the leader has no entry at the index yet.
@@ -103,7 +103,7 @@ struct CommitQuestion: Question {
       return findings
     }
     let voters: [NodeID] = replica.tracker.voterNodes
-    let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted()
+    let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
     findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.decisionQuorum(voters: voters.count)))
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
     for item in cluster.network.messages where item.message.kind == .fastProposal && item.message.carries(index: index) {
@@ -168,7 +168,7 @@ struct CommitQuestion: Question {
   /// Returns the deliveries and writes that would give a leader another vote or acknowledgement at or below the index in question. Deposed
   /// leaders are included, because they can still commit.
   private func steps(in state: Cluster) -> [WhyNot.Step] {
-    let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
+    let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map { $0.id }
     let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in
       let last: LogIndex = countedIndex(at: leader)
       // A node that learns of its leader sends votes for all its self-approved entries (rule L4), so even a heartbeat may trigger a vote.
@@ -184,7 +184,7 @@ struct CommitQuestion: Question {
     }
     guard leaders.count > 1 else { return steps }
     // The steps are grouped by leader. Sort them so that disk writes come first, followed by messages in delivery order.
-    let order: [MessageNumber?] = state.network.messages.map(\.number)
+    let order: [MessageNumber?] = state.network.messages.map { $0.number }
     return steps.sorted { order.firstIndex(of: $0.message) ?? -1 < order.firstIndex(of: $1.message) ?? -1 }
   }
 }

@@ -136,7 +136,7 @@ struct ElectQuestion: Question {
     if candidate.tracker.config.voters.isJoint && findings.rule == .r1 { findings.rule = .jointQuorums }
     let term: Term = candidate.role == .preCandidate ? candidate.term + 1 : candidate.term
     let forecast: Forecast = Forecast(state)
-    for voter in Set(counts.flatMap(\.voters)).sorted() where voter != id && candidate.campaignVote(of: voter) != true {
+    for voter in Set(counts.flatMap { $0.voters }).sorted() where voter != id && candidate.campaignVote(of: voter) != true {
       let messages: [InFlightMessage] = state.network.messages.filter {
         $0.link.joins(voter, id) && ($0.sender == id ? Quorum.votes.requests : Quorum.votes.replies).contains($0.message.kind)
           && $0.message.term >= ($0.message.reject ? candidate.term : term)
@@ -217,7 +217,7 @@ extension ElectQuestion {
   private func safestSearch(_ opening: [Input]) -> SearchResult {
     var best: SearchResult = leastHarmful(goal.ways(in: cluster, after: opening, candidates: ballotSteps))
     // Work out how many times the node must campaign to reach a term in which no node has voted yet.
-    let highest: UInt64 = cluster.nodes.map(\.currentHardState.term.value).max() ?? 0
+    let highest: UInt64 = cluster.nodes.map { $0.currentHardState.term.value }.max() ?? 0
     let fresh: Int = Int(min(max(highest + 1 - (cluster.running(id)?.term.value ?? 0), 2), 9))
     func attempt(_ approaches: [Approach]) {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
@@ -251,7 +251,7 @@ extension ElectQuestion {
   static func electionThatCommits(_ goal: Goal, in cluster: Cluster) -> SearchResult? {
     guard cluster.isQuorumAlive, let expected = goal.expected else { return nil }
     for approach in [Approach(campaignCount: 1), Approach(deliversAppends: true, campaignCount: 1)] {
-      for id in cluster.nodes.map(\.id) where cluster.isVoter(id, at: id) {
+      for id in cluster.nodes.map({ $0.id }) where cluster.isVoter(id, at: id) {
         guard let script = ElectQuestion(cluster: cluster, id: id).script(for: approach),
           script.state.node(id)?.entry(at: expected.index)?.data == expected.data, goal.isReached(in: Forecast(script.state).end)
         else { continue }

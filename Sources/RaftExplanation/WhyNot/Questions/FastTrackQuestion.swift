@@ -41,7 +41,7 @@ struct FastTrackQuestion: Question {
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
     let voters: [NodeID] = replica.tracker.voterNodes
     findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: replica.fastCommitQuorum(voters: voters.count)))
-    for proposer in probes.map(\.proposer) where best.voters.allSatisfy({ $0 == leader }) {
+    for proposer in probes.map({ $0.proposer }) where best.voters.allSatisfy({ $0 == leader }) {
       for case .decision(proposer, .classicProposed(_, let reason)) in cluster.facts(proposingAt: proposer) {
         findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
       }

@@ -8,12 +8,12 @@ extension Question {
     let counts: [Quorum.Count] = quorum.counts(at: receiver, in: cluster)
     findings.needs += counts.map { .count(receiver: receiver, count: $0) }
     if counts.contains(where: { $0.half != .all }), [.r1, .r5, .r6].contains(findings.rule) { findings.rule = .jointQuorums }
-    addRows(for: Set(counts.flatMap(\.voters)).sorted(), quorum, at: receiver, to: &findings)
+    addRows(for: Set(counts.flatMap { $0.voters }).sorted(), quorum, at: receiver, to: &findings)
   }
 
   func addRows(for voters: [NodeID], _ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
     let forecast: Forecast = Forecast(cluster, counting: quorum, at: receiver)
-    let helpful: [WhyNot.Step] = findings.search.ways.flatMap(\.steps).filter(\.isSent)
+    let helpful: [WhyNot.Step] = findings.search.ways.flatMap { $0.steps }.filter { $0.isSent }
     for voter in voters where !quorum.hasCounted(voter, at: receiver, in: cluster) {
       if voter == receiver {
         findings.add(pendingWrites(of: voter) + facts(.fault(fault: .stalledDisk(voter))), to: voter)

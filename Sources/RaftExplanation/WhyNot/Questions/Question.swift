@@ -25,7 +25,7 @@ struct Findings {
   var rows: [NodeID: [Claim]] = [:]
   var search: SearchResult = SearchResult()
 
-  var stateClaims: [Claim] { summary + needs + rows.sorted { $0.key < $1.key }.flatMap(\.value) }
+  var stateClaims: [Claim] { summary + needs + rows.sorted { $0.key < $1.key }.flatMap { $0.value } }
 
   /// Adds claims to a node's row, unless the row or the summary already has them.
   mutating func add(_ claims: [Claim], to node: NodeID) {
@@ -131,7 +131,7 @@ extension Question {
 
   private var elections: [Claim] {
     for role in [Role.candidate, .preCandidate] {
-      let nodes: [NodeID] = cluster.nodes.filter { $0.raft?.role == role }.map(\.id)
+      let nodes: [NodeID] = cluster.nodes.filter { $0.raft?.role == role }.map { $0.id }
       if nodes.isEmpty { continue }
       let forecast: Forecast = Forecast(cluster)
       return [.campaigning(nodes: nodes, isPreVote: role == .preCandidate)]
@@ -164,7 +164,7 @@ extension Run {
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
       || cluster.network.messages.contains { $0.message.kind == .propose }
     let isLagging: Bool = cluster.leader.map { $0 != node } == true && !Goal(subject: .lag(node)).isDecided(in: cluster)
-    let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap(\.reads).min { $0.number < $1.number }
+    let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap { $0.reads }.min { $0.number < $1.number }
     return [
       isProposed ? .commit(index: next, content: nil) : nil, isLagging ? .lag(node) : nil, .elect(node), read.map { .read($0.number) },
       settings.fastPath ? .fastTrack : nil,

@@ -56,7 +56,7 @@ struct CandidateSteps {
   /// Returns the disk-write steps that make progress toward the goal. Each step completes the first n writes in one node's queue. A step is
   /// included only if its nth write changes the value that `effect` returns.
   private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
-    cluster.nodes.filter(\.isWriting).flatMap { node -> [WhyNot.Step] in
+    cluster.nodes.filter { $0.isWriting }.flatMap { node -> [WhyNot.Step] in
       let link: Link = Link(from: node.id, to: receiver)
       if node.id != receiver, cluster.network.isCut(link) { return [] }
       var before: [UInt64] = effect(cluster)
@@ -84,8 +84,8 @@ struct CandidateSteps {
   /// Returns one step for each deliverable message and one for each node that has queued writes. Each step also delivers all the messages
   /// that are sent as a result. Steps that cannot affect `destination` are left out.
   static func followed(in cluster: Cluster, to destination: NodeID?) -> [WhyNot.Step] {
-    var sources: [NodeID] = destination.map { [$0] } ?? cluster.nodes.map(\.id)
-    while let next = cluster.nodes.map(\.id).first(where: { node in
+    var sources: [NodeID] = destination.map { [$0] } ?? cluster.nodes.map { $0.id }
+    while let next = cluster.nodes.map({ $0.id }).first(where: { node in
       !sources.contains(node) && sources.contains { cluster.maySend(on: Link(from: node, to: $0)) }
     }) {
       sources.append(next)

@@ -20,7 +20,7 @@ struct Forecast {
     end = start
     if start.isTooBusyToSearch { return }
 
-    var waiting: [NodeID] = start.nodes.map(\.id).filter { quorum?.hasCounted($0, at: receiver, in: start) == false }
+    var waiting: [NodeID] = start.nodes.map { $0.id }.filter { quorum?.hasCounted($0, at: receiver, in: start) == false }
     var originOfEvent: [Int: Input] = [:]
     for count in 0..<DeliverySearch.cascadeEventCountMax {
       let input: Input = count == 0 ? first.map(Input.deliver) ?? end.nextStepInput : end.nextStepInput

@@ -56,7 +56,7 @@ struct Remedy: Hashable, Sendable {
 
   /// Applies this remedy to a copy of the cluster and returns the outcome.
   func replay(on cluster: Cluster, goal: Goal) -> Outcome? {
-    var state: Cluster = cluster.applying(faults.flatMap(\.fix))
+    var state: Cluster = cluster.applying(faults.flatMap { $0.fix })
     for (pause, action) in zip(pauses, actions) {
       if pause > 0 { state.run(ticks: pause) }
       state.apply(action)
@@ -67,7 +67,7 @@ struct Remedy: Hashable, Sendable {
 
   private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
   {
-    var state: Cluster = start.applying(faults.flatMap(\.fix))
+    var state: Cluster = start.applying(faults.flatMap { $0.fix })
     var (actions, pauses): ([Input], [Int]) = ([], [])
     defer { cost += state.eventCount - start.eventCount }
     while case (let ticks, false) = state.advance(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) {

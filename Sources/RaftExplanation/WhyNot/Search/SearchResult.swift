@@ -12,7 +12,7 @@ struct SearchResult {
   var isDeliveryInsufficient: Bool = false
 
   /// The data loss risked by the safest of `ways`: 0 for none, 1 for uncommitted entries and 2 for committed entries.
-  var severity: Int { ways.map(\.result.severity).min() ?? 0 }
+  var severity: Int { ways.map { $0.result.severity }.min() ?? 0 }
 
   /// True if neither delivering messages nor waiting reaches the goal.
   var isStuck: Bool { ways.isEmpty && wait?.isEnough != true }

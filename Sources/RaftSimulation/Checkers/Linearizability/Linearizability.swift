@@ -13,7 +13,7 @@ public enum Linearizability {
   /// Checks whether a history of client operations is linearizable, one key at a time.
   public static func verdict(of operations: [ClientOperation], stepsMax: Int = stepsMax) -> LinearizabilityVerdict {
     var isUndecided = false
-    for key in Set(operations.map(\.key)).sorted() {
+    for key in Set(operations.map { $0.key }).sorted() {
       var search = LinearizabilitySearch(relevant(operations.filter { $0.key == key }))
       switch search.run(stepsMax: stepsMax) {
       case .linearizable: break

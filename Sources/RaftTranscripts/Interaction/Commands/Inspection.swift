@@ -47,7 +47,7 @@ extension InteractionEnvironment {
     let name = String(decoding: name.utf8.map { (0x61...0x7a).contains($0) ? $0 - 0x20 : $0 }, as: UTF8.self)
     if name == "NONE" { return nil }
     guard let level = LogLevel.allCases.first(where: { $0.description == name }) else {
-      let names = LogLevel.allCases.map(\.description) + ["NONE"]
+      let names = LogLevel.allCases.map { $0.description } + ["NONE"]
       throw .refused("log levels must be either of [\(names.joined(separator: " "))]")
     }
     return level
