@@ -161,7 +161,7 @@ import Testing
     #expect(driver.picture(120, 36) != before)
     driver.press(.escape)
     driver.type("xq")
-    #expect(driver.shows("unsaved") && driver.application.topOverlayName == "ConfirmLeaveOverlay")
+    #expect(driver.shows("unsaved") && driver.application.topOverlayName == "the quit confirmation")
     driver.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
     #expect(driver.application.topOverlayName == nil && driver.effects().isEmpty)
   }

@@ -73,7 +73,7 @@ import Testing
     while driver.application.lesson.pane?.stop?.question == nil { driver.type("L") }
     let cover = "The votes are hidden"
     #expect(driver.picture(180, 50).contains(cover))
-    for (key, name) in ["W": "WhyNotOverlay", "R": "RecoveryOverlay"] {
+    for (key, name) in ["W": WhyNotOverlay.place, "R": RecoveryOverlay.place] {
       driver.type(key)
       #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
       var played = ScreenDriver(driver.application)
@@ -219,7 +219,7 @@ import Testing
     driver.type("q")
     #expect(driver.shows("Your progress is saved.") && !driver.effects().contains(.quit))
     driver.type("O")
-    #expect(driver.application.topOverlayName == "GalleryOverlay")
+    #expect(driver.application.topOverlayName == GalleryOverlay.place)
     driver.press(.escape)
     driver.type("qq")
     #expect(driver.effects().contains(.quit))

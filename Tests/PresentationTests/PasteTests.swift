@@ -20,7 +20,7 @@ import Testing
     let driver = try ScreenDriver()
     driver.type(":cr")
     driver.press(.paste("ash 4\n"))
-    #expect(driver.shows(":crash 4") && driver.application.topOverlayName == "PromptOverlay")
+    #expect(driver.shows(":crash 4") && driver.application.topOverlayName == "a prompt")
     driver.press(.enter)
     #expect(driver.shows(":crash 4"))
     driver.type(":")

@@ -17,13 +17,13 @@ struct TraceScreenTests {
     FAIL: TestElection
     """
 
-  private func screen(_ text: String, keys: String = "") throws -> TraceScreen {
-    var screen = TraceScreen(runs: try TraceReader.runs(in: text), title: "run.log")
+  private func screen(_ text: String, keys: String = "") throws -> ClusterScreen {
+    var screen = ClusterScreen(trace: try TraceReader.runs(in: text), title: "run.log")
     for key in keys { screen.handle(key == "\n" ? .enter : .character(key)) }
     return screen
   }
 
-  private func picture(_ screen: TraceScreen, _ width: Int = 120, _ height: Int = 36) -> String {
+  private func picture(_ screen: ClusterScreen, _ width: Int = 120, _ height: Int = 36) -> String {
     var screen = screen
     return screen.frame(size: Size(width: width, height: height), glyphs: .unicode).picture()
   }
@@ -38,7 +38,7 @@ struct TraceScreenTests {
   @Test(arguments: [
     ("g", 0), ("2h", 2), ("G", 5), ("gL", 1), ("H", 1), ("/CHEERFUL\n", 2), ("magG'a", 4), (":line 3\n", 3), (":goto 9\n", 5),
   ])
-  func travel(keys: String, step: Int) throws { #expect(try screen(Self.twoLeaders, keys: keys).step == step) }
+  func travel(keys: String, step: Int) throws { #expect(try screen(Self.twoLeaders, keys: keys).cursor == step) }
 
   @Test("The inspector shows unknown fields") func inspector() throws {
     #expect(try picture(screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood  cheerful"))
@@ -54,10 +54,10 @@ struct TraceScreenTests {
     func runs(_ count: Int) throws -> [TraceRun] { try TraceReader.runs(in: lines.prefix(count).joined(separator: "\n")) }
     var (idle, moved) = (try screen(String(lines[0])), try screen(String(lines[0]), keys: "h"))
     idle.update(try runs(3), isLive: true)
-    #expect(idle.step == 3 && picture(idle).contains("live"))
+    #expect(idle.cursor == 3 && picture(idle).contains("live"))
     idle.update(try runs(5), isLive: true)
     moved.update(try runs(5), isLive: true)
-    #expect(idle.step == 4 && moved.step == 0)
+    #expect(idle.cursor == 4 && moved.cursor == 0)
   }
 
   @Test("The list of runs opens another run") func runs() throws {
@@ -106,12 +106,14 @@ struct TraceScreenTests {
     func isHarmless(_ text: String) -> Bool { !text.unicodeScalars.contains { ($0.value < 0x20 && $0 != "\n") || $0 == "\u{202E}" } }
     for keys in ["", "w", "U", "Y", "B", "2gi"] { #expect(try isHarmless(picture(screen(text, keys: keys)))) }
     for format in ExportFormat.allCases {
-      let exported = format.export(start.run, title: "<b>", to: start.step).text
+      let exported = format.export(try #require(start.traceRun), title: "<b>", to: start.cursor).text
       #expect(isHarmless(exported), "\(format)")
       if format == .html || format == .mermaid { #expect(!exported.contains("<b>") && !exported.contains("\n%%end"), "\(format)") }
     }
-    for part in [nil, ScreenPart.logs, .messages, .votes] {
-      let svg = start.picture(.svg, of: part, from: nil, size: Size(width: 120, height: 36), glyphs: .unicode, theme: theme)
+    for part in [nil, ScreenPart.logs, .messages, .votes, .clients] {
+      var screen = start
+      let picture = screen.picture(.svg, of: part, size: Size(width: 120, height: 36), glyphs: .unicode, theme: theme)
+      let svg = try #require(picture)
       #expect(isHarmless(svg) && !svg.contains("<b>") && svg.contains("<svg"))
     }
   }

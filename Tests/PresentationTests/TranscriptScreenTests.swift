@@ -29,8 +29,8 @@ import Testing
 
     """
 
-  private func application() throws -> TranscriptScreen {
-    try TranscriptScreen(try TranscriptFile(parsing: text, name: "example.txt"))
+  private func application() throws -> ClusterScreen {
+    try ClusterScreen(transcript: try TranscriptFile(parsing: text, name: "example.txt"))
   }
 
   @Test("the first differing directive is found, and both outputs are shown side by side")
@@ -46,16 +46,17 @@ import Testing
   func interrupt() throws {
     var keys = KeyMap.standard
     try keys.rebind("quit", to: ["Z"])
-    var application = try TranscriptScreen(try TranscriptFile(parsing: text, name: "example.txt"), keyMap: keys)
+    var application = try ClusterScreen(transcript: try TranscriptFile(parsing: text, name: "example.txt"), keyMap: keys)
     application.handle(.control("c"))
     #expect(application.takeEffects() == [.quit])
   }
 
-  @Test("in the help, long key lists do not overlap their descriptions")
-  func manyKeys() throws {
+  @Test("the help lists the keys that a transcript shares with a simulation")
+  func help() throws {
     var application = try application()
     application.handle(.character("?"))
-    #expect(application.frame(size: Size(width: 100, height: 24), glyphs: .unicode).picture().contains("g Home G End start, end"))
+    #expect(
+      application.frame(size: Size(width: 100, height: 24), glyphs: .unicode).picture().contains("g Home      Go to the start of the run."))
   }
 
   @Test("stepping shows the cluster as it was after each directive")
@@ -74,13 +75,13 @@ import Testing
   }
 
   /// Opens a transcript with a long expected output in which one line is missing, one is changed, and one is extra.
-  private func long() throws -> TranscriptScreen {
+  private func long() throws -> ClusterScreen {
     let setup = "add-nodes 9 voters=(1,2,3,4,5,6,7,8,9) index=2\n----\n"
     var lines = try TranscriptRunner.run(setup, name: "t").outcomes[0].actual.split(separator: "\n").map(String.init)
     lines.remove(at: 2)
     lines[20] = "INFO 8 is somebody else"
     lines.append("and no more")
-    return try TranscriptScreen(try TranscriptFile(parsing: setup + lines.joined(separator: "\n") + "\n", name: "long.txt"))
+    return try ClusterScreen(transcript: try TranscriptFile(parsing: setup + lines.joined(separator: "\n") + "\n", name: "long.txt"))
   }
 
   @Test("equal lines share a row, long lines wrap, and scrolling stops at the end")
@@ -102,7 +103,7 @@ import Testing
     let outputs = try TranscriptRunner.run(setup + "stabilize\n----\n", name: "t").outcomes.map(\.actual)
     let changed = outputs[3].split(separator: "\n").dropLast(2).joined(separator: "\n") + "\n"
     let file = try TranscriptFile(parsing: setup + "stabilize\n----\n" + changed, name: "t")
-    var application = try TranscriptScreen(file)
+    var application = try ClusterScreen(transcript: file)
     let size = Size(width: 120, height: 36)
     application.handle(.character("3"))
     application.handle(.character("g"))

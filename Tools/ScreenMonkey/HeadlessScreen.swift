@@ -5,14 +5,14 @@ import RaftSimulation
 import TerminalUI
 
 /// Drives a screen model without a terminal, simulating both success and failure for the side effects that it requests.
-struct HeadlessScreen<Model: ScreenModel> {
-  var model: Model
+struct HeadlessScreen {
+  var model: ClusterScreen
   private var size = Size(width: 120, height: 36)
   private var decoder = InputDecoder()
   private var answers = 0
   private(set) var eventCount = 0
 
-  init(_ model: Model) { self.model = model }
+  init(_ model: ClusterScreen) { self.model = model }
 
   mutating func perform(_ action: MonkeyAction) {
     switch action {

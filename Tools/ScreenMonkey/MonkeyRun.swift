@@ -1,7 +1,9 @@
 import Foundation
 import Presentation
+import RaftExport
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import RaftTranscripts
 import TerminalUI
 
@@ -22,19 +24,7 @@ struct MonkeyRun {
     var generator = ActionGenerator(random: SeededGenerator(seed: seed))
     let start = start(&generator.random)
     if isVerbose { printUnbuffered("  \(start.name)") }
-    if let transcript = start.transcript { return run(HeadlessScreen(transcript), &generator, actionCount, isVerbose) { _ in nil } }
-    return run(HeadlessScreen(start.cluster), &generator, actionCount, isVerbose) { headless in
-      // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
-      for _ in 0..<40 where headless.model.topOverlayName != nil { headless.handle(.escape) }
-      return headless.model.topOverlayName.map { "Escape does not close \($0)" }
-    }
-  }
-
-  private func run<Model>(
-    _ headless: HeadlessScreen<Model>, _ generator: inout ActionGenerator, _ actionCount: Int, _ isVerbose: Bool,
-    _ check: (inout HeadlessScreen<Model>) -> String?
-  ) -> (eventCount: Int, problem: String?) {
-    var headless = headless
+    var headless = HeadlessScreen(start.screen)
     for number in 0..<actionCount {
       let action = generator.nextAction()
       if chosen?.contains(number) == false { continue }
@@ -46,24 +36,26 @@ struct MonkeyRun {
     return (headless.eventCount, check(&headless))
   }
 
-  private struct Start {
-    var name: String
-    var cluster: ClusterScreen
-    var transcript: TranscriptScreen?
+  private func check(_ headless: inout HeadlessScreen) -> String? {
+    // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
+    for _ in 0..<40 where headless.model.topOverlayName != nil { headless.handle(.escape) }
+    return headless.model.topOverlayName.map { "Escape does not close \($0)" }
   }
 
-  private func start(_ random: inout SeededGenerator) -> Start {
-    let plain = ClusterScreen(run: Run(settings: ClusterSettings()))
+  private func start(_ random: inout SeededGenerator) -> (name: String, screen: ClusterScreen) {
     if random.once(in: 12), !transcripts.isEmpty {
       let text = random.one(of: transcripts)
-      if let file = try? TranscriptFile(parsing: text, name: "t"), let screen = try? TranscriptScreen(file) {
-        return Start(name: "transcript: \(text.prefix(200))", cluster: plain, transcript: screen)
+      if let file = try? TranscriptFile(parsing: text, name: "t"), let screen = try? ClusterScreen(transcript: file) {
+        return ("transcript: \(text.prefix(200))", screen)
       }
     }
     let scenario = random.once(in: 4) ? random.one(of: BuiltInScenario.all).text : randomScenario(&random)
-    var screen = plain
+    var screen = ClusterScreen(run: Run(settings: ClusterSettings()))
     do { try screen.load(scenario: scenario, from: "start") } catch { preconditionFailure("\(error) in \(scenario)") }
-    return Start(name: "scenario: \(scenario.prefix(300))", cluster: screen)
+    if random.once(in: 8), let runs = try? TraceReader.runs(in: TraceExport.text(of: screen.run)), !runs.isEmpty {
+      return ("trace of: \(scenario.prefix(300))", ClusterScreen(trace: runs, title: "t"))
+    }
+    return ("scenario: \(scenario.prefix(300))", screen)
   }
 
   /// Generates a scenario with one to nine nodes and random settings.

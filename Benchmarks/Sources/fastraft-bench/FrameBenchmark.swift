@@ -53,7 +53,7 @@ struct FrameBenchmark: ParsableCommand {
 
   private func measure(nodes: Int, entries: Int) throws -> (holds: Bool, results: [[FrameResult]]) {
     let run = try makeRun(nodes: nodes, entries: entries)
-    print("\(run.view(indexes: 1...1).indexLast) entries at \(nodes) nodes, \(run.eventCount) events")
+    print("\(run.indexLast) entries at \(nodes) nodes, \(run.eventCount) events")
     var holds = true
     var all: [[FrameResult]] = []
     for size in Self.sizes {
@@ -93,14 +93,14 @@ struct FrameBenchmark: ParsableCommand {
     try run.perform(line: "settle")
     var number = 0
     // Fill most of a long log with batches from the leader, and use a mixed workload for the rest.
-    while run.view(indexes: 1...1).indexLast + 1000 < entries {
+    while run.indexLast + 1000 < entries {
       for _ in 0..<100 {
         number += 1
         try run.perform(line: "propose leader v\(number)")
       }
       try run.perform(line: "settle")
     }
-    while run.view(indexes: 1...1).indexLast < entries {
+    while run.indexLast < entries {
       number += 1
       let node = number % nodes + 1
       switch number % 10 {

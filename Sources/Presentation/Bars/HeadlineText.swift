@@ -34,21 +34,21 @@ struct HeadlineText {
 extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
-      .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
+      .neutral, context.ui.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     // In a live cluster the last event is nearly always a tick or a heartbeat. Use the last line of the event list instead, because the
     // list omits those events.
-    headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
-    advice = context.run.isLive ? "" : Self.advice(context)
+    headline = context.ui.liveLines?.last.map(Headline.init) ?? context.headline ?? start
+    advice = context.source.run.map { $0.isLive ? "" : Self.advice(context, $0) } ?? ""
   }
 
-  private static func advice(_ context: RenderContext) -> String {
+  private static func advice(_ context: RenderContext, _ run: Run) -> String {
     let (view, keys): (ClusterView, KeyMap) = (context.cluster, context.keys)
-    let selected: String = view.name(of: context.selectedNode)
-    let milestones: [MilestoneKind] = context.run.record(of: context.run.cursor)?.milestones ?? []
+    let selected: String = view.name(of: context.ui.selectedNode)
+    let milestones: [MilestoneKind] = run.record(of: run.cursor)?.milestones ?? []
     if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
     if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
-    if context.isAutoplayOn { return "" }
-    if !context.run.isAtHead { return context.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
+    if context.ui.isAutoplayOn { return "" }
+    if !run.isAtHead { return run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       return "Press \(keys.name(of: .forward)) to deliver the next message."
     }

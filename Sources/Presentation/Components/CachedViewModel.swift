@@ -1,30 +1,35 @@
 import ClusterView
 import Raft
-import RaftExplanation
 import RaftSession
 
-/// The view model of a run at its cursor, computed once for all panes.
+/// The view model of a source at its current event, computed once for all panes.
 ///
-/// This type must not store the `Run`. A second reference would trigger a copy-on-write of the run at the next step.
+/// This type must not store the source. A second reference to a run would trigger a copy-on-write at the next step.
 struct CachedViewModel: Sendable {
-  /// The inputs that the view model was computed from, which serve as the cache key.
-  struct Source: Hashable, Sendable {
-    var position: RunPosition
+  /// The inputs that the view model was computed from.
+  struct Key: Hashable, Sendable {
+    var position: Position
     /// The log indexes that may be shown.
     var indexes: ClosedRange<LogIndex>
   }
 
-  let source: Source
+  struct Position: Hashable, Sendable {
+    private let bookmark: Bookmark
+    /// Changes when a simulation grows.
+    private let run: RunPosition?
+
+    init(_ source: any EventSource) { (bookmark, run) = (source.bookmark, source.run?.position) }
+  }
+
+  let key: Key
   @Boxed private(set) var cluster: ClusterView
   let headline: Headline?
 
-  /// Computes the view model at the run's cursor.
-  ///
-  /// - Parameter history: The recent messages of a live cluster. Heartbeats are excluded because they would crowd out all other messages.
-  init(_ run: Run, _ source: Source, history: MessageHistory? = nil) {
-    let view: ClusterView = run.clusterView(indexes: source.indexes, history: history)
-    self.source = source
+  /// - Parameter first: The first event whose messages are included. If nil, the most recent messages are.
+  init(_ source: any EventSource, _ key: Key, messagesFrom first: Int? = nil) {
+    let view = source.clusterView(indexes: key.indexes, messagesFrom: first)
+    self.key = key
     cluster = view
-    headline = run.headline(view)
+    headline = source.headline(view)
   }
 }

@@ -1,5 +1,3 @@
-import RaftSession
-import RaftSimulation
 import TerminalUI
 
 /// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only
@@ -34,14 +32,25 @@ protocol Component: Sendable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
   /// Handles a click on one of the component's targets.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction]
-  /// Advances the component's timers, and returns whether it needs to be redrawn. See ``ScreenModel/elapse(milliseconds:)``.
+  /// Advances the component's timers, and returns whether it needs to be redrawn. See ``ClusterScreen/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext)
   /// Whether `other` is in the same state, and so would draw the same output for the same context.
-  func isSame(as other: any Component) -> Bool
+  func isSame(as other: AnyComponent) -> Bool
+}
+
+/// What is known about a type of component without an instance of it.
+struct ComponentKind: Sendable {
+  let place: String
+  let bindings: [KeyBinding]
+  let allKeyHints: [KeyHintSpec]
+  let observedAspects: RenderContext.Aspects
 }
 
 extension Component {
+  static var kind: ComponentKind {
+    ComponentKind(place: place, bindings: bindings, allKeyHints: allKeyHints, observedAspects: observedAspects)
+  }
   static var bindings: [KeyBinding] { [] }
   static var observedAspects: RenderContext.Aspects { .all }
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
@@ -52,11 +61,11 @@ extension Component {
   var wakeAfterMilliseconds: Int? { nil }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }
   mutating func elapse(milliseconds: Int) -> Bool { false }
-  func isSame(as other: any Component) -> Bool { false }
+  func isSame(as other: AnyComponent) -> Bool { false }
 }
 
 extension Component where Self: Equatable {
-  func isSame(as other: any Component) -> Bool { other as? Self == self }
+  func isSame(as other: AnyComponent) -> Bool { other.unwrapped() == self }
 }
 
 /// The part of the main screen that stays readable under an overlay.

@@ -1,3 +1,4 @@
+import RaftSession
 import TerminalUI
 
 /// A key binding on the main screen that opens an overlay or a mode.
@@ -12,5 +13,13 @@ struct Opener: Sendable {
   ) {
     binding = KeyBinding(keys, action, group, hint, help)
     self.screenActions = screenActions
+  }
+
+  /// Creates the opener of a component that needs a simulation.
+  init(
+    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
+    inSimulation screenActions: @escaping @Sendable (RenderContext, Run) -> [ScreenAction]
+  ) {
+    self.init(keys, action, group, hint, help, screenActions: { context in context.source.run.map { screenActions(context, $0) } ?? [] })
   }
 }

@@ -6,22 +6,22 @@ import TerminalUI
 /// The cache must not store the `Run`. A second reference would trigger a copy-on-write of the run at the next step.
 struct PaneCache: Sendable {
   /// The cache key: every input that affects how a pane is drawn.
-  struct Source: Sendable {
+  struct Key: Sendable {
     /// The pane, including state such as its scroll position.
-    var component: any Component
+    var component: AnyComponent
     var rect: Rect
-    var viewModel: CachedViewModel.Source
+    var viewModel: CachedViewModel.Key
     /// The parts of the render context that don't come from the run, such as the selection.
-    var uiState: RenderContext.UIState
+    var ui: RenderContext.UIState
 
     /// Whether the two cache keys would produce the same drawing.
-    func isSame(as other: Source) -> Bool {
-      rect == other.rect && viewModel == other.viewModel && uiState == other.uiState && component.isSame(as: other.component)
+    func isSame(as other: Key) -> Bool {
+      rect == other.rect && viewModel == other.viewModel && ui == other.ui && component.isSame(as: other.component)
     }
   }
 
   private struct Picture: Sendable {
-    var source: Source
+    var key: Key
     var cells: CellBuffer
     var hits: [HitArea]
   }
@@ -34,17 +34,17 @@ struct PaneCache: Sendable {
 
   /// Copies a cached pane to the canvas.
   ///
-  /// - Returns: Whether the cache had an entry for `source`.
-  func put(_ pane: Pane, from source: Source, on canvas: inout Canvas) -> Bool {
-    guard let picture = pictures[pane], picture.source.isSame(as: source) else { return false }
-    canvas.buffer.put(picture.cells, at: source.rect.origin)
+  /// - Returns: Whether the cache had an entry for `key`.
+  func put(_ pane: Pane, from key: Key, on canvas: inout Canvas) -> Bool {
+    guard let picture = pictures[pane], picture.key.isSame(as: key) else { return false }
+    canvas.buffer.put(picture.cells, at: key.rect.origin)
     canvas.hits += picture.hits
     return true
   }
 
   /// Caches a pane's cells and clickable areas.
-  mutating func keep(_ pane: Pane, from source: Source, on canvas: Canvas, hits: ArraySlice<HitArea>) {
-    pictures[pane] = Picture(source: source, cells: canvas.buffer.part(source.rect), hits: Array(hits))
+  mutating func keep(_ pane: Pane, from key: Key, on canvas: Canvas, hits: ArraySlice<HitArea>) {
+    pictures[pane] = Picture(key: key, cells: canvas.buffer.part(key.rect), hits: Array(hits))
   }
 }
 

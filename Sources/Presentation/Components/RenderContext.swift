@@ -3,13 +3,11 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTraces
 import TerminalUI
 
 /// The read-only state that components draw from.
-@dynamicMemberLookup
 struct RenderContext: Sendable {
-  /// Everything other than the run that affects drawing. It is part of the cache key, so any new state that components read belongs here.
+  /// Everything other than the source that affects drawing. It is part of the cache key, so any new state that components read belongs here.
   struct UIState: Hashable, Sendable {
     var selectedNode: NodeID
     var selectedMessage: MessageNumber?
@@ -44,57 +42,39 @@ struct RenderContext: Sendable {
     var highlights: Set<Highlight> = []
   }
 
-  /// A trace imported from another Raft implementation, and the position in it that is being shown.
-  struct Trace: Sendable {
-    let run: TraceRun
-    let step: Int
-    let view: ClusterView
-  }
-
-  let run: Run
-  /// An imported trace to show instead of the simulation. If it is set, `run` is empty.
-  @Boxed var trace: Trace? = nil
+  let source: any EventSource
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
-  @Boxed var uiState: UIState
+  @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
 
   /// Creates a context with the default UI state.
   ///
-  /// - Parameter viewModel: The run's view model, if it has already been computed.
-  init(run: Run, viewModel: CachedViewModel? = nil, selectedNode: NodeID, keys: KeyMap) {
-    self.run = run
+  /// - Parameter viewModel: The source's view model, if it has already been computed.
+  init(_ source: any EventSource, viewModel: CachedViewModel? = nil, selectedNode: NodeID, keys: KeyMap) {
+    self.source = source
     self.viewModel = viewModel
     self.keys = keys
-    uiState = UIState(selectedNode: selectedNode)
+    ui = UIState(selectedNode: selectedNode)
   }
 
-  subscript<Value>(dynamicMember path: WritableKeyPath<UIState, Value>) -> Value {
-    get { uiState[keyPath: path] }
-    set { uiState[keyPath: path] = newValue }
-  }
-
-  /// The view model of the cluster at the cursor.
-  var cluster: ClusterView { trace?.view ?? viewModel?.cluster ?? run.clusterView(indexes: 1...1) }
+  /// The view model of the cluster at the current event.
+  var cluster: ClusterView { viewModel?.cluster ?? source.clusterView(indexes: 1...1, messagesFrom: nil) }
 
   /// The number of the current event.
-  var cursor: Int { trace?.step ?? run.cursor }
+  var cursor: Int { source.bookmark.event }
 
   var headline: Headline? { viewModel?.headline }
 
   /// Builds the inspector's contents for the selected node and message. The result is not cached.
   func inspector(isBrief: Bool) -> InspectorView {
-    if let trace { return trace.run.inspector(at: trace.step, node: self.selectedNode, message: self.selectedMessage) }
-    return run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
+    source.inspector(node: ui.selectedNode, message: ui.selectedMessage, in: cluster, isBrief: isBrief)
   }
-
-  /// The detailed state of the simulated cluster, used to build commands. The result is not cached.
-  var view: ClusterDetails { run.view(indexes: viewModel?.source.indexes ?? 1...1) }
 
   /// While a lesson question is unanswered, returns a notice that refuses `action` because it would reveal the answer. Otherwise, returns
   /// nil.
   func refusal(of action: Action) -> [ScreenAction]? {
-    guard self.isQuestionOpen else { return nil }
+    guard ui.isQuestionOpen else { return nil }
     let text = "That would reveal the answer. Guess first, or press \(keys.name(of: .choose)) to see it."
     return [.showNotice(Notice(text: text, kind: .information))]
   }

@@ -22,8 +22,8 @@ enum ScreenAction: Sendable {
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
   /// Go to an event on this branch.
   case seek(Int)
-  /// Go to the end of another branch.
-  case checkout(Branch.ID)
+  /// Go to an event on another branch, or in another run of a trace.
+  case go(to: Bookmark)
   /// Compare this branch with another.
   case compare(Branch.ID)
   /// Apply a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then the solution's
@@ -47,13 +47,16 @@ enum ScreenAction: Sendable {
   /// Search later events for a string.
   case search(String)
   /// Open an overlay.
-  case open(any Component)
+  case push(AnyComponent)
   /// Close the topmost overlay.
   case close
   /// Show a notice.
   case showNotice(Notice)
   /// Ask the executable to perform a side effect, such as saving a file or quitting.
   case ask(ScreenEffect)
+
+  /// Opens an overlay.
+  static func open(_ component: some Component) -> ScreenAction { .push(AnyComponent(component)) }
 
   /// Shows an error notice.
   static func problem(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .problem)) }

@@ -11,6 +11,8 @@ struct ScreenLayout: Hashable, Sendable {
     case medium
     /// Shows the event list in addition to the panes of the medium layout.
     case wide
+    /// Shows the only pane of a source that has just one, at any size.
+    case single
 
     init(_ size: Size) {
       self =

@@ -4,6 +4,7 @@ public enum ScreenPart: String, CaseIterable, Sendable {
   case votes
   case messages
   case race
+  case clients
 
   public var help: String {
     switch self {
@@ -11,6 +12,7 @@ public enum ScreenPart: String, CaseIterable, Sendable {
     case .votes: "the votes and the quorums they need"
     case .messages: "the message diagram; in SVG, time is drawn to scale"
     case .race: "the run's proposals on the fast track and on the classic track"
+    case .clients: "the clients' operations on a timeline"
     }
   }
 }

@@ -18,6 +18,26 @@ enum Action: String, Hashable, Sendable {
 }
 
 extension Action {
+  /// Whether the action is meaningless in a read-only source.
+  var needsSimulation: Bool {
+    switch self {
+    case .propose, .contend, .read, .campaign, .killLeader, .crash, .restart, .tick, .stepNode, .fastSwitch, .race, .members: true
+    case .links, .heal, .partition, .drop, .duplicate, .hold, .reorder, .delay: true
+    case .undo, .redo, .recovery, .names, .share: true
+    default: false
+    }
+  }
+
+  /// The pane that the action shows, explains or acts on, if it is about one.
+  var pane: Pane? {
+    switch self {
+    case .enlarge, .changeLook, .zoomIn, .zoomOut, .deliver, .cause: .messages
+    case .events, .why, .whyNot, .branches, .clientHistory: .events
+    case .legend: .logs
+    default: nil
+    }
+  }
+
   /// The action's name in the configuration file, such as `next-milestone`.
   var name: String {
     rawValue.reduce(into: "") { text, character in

@@ -39,10 +39,10 @@ struct RaceMode: Component {
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
-  ) { context in
-    guard context.run.settings.fastPath else { return [.problem("a race needs the fast track; start fastraft without --classic")] }
-    if context.run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
-    return [.pause, .open(RaceMode(context))]
+  ) { context, run in
+    guard run.settings.fastPath else { return [.problem("a race needs the fast track; start fastraft without --classic")] }
+    if run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
+    return [.pause, .open(RaceMode(run, context))]
   }
 
   private(set) var script: RepeatableRace
@@ -67,24 +67,24 @@ struct RaceMode: Component {
   private static let losses = [0, 50, 100, 200, 300]
   private static let networks: [NetworkPlan?] = [nil, .regions, .farProposer]
 
-  init(_ context: RenderContext) {
-    script = RepeatableRace(replaying: context.run)
-    selectedNode = context.selectedNode
+  init(_ run: Run, _ context: RenderContext) {
+    script = RepeatableRace(replaying: run)
+    selectedNode = context.ui.selectedNode
     let keys = context.keys
     let (propose, step, playPause) = (keys.name(of: .propose), keys.name(of: .forward), keys.name(of: .playPause))
     (proposeKey, againKey) = (propose, keys.name(of: .start))
     let count = script.race.omissions.count
     notice =
       count == 0
-      ? (context.run.hasFaults ? "your run's faults apply here too   " : "")
+      ? (run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
       : "skipped your \(count) action\(count == 1 ? "" : "s") on specific messages; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 
   /// Creates a race and runs it to the end.
-  init(settled context: RenderContext) {
-    self.init(context)
+  init(settled run: Run, _ context: RenderContext) {
+    self.init(run, context)
     proposeFirst()
     script.settle()
   }
@@ -177,8 +177,7 @@ struct RaceMode: Component {
   }
 
   private mutating func contend() {
-    let view = race.fast.view(indexes: 1...1)
-    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map { $0.id }
+    let followers = race.fast.runningFollowers
     guard followers.count > 1 else {
       notice = "competing proposals need two running followers"
       return
@@ -192,7 +191,7 @@ struct RaceMode: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    isPresented = context.isPresented
+    isPresented = context.ui.isPresented
     var drawing = RaceDrawing(self, on: canvas)
     drawing.draw(in: rect)
     canvas = drawing.canvas

@@ -15,16 +15,19 @@ struct BranchesOverlay: ListComponent {
     [.character("B")], .branches, .time, "branches",
     "List the branches. If you go back and change the run, a new branch starts and the old one is kept."
   ) { context in
-    let current = BranchTree(context.run.branches).rows.firstIndex { $0.branch.id == context.run.branch }
+    if let trace = context.source as? TraceSource { return [.open(TraceRunsOverlay(trace))] }
+    let current = rows(context).firstIndex { $0.branch.id == context.source.bookmark.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]
   }
 
   var cursor: ListCursor
 
-  private func branch(_ row: Int, _ context: RenderContext) -> Branch { BranchTree(context.run.branches).rows[row].branch }
+  private static func rows(_ context: RenderContext) -> [BranchTree.Row] { context.source.run.map { BranchTree($0.branches).rows } ?? [] }
 
-  func count(_ context: RenderContext) -> Int { context.run.branches.count }
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.checkout(branch(row, context).id)] }
+  private func branch(_ row: Int, _ context: RenderContext) -> Branch { Self.rows(context)[row].branch }
+
+  func count(_ context: RenderContext) -> Int { Self.rows(context).count }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.go(to: Bookmark(branch: branch(row, context).id, event: .max))] }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.action == .compareBranch { return compare(branch(cursor.selected, context), context) }
@@ -32,7 +35,7 @@ struct BranchesOverlay: ListComponent {
   }
 
   private func compare(_ branch: Branch, _ context: RenderContext) -> [ScreenAction] {
-    if branch.id != context.run.branch { return [.close, .compare(branch.id)] }
+    if branch.id != context.source.bookmark.branch { return [.close, .compare(branch.id)] }
     // If the current branch is selected, compare it with its parent.
     if let parent = branch.parent { return [.close, .compare(parent)] }
     let key = context.keys.name(of: .compareBranch)
@@ -41,8 +44,8 @@ struct BranchesOverlay: ListComponent {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let glyphs = canvas.glyphs
-    let lines = BranchTree(context.run.branches).rows.map { row in
-      let isCurrent = row.branch.id == context.run.branch
+    let lines = Self.rows(context).map { row in
+      let isCurrent = row.branch.id == context.source.bookmark.branch
       let origin = row.branch.parent == nil ? "from the start" : "from event \(row.branch.forkEvent)"
       return StyledText(isCurrent ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
         + StyledText(Self.stem(row.follows, glyphs), .dim) + StyledText(row.branch.name, .branch, isCurrent ? .bold : [])

@@ -1,6 +1,4 @@
 import ClusterView
-import RaftExport
-import RaftTraces
 import TerminalUI
 
 /// Shows the clients' operations as bars, and which of them cannot be linearized.
@@ -24,12 +22,12 @@ struct ClientHistoryOverlay: Component {
   private var firstRow: Int = 0
 
   private static func screenActions(_ context: RenderContext) -> [ScreenAction] {
-    // Convert a simulated run to a trace, so that simulations and traces share the drawing code and the linearizability check.
-    let run: TraceRun? = context.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: context.run, to: context.cursor)))?.first
-    guard let view = run?.clientHistory, !view.operations.isEmpty else {
-      return [.problem(context.trace == nil ? "No client has proposed or read anything yet." : "The trace records no client calls.")]
+    let isSimulated = context.source.run != nil
+    guard let view = context.source.clientHistory, !view.operations.isEmpty else {
+      return [.problem(isSimulated ? "No client has proposed or read anything yet." : "The trace records no client calls.")]
     }
-    return [.open(ClientHistoryOverlay(view, time: context.trace?.step ?? .max))]
+    // A simulation's history ends at the current event.
+    return [.open(ClientHistoryOverlay(view, time: isSimulated ? .max : context.cursor))]
   }
 
   init(_ view: ClientHistoryView, time: Int) {

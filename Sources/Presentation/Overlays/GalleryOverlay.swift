@@ -43,7 +43,7 @@ struct GalleryOverlay: ListComponent {
   var isTyping: Bool { filter.isTyping }
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
-  private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind) \($0.name) \($0.summary)") } }
+  private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.summary)") } }
 
   func count(_ context: RenderContext) -> Int { items.count }
 
@@ -70,7 +70,7 @@ struct GalleryOverlay: ListComponent {
     let room = canvas.box("Gallery" + filter.title, keyHints, width: min(110, rect.width), height: rows + Self.detailRows + 3)
     let list = room.rows(0, count: rows)
     let items = items
-    canvas.list(Self.lines(items, width: list.width, context.lessonProgress, canvas.glyphs), cursor, in: list)
+    canvas.list(Self.lines(items, width: list.width, context.ui.lessonProgress, canvas.glyphs), cursor, in: list)
     canvas.write(StyledText(String(repeating: canvas.glyphs.timelineLine, count: room.width), .border), row: rows, in: room)
     guard items.indices.contains(cursor.selected) else { return }
     let detail = canvas.glyphs.show(StyledText(items[cursor.selected].summary, .text)).wrapped(toColumns: max(room.width, 1))

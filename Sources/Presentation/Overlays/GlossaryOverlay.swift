@@ -83,7 +83,9 @@ struct GlossaryOverlay: ListComponent {
     guard entries.indices.contains(cursor.selected) else { return }
     let text = room.rows(rows + 1)
     var row = 0
-    for line in Self.text(entries[cursor.selected], isFast: context.run.settings.fastPath) {
+    for line in Self.text(
+      entries[cursor.selected], isFast: context.source.run?.settings.fastPath ?? (context.cluster.fastTrack != .unsupported))
+    {
       for part in canvas.glyphs.show(line).wrapped(toColumns: max(text.width, 1)) {
         canvas.write(part, row: row, in: text)
         row += 1

@@ -26,22 +26,22 @@ struct HelpOverlay: ReadingComponent {
   func lines(width: Int, _ context: RenderContext) -> [StyledText] {
     switch subject {
     case .main(let pane, let keyHints): Self.lines(pane, keyHints, context)
-    case .component(_, let keyHints): Self.lines(keyHints, context.keys, context.glyphs)
+    case .component(_, let keyHints): Self.lines(keyHints, context.keys, context.ui.glyphs)
     }
   }
 
   private static func lines(_ pane: Pane, _ keyHints: [KeyHintSpec], _ context: RenderContext) -> [StyledText] {
     var lines: [StyledText] = section(
-      "Essential keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.glyphs) })
+      "Essential keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.ui.glyphs) })
     let own = keyHints.filter { !$0.isInKeyTable }
-    lines += section("In this pane", Self.lines(own, context.keys, context.glyphs))
+    lines += section("In this pane", Self.lines(own, context.keys, context.ui.glyphs))
     for group in KeyBinding.Group.allCases {
       let entries = context.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
         // List each key once, with its meaning in this pane.
         let keys = binding.keys.filter {
           context.keys.action(for: $0, among: own) == nil && context.keys.action(for: $0, in: pane) == binding.action
         }
-        return line(keys, binding.help, context.glyphs)
+        return line(keys, binding.help, context.ui.glyphs)
       }
       lines += section(group.rawValue, entries)
     }

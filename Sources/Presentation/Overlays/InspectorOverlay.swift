@@ -15,6 +15,6 @@ struct InspectorOverlay: ReadingComponent {
 
   func title(_ glyphs: GlyphSet) -> String { "Inspector" }
   func lines(width: Int, _ context: RenderContext) -> [StyledText] {
-    InspectorDrawing(view: context.inspector(isBrief: false)).lines(width: width, context.glyphs)
+    InspectorDrawing(view: context.inspector(isBrief: false)).lines(width: width, context.ui.glyphs)
   }
 }

@@ -34,7 +34,7 @@ struct LinksOverlay: Component {
   static let opener = Opener(
     [.character("c")], .links, .network, "cut",
     "Open the link matrix to cut or heal links, or to deliver all messages on a link."
-  ) { context in [.open(LinksOverlay(isAlone: context.run.nodeIDs.count < 2))] }
+  ) { context in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
 
   /// Whether the cluster has a single node, and therefore no links.
   let isAlone: Bool
@@ -46,7 +46,7 @@ struct LinksOverlay: Component {
   var keyHints: [KeyHintSpec] { isAlone ? KeyHintSpec.close(opener: .links) : Self.allKeyHints }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    let ids = context.run.nodeIDs
+    let ids = context.source.nodeIDs
     guard !isAlone, ids.indices.contains(row), ids.indices.contains(column) else { return press.closing }
     let (from, to) = (ids[row], ids[column])
     let messages = MessageSelector.all(MessagePattern(from: .id(from), to: .id(to)))
@@ -70,13 +70,13 @@ struct LinksOverlay: Component {
 
   private func toggle(_ links: [Link], _ context: RenderContext) -> [ScreenAction] {
     guard links[0].from != links[0].to else { return [.problem("A node can always reach itself.")] }
-    return [.apply(context.view.links.isCut(from: links[0].from, to: links[0].to) ? .mend(links) : .cut(links))]
+    return [.apply(context.source.run?.cluster.network.cutLinks.contains(links[0]) == true ? .mend(links) : .cut(links))]
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard case .link(let row, let column) = target, context.run.nodeIDs.indices.contains(max(row, column)) else { return [] }
+    guard case .link(let row, let column) = target, context.source.nodeIDs.indices.contains(max(row, column)) else { return [] }
     (self.row, self.column) = (row, column)
-    return toggle([Link(from: context.run.nodeIDs[row], to: context.run.nodeIDs[column])], context)
+    return toggle([Link(from: context.source.nodeIDs[row], to: context.source.nodeIDs[column])], context)
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
@@ -85,8 +85,9 @@ struct LinksOverlay: Component {
       canvas.write(StyledText("A single-node cluster has no links.", .explanation), row: 0, in: room)
       return
     }
-    let view = context.view
-    let ids = view.rows.map { $0.id }
+    guard let run = context.source.run else { return }
+    let (view, messages) = (run.linkView, run.messagesInFlight)
+    let ids = context.source.nodeIDs
     let room = canvas.box("Links", note: "rows send, columns receive", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
     for (column, id) in ids.enumerated() {
       canvas.write(StyledText(nodeName(id), .heading, .bold), row: 0, column: 6 + column * 5, in: room)
@@ -94,7 +95,7 @@ struct LinksOverlay: Component {
     for (row, from) in ids.enumerated() {
       canvas.write(StyledText(nodeName(from), .heading, .bold), row: row + 1, column: 1, in: room)
       for (column, to) in ids.enumerated() {
-        canvas.write(Self.text(from, to, view, canvas.glyphs), row: row + 1, column: 6 + column * 5, in: room)
+        canvas.write(Self.text(from, to, view, messages, canvas.glyphs), row: row + 1, column: 6 + column * 5, in: room)
         let place = room.row(row + 1).columns(5 + column * 5, count: 5)
         if from != to { canvas.hit(place, .link(row: row, column: column)) }
         if row == self.row && column == self.column { canvas.buffer.select(place.columns(0, count: 4)) }
@@ -109,20 +110,21 @@ struct LinksOverlay: Component {
   }
 
   /// Describes the selected link's faults, such as message loss or extra delay. Cuts are omitted because the matrix shows them.
-  private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: ClusterDetails) {
+  private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: LinkView) {
     guard ids.indices.contains(self.row), ids.indices.contains(column) else { return }
     let (from, to) = (ids[self.row], ids[column])
-    guard let text = view.links.impairment(from: from, to: to) else { return }
+    guard let text = view.impairment(from: from, to: to) else { return }
     canvas.write(StyledText(" \(Link(from: from, to: to)): \(text)", .warning), row: row, in: room)
   }
 
   /// Formats one link of the matrix as `→` and the number of messages in flight. The arrow is `~→` if the link drops, delays or blocks
   /// messages.
-  private static func text(_ from: NodeID, _ to: NodeID, _ view: ClusterDetails, _ glyphs: GlyphSet) -> StyledText {
+  private static func text(_ from: NodeID, _ to: NodeID, _ view: LinkView, _ messages: [InFlightMessage], _ glyphs: GlyphSet) -> StyledText
+  {
     if from == to { return StyledText(glyphs.middleDot, .dim) }
-    if view.links.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }
-    let count = view.flow.count { $0.from == from && $0.to == to }
-    let isImpaired = view.links.impairment(from: from, to: to) != nil
+    if view.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }
+    let count = messages.count { $0.sender == from && $0.message.to == to }
+    let isImpaired = view.impairment(from: from, to: to) != nil
     return StyledText(isImpaired ? "~" : " ", isImpaired ? .warning : .text) + StyledText(glyphs.arrowRight, .text)
       + StyledText(count == 0 ? "" : "\(count)", .message)
   }

@@ -16,8 +16,8 @@ struct PartitionOverlay: Component {
   static let opener: Opener = Opener(
     [.character("|")], .partition, .network, "partition",
     "Partition the network. Press Enter to put the leader in a minority, or type node numbers to choose the sides."
-  ) { context in
-    context.run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(context))]
+  ) { context, run in
+    run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(context, run))]
   }
 
   private let nodes: [NodeID]
@@ -25,10 +25,10 @@ struct PartitionOverlay: Component {
   /// The sides of the partition that the user has typed so far. All remaining nodes form one more side.
   private var typed: [[NodeID]] = [[]]
 
-  private init(_ context: RenderContext) {
-    nodes = context.run.nodeIDs
-    let first: NodeID = context.cluster.leader ?? context.selectedNode
-    let voters: [NodeID] = context.run.membership.voters
+  private init(_ context: RenderContext, _ run: Run) {
+    nodes = run.nodeIDs
+    let first: NodeID = context.cluster.leader ?? context.ui.selectedNode
+    let voters: [NodeID] = run.membership.voters
     proposal = ([first] + voters.filter { $0 != first }).prefix(max((voters.count - 1) / 2, 1)).sorted()
   }
 
@@ -59,7 +59,7 @@ struct PartitionOverlay: Component {
     let sides: [[NodeID]] = sides
     guard sides.count > 1 else { return [.problem("A partition needs at least two sides.")] }
     // The new partition replaces any earlier one, so first heal the cut links between nodes that are now on the same side.
-    let inside: [Link] = context.run.cluster.network.cutLinks.filter { link in
+    let inside: [Link] = (context.source.run?.cluster.network.cutLinks ?? []).filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }
     let line: String = "partition " + sides.map { $0.map { $0.description }.joined(separator: " ") }.joined(separator: " | ")
@@ -67,7 +67,7 @@ struct PartitionOverlay: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let line: Rect = context.layout?.notice ?? rect.row(rect.height - 2)
+    let line: Rect = context.ui.layout?.notice ?? rect.row(rect.height - 2)
     let text: String = sides.map { $0.map(context.cluster.name).joined(separator: " ") }.joined(separator: " | ")
     canvas.buffer.fill(line)
     canvas.write(StyledText(" Partition into ", .prompt) + StyledText(" \(text) ", .linkCut, [.bold, .reverse]), row: 0, in: line)

@@ -5,7 +5,7 @@ import TerminalUI
 
 /// A text prompt at the bottom of the screen. Command completions appear above it.
 struct PromptOverlay: Component {
-  static let place = "a question"
+  static let place = "a prompt"
   static let allKeyHints: [KeyHintSpec] = []
 
   enum Kind: Hashable, Sendable {
@@ -22,7 +22,7 @@ struct PromptOverlay: Component {
   private var editor: LineEditor
   /// The default answer, used if the input is empty.
   private let suggestion: String
-  private var completer: @Sendable (String, Run) -> [Completion] = { _, _ in [] }
+  private var completer: @Sendable (String, any EventSource) -> [Completion] = { _, _ in [] }
 
   private static let completionCountMax = 8
 
@@ -33,7 +33,7 @@ struct PromptOverlay: Component {
   }
 
   /// Provides the command history and the source of completions.
-  mutating func prepare(history: [String], completer: @escaping @Sendable (String, Run) -> [Completion]) {
+  mutating func prepare(history: [String], completer: @escaping @Sendable (String, any EventSource) -> [Completion]) {
     editor = LineEditor(text: editor.text, history: history)
     self.completer = completer
   }
@@ -66,13 +66,13 @@ struct PromptOverlay: Component {
     }
   }
 
-  private func completions(in run: Run) -> [Completion] {
-    kind == .command ? completer(editor.textBeforeCursor, run) : []
+  private func completions(in source: any EventSource) -> [Completion] {
+    kind == .command ? completer(editor.textBeforeCursor, source) : []
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.key == .tab {
-      if let best = completions(in: context.run).first { editor.replace(with: best.text) }
+      if let best = completions(in: context.source).first { editor.replace(with: best.text) }
       return []
     }
     if case .paste(let text) = press.key, kind == .command, let question = question(pasted: text) { return [.close, .open(question)] }
@@ -106,16 +106,16 @@ struct PromptOverlay: Component {
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    let completions = completions(in: context.run)
+    let completions = completions(in: context.source)
     if case .choice(let number) = target, completions.indices.contains(number) { editor.replace(with: completions[number].text) }
     return []
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let line = context.layout?.notice ?? rect.row(rect.height - 2)
+    let line = context.ui.layout?.notice ?? rect.row(rect.height - 2)
     canvas.buffer.fill(line)
     editor.draw(prompt: " " + label, suggestion: suggestion, in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
-    let completions = completions(in: context.run).prefix(Self.completionCountMax)
+    let completions = completions(in: context.source).prefix(Self.completionCountMax)
     guard !completions.isEmpty else { return }
     let height = min(completions.count, max(line.y - 2, 0))
     let room = Rect(x: 0, y: line.y - height - 1, width: min(rect.width, 90), height: height + 1)

@@ -16,9 +16,9 @@ struct RecoveryOverlay: Component {
     ] + KeyHintSpec.close(opener: .recovery)
   static let opener = Opener(
     [.character("R")], .recovery, .view, "recovery", "Show how a new leader used its voters' reports to recover entries."
-  ) { context in
+  ) { context, run in
     if let refusal = context.refusal(of: .recovery) { return refusal }
-    let count = context.run.recoveries.count
+    let count = run.recoveries.count
     guard count > 0 else {
       return [.problem("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.")]
     }
@@ -32,7 +32,7 @@ struct RecoveryOverlay: Component {
   private init(election: Int) { self.election = election }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    let recoveries = context.run.recoveries
+    let recoveries = context.source.run?.recoveries ?? []
     guard recoveries.indices.contains(election) else { return press.closing }
     if scrolling.handle(press.action) { return [] }
     if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: recoveries[election], context.keys) }
@@ -56,7 +56,7 @@ struct RecoveryOverlay: Component {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(92, rect.width)
-    let recoveries = context.run.recoveries
+    let recoveries = context.source.run?.recoveries ?? []
     canvas.text(
       "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(max(recoveries.count, election + 1))",
       lines(recoveries, context, canvas.glyphs).flatMap {

@@ -19,7 +19,7 @@ struct TextOverlay: ReadingComponent {
 
   func lines(width: Int, _ context: RenderContext) -> [StyledText] {
     text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
-      part.isEmpty ? [StyledText()] : context.glyphs.show(StyledText(String(part))).wrapped(toColumns: width)
+      part.isEmpty ? [StyledText()] : context.ui.glyphs.show(StyledText(String(part))).wrapped(toColumns: width)
     }
   }
 }

@@ -1,5 +1,6 @@
 import Raft
 import RaftExplanation
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -18,13 +19,16 @@ struct WhyNotOverlay: Component {
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not",
     "Explain what is blocking a commit, an election or the fast track."
-  ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
+  ) { context in
+    guard let run = context.source.run else { return WhyOverlay.opener.screenActions(context) }
+    return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, about: context.ui.selectedNode))]
+  }
 
   private let subjects: [WhyNot]
   private var selected = 0
   private var scrolling = Scrolling()
 
-  private init(_ context: RenderContext) { subjects = context.run.openQuestions(about: context.selectedNode).map(context.run.whyNot) }
+  private init(_ run: Run, about node: NodeID) { subjects = run.openQuestions(about: node).map(run.whyNot) }
 
   var keyHints: [KeyHintSpec] { Self.allKeyHints.filter { $0.actions != [.choose] || !subjects[selected].ways.isEmpty } }
 

@@ -14,7 +14,10 @@ struct WhyOverlay: Component {
     ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
-  ) { context in open(at: context.run.cursor, context.run, context.keys) }
+  ) { context in
+    if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
+    return context.source.run.map { open(at: $0.cursor, $0, context.keys) } ?? []
+  }
 
   private let whys: [Why]
   private var selected: Int
@@ -55,9 +58,9 @@ struct WhyOverlay: Component {
 
   /// Goes to the event that caused this one and explains that event. Pressing Enter repeatedly thus leads back to the root cause.
   private func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction] {
-    guard number > 0, number <= whys[selected].causes.count else { return [] }
+    guard number > 0, number <= whys[selected].causes.count, let run = context.source.run else { return [] }
     let event = whys[selected].causes[number - 1].event
-    return [.seek(event), .close] + Self.open(at: event, context.run, context.keys)
+    return [.seek(event), .close] + Self.open(at: event, run, context.keys)
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {

@@ -1,7 +1,5 @@
-import ClusterView
-import Raft
-import RaftSimulation
-import RaftTraces
+import RaftExplanation
+import RaftSession
 import TerminalUI
 
 /// Lists the events and their reasons, newest last. Below the list, shows the protocol rule that explains the newest event.
@@ -9,6 +7,9 @@ struct EventsPane: Component, Hashable {
   static let place = "the Events pane"
   static let observedAspects: RenderContext.Aspects = []
   static let allKeyHints = [KeyHintSpec.rows("events", place: .help).listedInKeyTable]
+
+  /// The combined width of the two columns that show the event number and the node.
+  private static let indent: Int = 11
 
   /// How many events the list is scrolled back.
   private var back = 0
@@ -27,44 +28,43 @@ struct EventsPane: Component, Hashable {
   mutating func showNewest() { back = 0 }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: context.isFocused, in: rect)
+    let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     guard room.height > 0 else { return }
-    if let trace = context.trace { return draw(lines(of: trace, count: room.height), isFocused: context.isFocused, in: room, on: &canvas) }
-    let text = EventText(
-      run: context.run, event: max(context.run.cursor - back, 0), title: context.title, keys: context.keys, glyphs: canvas.glyphs)
-    let hasRule = context.layout?.kind != .compact && room.height >= 6
-    let citation = hasRule ? text.citationLines(width: room.width, linesMax: room.height < 9 ? 1 : 2) : []
-    let listRoom = room.rows(0, count: room.height - (citation.isEmpty ? 0 : citation.count + 1))
-    drawLines(text, in: listRoom, on: &canvas, context)
+    let event = max(context.cursor - back, 0)
+    let hasRule = context.ui.layout?.kind != .compact && room.height >= 6
+    let citation = hasRule ? citation(at: event, width: room.width, linesMax: room.height < 9 ? 1 : 2, context) : []
+    let list = room.rows(0, count: room.height - (citation.isEmpty ? 0 : citation.count + 1))
+    let live = back == 0 ? context.ui.liveLines?.suffix(list.height).map(EventRow.init) : nil
+    let rows = live ?? context.source.rows(endingAt: event, count: list.height)
+    if rows.isEmpty {
+      drawStart(in: list, on: &canvas, context)
+    } else {
+      draw(rows, isFocused: context.ui.isFocused, in: list, on: &canvas)
+    }
     for (position, line) in citation.enumerated() { canvas.write(line, row: room.height - citation.count + position, in: room) }
   }
 
-  private func drawLines(_ text: EventText, in room: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let live = back == 0 ? context.liveLines?.suffix(room.height) : nil
-    let lines = live.map { Array($0) } ?? context.run.lines(endingAt: text.event, countMax: room.height)
-    if lines.isEmpty {
-      for (row, line) in text.startLines(width: room.width).enumerated() { canvas.write(line, row: row, in: room) }
-      return
-    }
-    draw(lines.map { ($0.event, text.text(of: $0)) }, isFocused: context.isFocused, in: room, on: &canvas)
+  /// Draws the placeholder before the first event: the run's full title and the key that steps forward.
+  private func drawStart(in room: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let title = context.ui.title.map { canvas.glyphs.show(StyledText($0, .text, .bold)).wrapped(toColumns: max(room.width, 1)) } ?? []
+    let hint = StyledText("Start of the run. Press \(context.keys.name(of: .forward)) to step forward.", .dim)
+    for (row, line) in (title + [hint]).enumerated() { canvas.write(line, row: row, in: room) }
   }
 
-  private func lines(of trace: RenderContext.Trace, count: Int) -> [(event: Int, text: StyledText)] {
-    let last: Int = trace.step - back
-    let nameWidth: Int = trace.view.nodes.map { $0.name.columns }.max() ?? 0
-    return stride(from: max(last - count + 1, 1), through: last, by: 1).map { (step: Int) -> (Int, StyledText) in
-      let line: TraceEventLine = trace.run.line(of: step)
-      var text: StyledText = StyledText("\(step) ".padded(toColumns: max(7, "\(last) ".count)), .dim)
-      text.append((line.node.map(trace.view.name) ?? "").padded(toColumns: max(nameWidth + 1, 4)), .text, .bold)
-      text.append(line.text, line.tone.role)
-      return (step, text)
-    }
+  /// The protocol rule that explains a simulated event, or just the rule's name if its text needs more than `linesMax` lines.
+  private func citation(at event: Int, width: Int, linesMax: Int, _ context: RenderContext) -> [StyledText] {
+    guard let run = context.source.run,
+      let rule = run.mainLine(of: event)?.rule ?? run.lines(of: event).last(where: { $0.rule != nil })?.rule
+    else { return [] }
+    let lines = context.ui.glyphs.show(StyledText(rule.citation, .explanation)).wrapped(toColumns: width)
+    if lines.count <= linesMax { return lines }
+    return [context.ui.glyphs.show(StyledText("\(rule.heading)   \(context.keys.name(of: .why)) for details", .explanation))]
   }
 
-  private func draw(_ lines: [(event: Int, text: StyledText)], isFocused: Bool, in room: Rect, on canvas: inout Canvas) {
+  private func draw(_ lines: [EventRow], isFocused: Bool, in room: Rect, on canvas: inout Canvas) {
     // Wrap instead of truncating, because the reason is at the end of each sentence. Keep the newest lines visible.
     let parts = lines.flatMap { line in
-      canvas.glyphs.show(line.text).wrapped(toColumns: max(room.width, 1), hangingIndent: EventText.indent).enumerated().map {
+      canvas.glyphs.show(line.text).wrapped(toColumns: max(room.width, 1), hangingIndent: Self.indent).enumerated().map {
         (event: line.event, isFirst: $0.offset == 0, text: $0.element)
       }
     }

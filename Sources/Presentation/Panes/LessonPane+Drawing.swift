@@ -6,19 +6,19 @@ import TerminalUI
 extension LessonPane {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard let stop else { return }
-    isAway = isAway(context.run)
+    isAway = isAway(context.source.bookmark)
     let note = StyledText("\(position + 1) of \(stops.count)", .dim)
     let title = StyledText("\(title) \(canvas.glyphs.middleDot) \(stop.title)", .title, .bold)
-    let room = canvas.panel(.lesson, title, note: note, isFocused: context.isFocused, in: rect)
+    let room = canvas.panel(.lesson, title, note: note, isFocused: context.ui.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
     // The compact layout omits the key hints to make room for one more row of lesson text. The footer shows the same hints.
-    let hasHints: Bool = context.layout?.kind != .compact
+    let hasHints: Bool = context.ui.layout?.kind != .compact
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
     // While the events leading to the next page are playing, the text describes an earlier state, so dim it.
-    if context.isLessonPlaying { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
+    if context.ui.isLessonPlaying { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
     nextPage = end < lines.count ? max(end - 1, first + 1) : nil
@@ -28,15 +28,15 @@ extension LessonPane {
 
   /// Returns the height needed to show the whole lesson page in a pane of the given width.
   func height(width: Int, _ context: RenderContext) -> Int {
-    stop.map { lines($0, width: max(width - 4, 1), context, context.glyphs).count + 2 } ?? 0
+    stop.map { lines($0, width: max(width - 4, 1), context, context.ui.glyphs).count + 2 } ?? 0
   }
 
   private func drawHints(in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
-    guard context.isFocused else {
+    guard context.ui.isFocused else {
       canvas.writeHints([KeyHintSpec(.nextPane, label: "return to the lesson")], row: 0, in: rect)
       return
     }
-    if context.isLessonPlaying {
+    if context.ui.isLessonPlaying {
       canvas.writeHints([KeyHintSpec(.choose, label: "skip ahead")], row: 0, in: rect)
       return
     }
@@ -63,7 +63,7 @@ extension LessonPane {
       lines.append(StyledText(question.text, .title, .bold))
       if question.isAnsweredByNode {
         lines.append(
-          StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(context.selectedNode))", .text)
+          StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(context.ui.selectedNode))", .text)
             + StyledText("   (select a node to change it)", .dim))
       } else {
         for (number, option) in question.options.enumerated() {

@@ -59,14 +59,14 @@ struct LessonPane: Component, Hashable {
   }
 
   /// Whether the user has left the lesson, by switching branches or by moving the cursor outside the current page's range of events.
-  func isAway(_ run: Run) -> Bool {
+  func isAway(_ place: Bookmark) -> Bool {
     guard let stop else { return false }
-    return run.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(run.cursor)
+    return place.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(place.event)
   }
 
   /// Whether the current page has an unanswered question and the cursor is at that page's event.
-  func isAsking(_ run: Run) -> Bool {
-    stop?.question != nil && answers[position] == nil && run.branch == 0 && run.cursor == stop?.event
+  func isAsking(_ place: Bookmark) -> Bool {
+    stop?.question != nil && answers[position] == nil && place.branch == 0 && place.event == stop?.event
   }
 
   var keyHints: [KeyHintSpec] {
@@ -103,7 +103,7 @@ struct LessonPane: Component, Hashable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     // Backspace goes to the previous lesson page, unless the user has bound that key to another action.
     let isBackspace = press.key == .backspace && press.action == nil && context.keys.action(for: press.key, in: .lesson) == nil
-    if isAway(context.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
+    if isAway(context.source.bookmark) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
     if let question = stop?.question, let option = Self.option(press, question, context) {
       answers[position] = option
       return [.read(.playToNextPage)]
@@ -117,7 +117,7 @@ struct LessonPane: Component, Hashable {
       ]
     }
     switch press.action {
-    case .playPause where context.isAutoplayOn: return nil
+    case .playPause where context.ui.isAutoplayOn: return nil
     case .choose where nextPage != nil:
       // Show the rest of the text before moving on.
       scrolling.line = nextPage ?? 0
@@ -142,7 +142,7 @@ struct LessonPane: Component, Hashable {
   /// node.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
     if question.isAnsweredByNode, press.action == .choose {
-      return question.options.firstIndex { $0.text == nodeName(context.selectedNode) }
+      return question.options.firstIndex { $0.text == nodeName(context.ui.selectedNode) }
     }
     var option = press.digit.map { $0 - 1 }
     if !question.isAnsweredByNode, case .character(let key) = press.key {

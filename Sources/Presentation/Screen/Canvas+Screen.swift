@@ -1,15 +1,14 @@
 import TerminalUI
 
-// Drawing code shared by the simulation and trace screens.
 extension Canvas {
   /// Draws an overlay on top of the canvas's current contents.
   ///
   /// - Parameter position: The overlay's index in the stack of open overlays.
-  mutating func draw(overlay: inout any Component, at position: Int, _ context: RenderContext) {
+  mutating func draw(overlay: inout AnyComponent, at position: Int, _ context: RenderContext) {
     owner = .top(position)
     if !overlay.isFullScreen {
       hit(bounds, .beside)
-      if overlay.backdrop == .logs, let lower = context.layout?.lower, lower.height >= 5 {
+      if overlay.backdrop == .logs, let lower = context.ui.layout?.lower, lower.height >= 5 {
         dock = lower
       } else if overlay.backdrop != .visible {
         buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
@@ -20,7 +19,7 @@ extension Canvas {
   }
 
   /// Draws an overlay's key hints on the last line of the screen.
-  mutating func drawKeyBar(of overlay: any Component) {
+  mutating func drawKeyBar(of overlay: AnyComponent) {
     guard bounds.width >= 40, bounds.height >= 12 else { return }
     let help: KeyHintSpec? = overlay.keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil
     drawKeyBar(overlay.keyHints.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
@@ -30,7 +29,7 @@ extension Canvas {
   ///
   /// - Parameter lowerPane: The pane below the logs. Nil if the messages fill the screen.
   mutating func drawPaneSummaries(_ context: RenderContext, _ layout: ScreenLayout, lowerPane: Pane?) {
-    if !layout.votesLine.isEmpty && !context.isQuestionOpen {
+    if !layout.votesLine.isEmpty && !context.ui.isQuestionOpen {
       write(
         VotesDrawing(view: context.cluster, glyphs: glyphs).summary(width: layout.votesLine.width - 2), row: 0, column: 1,
         in: layout.votesLine)

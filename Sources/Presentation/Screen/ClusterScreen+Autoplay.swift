@@ -10,8 +10,8 @@ extension ClusterScreen {
       notice = Notice(text: "autoplay is off", kind: .information)
       return
     }
-    if lesson.pane == nil && run.isAtHead { run.seek(to: 0) }
-    guard lesson.pane != nil || !run.isAtHead else {
+    if lesson.pane == nil && cursor == eventCount { seek(to: 0) }
+    guard lesson.pane != nil || cursor < eventCount else {
       problem("there are no events to play; :open NAME opens a scenario")
       return
     }
@@ -46,7 +46,7 @@ extension ClusterScreen {
   }
 
   /// Whether the user has left the current lesson page by switching branches or moving the cursor.
-  var isAwayFromLesson: Bool { lesson.pane?.isAway(run) ?? false }
+  var isAwayFromLesson: Bool { lesson.pane?.isAway(bookmark) ?? false }
 
   /// Advances autoplay by one step and schedules the next step.
   mutating func stepAutoplay() {
@@ -56,8 +56,12 @@ extension ClusterScreen {
   }
 
   private mutating func stepRun() {
-    guard !run.isAtHead else {
-      endAutoplay("end of the run; \(keyName(of: .autoplay)) replays it, \(keyName(of: .playPause)) continues the simulation")
+    guard cursor < eventCount else {
+      let more = isReadOnly ? "" : ", \(keyName(of: .playPause)) continues the simulation"
+      return endAutoplay("end of the run; \(keyName(of: .autoplay)) replays it\(more)")
+    }
+    if isReadOnly {
+      playback.autoplay.isPaused = !replayOne()
       return
     }
     let record = showing { $0.stepForward() }
@@ -101,13 +105,14 @@ extension ClusterScreen {
       let words = texts.reduce(0) { $0 + $1.split(separator: " ").count }
       return .text(words: words, isQuestion: stop.question != nil)
     }
-    if run.milestones.contains(where: { $0.event == run.cursor }) { return .milestone }
+    if source.milestone(before: cursor + 1) == cursor { return .milestone }
     return isBrief ? .brief : .event
   }
 
   /// Whether autoplay should pause only briefly at the current event. This applies to dropped messages, to events with nothing worth
-  /// reading, and to all events up to the first milestone on the timeline (normally the initial election).
+  /// reading, to all events up to the first milestone (normally the initial election), and to the many small events of a trace.
   private var isBrief: Bool {
+    if isReadOnly { return true }
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }
     return (run.mainLine(of: run.cursor)?.kind.weight ?? 0) == 0

@@ -7,9 +7,16 @@ import TerminalUI
 extension ClusterScreen {
   /// Runs a line from the command palette. The line can be a screen command or a simulation command.
   mutating func performCommand(_ line: String) {
-    guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name) else { return perform(line: line) }
+    guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(source) else {
+      return isReadOnly ? refuseCommand() : perform(line: line)
+    }
     // Pass the argument as typed, because a file name can contain consecutive spaces.
     if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("Usage: \(verb.usage)   \(verb.help)") }
+  }
+
+  private mutating func refuseCommand() {
+    let names = ScreenVerb.all.filter { $0.isAvailable(source) }.map { $0.name }
+    problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))")
   }
 
   /// Replaces the current run.
@@ -31,7 +38,7 @@ extension ClusterScreen {
   mutating func sendToRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
     if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
-    if !sendFaults({ try $0.faultCommands(for: line) }) {
+    if !sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: line) }) {
       problem(":\(verb) needs a live cluster; run fastraft serve --nodes 3 --allow-faults")
     }
     return true

@@ -2,72 +2,48 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// The panes that always exist.
-struct Panes: Sendable {
-  var logs: LogsPane = LogsPane()
-  var messages: MessagesPane = MessagesPane()
-  var events: EventsPane = EventsPane()
-
-  /// Accesses a pane's component. The lesson pane isn't stored here, so `.lesson` returns the logs pane.
-  subscript(pane: Pane) -> any Component {
-    get {
-      switch pane {
-      case .logs, .lesson: logs
-      case .messages: messages
-      case .votes: VotesPane()
-      case .events: events
-      case .cluster: ClusterPane()
-      }
-    }
-    set {
-      switch newValue {
-      case let newValue as LogsPane: logs = newValue
-      case let newValue as MessagesPane: messages = newValue
-      case let newValue as EventsPane: events = newValue
-      default: break
-      }
-    }
-  }
-}
-
 extension ClusterScreen {
-  subscript(pane: Pane) -> any Component {
-    get { if pane == .lesson, let page = lesson.pane { page } else { panes[pane] } }
-    set { if let page = newValue as? LessonPane { lesson.pane = page } else { panes[pane] = newValue } }
+  subscript(pane: Pane) -> AnyComponent {
+    get { if pane == .lesson, let page = lesson.pane { AnyComponent(page) } else { panes[pane] } }
+    set { if let page = newValue.unwrapped(as: LessonPane.self) { lesson.pane = page } else { panes[pane] = newValue } }
   }
 
   /// Builds the read-only render context that is passed to components.
   func context(_ viewModel: CachedViewModel? = nil, repeats: Int? = nil) -> RenderContext {
-    let cached: CachedViewModel? = cache.viewModel.flatMap { $0.source.position == run.position ? $0 : nil }
-    var context: RenderContext = RenderContext(run: run, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
-    context.selectedMessage = panes.messages.selectedMessage
-    context.names = names
-    context.prefersNames = preferences.messageNames != nil
-    context.title = scenarioTitle
-    context.liveLines = run.isAtLiveHead ? live?.lines : nil
-    if run.isAtLiveHead, let live { context.trackChoices = live.trackChoices(in: run, startingWith: focus.node) }
-    context.isAutoplayOn = playback.autoplay.isOn
-    context.isLessonPlaying = lesson.playhead != nil
-    context.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(run) == true
-    if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
-      context.highlights = stop.highlights
+    let source = source
+    let cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
+    var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
+    context.ui.selectedMessage = panes.messages.selectedMessage
+    context.ui.names = names
+    context.ui.prefersNames = preferences.messageNames != nil
+    context.ui.title = scenarioTitle
+    if let live, run.isAtLiveHead {
+      context.ui.liveLines = live.lines
+      context.ui.trackChoices = live.trackChoices(in: run, startingWith: focus.node)
     }
-    context.lessonProgress = lesson.progress
-    context.repeats = repeats
-    context.isPresented = presenter.isOn
+    context.ui.isAutoplayOn = playback.autoplay.isOn
+    context.ui.isLessonPlaying = lesson.playhead != nil
+    context.ui.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(source.bookmark) == true
+    if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
+      context.ui.highlights = stop.highlights
+    }
+    if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
+    context.ui.lessonProgress = lesson.progress
+    context.ui.repeats = repeats
+    context.ui.isPresented = presenter.isOn
     return context
   }
 
   func context(of pane: Pane) -> RenderContext {
     var context: RenderContext = context()
-    context.isFocused = pane == focus.pane
+    context.ui.isFocused = pane == focus.pane
     return context
   }
 
   /// Updates the selected node and message after the run has changed, in case they no longer exist.
   mutating func settle() {
-    panes.messages.settle(run)
-    let nodes: [NodeID] = run.nodeIDs
+    if !isReadOnly { panes.messages.settle(run) }
+    let nodes = source.nodeIDs
     if !nodes.contains(focus.node) { focus.node = nodes.first ?? 1 }
   }
 
@@ -77,11 +53,13 @@ extension ClusterScreen {
     settle()
   }
 
-  mutating func open(_ component: any Component) {
+  mutating func open(_ component: some Component) { push(AnyComponent(component)) }
+
+  private mutating func push(_ component: AnyComponent) {
     var component = component
-    if var prompt = component as? PromptOverlay {
+    if var prompt = component.unwrapped(as: PromptOverlay.self) {
       prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames).completions)
-      component = prompt
+      component = AnyComponent(prompt)
     }
     if component.isFullScreen { notice = nil }
     stack.append(component)
@@ -94,18 +72,15 @@ extension ClusterScreen {
 
   private mutating func dispatch(_ screenAction: ScreenAction) {
     switch screenAction {
+    case .apply where isReadOnly, .perform where isReadOnly: problem(source.traits.cannotAct)
     case .apply(let input, let times): apply(input, times: times)
     case .perform(let command, let closest): if !self.sendFaults({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
-    case .seek(let event):
-      run.seek(to: event)
-      settle()
-    case .checkout(let branch):
-      run.checkout(branch)
-      settle()
+    case .seek(let event): seek(to: event)
+    case .go(let bookmark): go(to: bookmark)
     case .compare(let branch): compare(branch: branch)
     case .applySolution(let way, let opening): applySolution(way, opening: opening)
     case .follow(let found): follow(found)
@@ -121,7 +96,7 @@ extension ClusterScreen {
     case .search(let text):
       input.searchText = text
       search(forward: true)
-    case .open(let component): open(component)
+    case .push(let component): push(component)
     case .close: _ = stack.popLast()
     case .showNotice(let notice): self.notice = notice
     case .ask(let effect): effects.append(effect)

@@ -7,11 +7,13 @@ extension ClusterScreen {
   func drawFooter(_ context: RenderContext, on canvas: inout Canvas) {
     let help: KeyHintSpec = KeyHintSpec(.help, label: "help")
     if let top = stack.last { return canvas.drawKeyBar(of: top) }
-    guard let rect = context.layout?.hints else { return }
+    guard let rect = context.ui.layout?.hints else { return }
     if presenter.isOn {
       presenter.draw(in: rect, on: &canvas, playback.autoplay)
     } else if let letter = input.pendingLetter {
       canvas.drawKeyBar(letter.keyHints, in: rect)
+    } else if let footer = context.source.traits.footer {
+      canvas.drawKeyBar(footer, last: footer.contains { $0.actions == [.help] } ? nil : help, in: rect)
     } else {
       canvas.drawKeyBar(mainKeyHints(context), last: help, in: rect)
     }
@@ -31,7 +33,7 @@ extension ClusterScreen {
       guard let binding = keyMap.bindings.first(where: { $0.action == action }) else { continue }
       // Show the arrow key if one is bound, because it is self-explanatory. Don't in ASCII mode, where the arrow's replacement character
       // would be mistaken for a different key.
-      let arrow: KeyEvent? = context.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
+      let arrow: KeyEvent? = context.ui.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
       keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
     }
     return keyHints

@@ -26,7 +26,7 @@ extension ClusterScreen {
     var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
     let lowest: Int? = stack.lastIndex { $0.isFullScreen }
     var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
-    context.glyphs = glyphs
+    context.ui.glyphs = glyphs
     for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
     if stack.last?.isFullScreen == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
@@ -41,19 +41,19 @@ extension ClusterScreen {
     let viewModel: CachedViewModel = viewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
     cache.viewModel = viewModel
     var context: RenderContext = context(viewModel)
-    context.glyphs = canvas.glyphs
+    context.ui.glyphs = canvas.glyphs
     let needs: ScreenLayout.Requirements = ScreenLayout.Requirements(
       nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
       lessonRows: lesson.pane?.height(width: canvas.bounds.width, context), isPresenting: presenter.isOn,
-      enlargesMessages: focus.enlargesMessages)
+      enlargesMessages: focus.enlargesMessages, onlyPane: source.traits.panes.count == 1 ? focus.pane : nil)
     let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
-    context.layout = layout
-    context.travel = playback.motion.map { MessagePosition(message: $0.message, part: $0.part) }
+    context.ui.layout = layout
+    context.ui.travel = playback.motion.map { MessagePosition(message: $0.message, part: $0.part) }
     playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
 
     StatusLine(
-      view: viewModel.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
-      seed: run.settings.isRecorded ? nil : run.settings.seed
+      view: viewModel.cluster, event: cursor, eventCount: eventCount, mode: modeText, isLive: isLive, count: input.count,
+      seed: source.run.flatMap { $0.settings.isRecorded ? nil : $0.settings.seed }, source: trace?.origin
     ).draw(in: layout.status, on: &canvas)
     for pane in Pane.allCases where !focus.showsWelcome || pane == .logs || pane == .cluster {
       draw(pane, in: layout[pane], context, on: &canvas)
@@ -64,7 +64,8 @@ extension ClusterScreen {
       return context
     }
     if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
-    if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
+    let line = notice.map { StyledText(" " + $0.text, $0.role) } ?? trace?.sourceLine.map { StyledText(" " + $0, .dim) }
+    if let line { canvas.write(line, row: 0, in: layout.notice) }
     return context
   }
 
@@ -76,16 +77,16 @@ extension ClusterScreen {
 
   private mutating func draw(_ pane: Pane, in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
-    var component: any Component = self[pane]
+    var component = self[pane]
     var context: RenderContext = context
-    context.isFocused = pane == focus.pane
-    context.uiState.hideAll(but: type(of: component).observedAspects)
+    context.ui.isFocused = pane == focus.pane
+    context.ui.hideAll(but: component.kind.observedAspects)
     // If the cluster pane is visible, animate the message only there, so that the other panes can be drawn from the cache.
-    if pane != .cluster && context.layout?[.cluster].isEmpty == false { context.travel = nil }
-    let source: PaneCache.Source? = cache.viewModel.map {
-      PaneCache.Source(component: component, rect: rect, viewModel: $0.source, uiState: context.uiState)
+    if pane != .cluster && context.ui.layout?[.cluster].isEmpty == false { context.ui.travel = nil }
+    let key = cache.viewModel.map {
+      PaneCache.Key(component: component, rect: rect, viewModel: $0.key, ui: context.ui)
     }
-    if let source, cache.panes.put(pane, from: source, on: &canvas) { return }
+    if let key, cache.panes.put(pane, from: key, on: &canvas) { return }
     cache.panes.drawingCount += 1
     let hitCount: Int = canvas.hits.count
     canvas.owner = .pane(pane)
@@ -93,8 +94,8 @@ extension ClusterScreen {
     canvas.owner = .main
     self[pane] = component
     // Don't cache a pane that changed its own state while drawing, because it would look different the next time.
-    if let source, component.isSame(as: source.component) {
-      cache.panes.keep(pane, from: source, on: canvas, hits: canvas.hits[hitCount...])
+    if let key, component.isSame(as: key.component) {
+      cache.panes.keep(pane, from: key, on: canvas, hits: canvas.hits[hitCount...])
     }
   }
 
@@ -102,10 +103,11 @@ extension ClusterScreen {
   ///
   /// - Parameter width: The width of the logs pane.
   func viewModel(width: Int) -> CachedViewModel {
-    let source: CachedViewModel.Source = CachedViewModel.Source(
-      position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
-    if let cached = cache.viewModel, cached.source == source { return cached }
-    return CachedViewModel(run, source, history: run.isAtLiveHead ? live?.history : nil)
+    let source = source
+    let key = CachedViewModel.Key(
+      position: CachedViewModel.Position(source), indexes: panes.logs.window(width: width, lastIndex: source.lastIndex))
+    if let cached = cache.viewModel, cached.key == key { return cached }
+    return CachedViewModel(source, key)
   }
 
   /// How many times a pane was drawn instead of copied from the cache.
@@ -121,7 +123,7 @@ extension ClusterScreen {
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
     guard !layout.timeline.isEmpty else { return }
-    Timeline(view: run.timeline(resolution: layout.timeline.width - 2, hidesFuture: lesson.pane != nil))
+    Timeline(view: context.source.timeline(resolution: layout.timeline.width - 2, hidesFuture: lesson.pane != nil))
       .draw(in: layout.timeline, on: &canvas)
   }
 }

@@ -90,6 +90,10 @@ extension ClusterScreen {
   /// - Returns: Whether the pane handled it.
   private mutating func handleInPane(_ key: KeyEvent) -> Bool {
     let action = keyMap.action(for: key, among: self[focus.pane].keyHints)
+    if let action, refuse(action) {
+      input.count = nil
+      return true
+    }
     guard let screenActions = self[focus.pane].handle(KeyPress(key: key, action: action, count: input.count), context(of: focus.pane))
     else {
       return false
@@ -110,11 +114,18 @@ extension ClusterScreen {
   /// Opens the help for the topmost overlay or the focused pane.
   mutating func openHelp() {
     guard let top = stack.last else {
-      open(HelpOverlay(subject: .main(focus.pane, self[focus.pane].keyHints)))
-      return
+      return open(HelpOverlay(subject: isReadOnly ? readOnlyHelp : .main(focus.pane, self[focus.pane].keyHints)))
     }
-    if top is HelpOverlay { return }
-    open(HelpOverlay(subject: .component(place: type(of: top).place, top.keyHints)))
+    if top.unwrapped(as: HelpOverlay.self) == nil { open(HelpOverlay(subject: .component(place: top.kind.place, top.keyHints))) }
+  }
+
+  /// The keys that work in a read-only source.
+  private var readOnlyHelp: HelpOverlay.Subject {
+    let traits = source.traits
+    let shared = keyMap.bindings(in: focus.pane).filter { traits.refusal(of: $0.action) == nil }.map {
+      KeyHintSpec($0.action, label: $0.hint, help: traits.help[$0.action] ?? $0.help)
+    }
+    return .component(place: traits.name, self[focus.pane].keyHints.filter { !$0.isInKeyTable } + shared)
   }
 
   /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, focuses that pane instead. The key's
@@ -125,8 +136,9 @@ extension ClusterScreen {
       problem("\(KeyName.text(key)) does nothing here. Press \(keyName(of: .help)) for help.")
       return
     }
+    if refuse(action) { return }
     focus.pane = .messages
-    let isEmpty = run.messagesInFlight.isEmpty
+    let isEmpty = !isReadOnly && run.messagesInFlight.isEmpty
     let next =
       isEmpty
       ? "Nothing is in flight."
@@ -142,8 +154,8 @@ extension ClusterScreen {
     }
     switch pending {
     case .mark:
-      bookmarks.marks[letter] = Bookmark(branch: run.branch, event: run.cursor)
-      notice = Notice(text: "Set mark \(letter) at event \(run.cursor).", kind: .information)
+      bookmarks.marks[letter] = bookmark
+      notice = Notice(text: "Set mark \(letter) at event \(cursor).", kind: .information)
     case .jump:
       guard let mark = bookmarks.marks[letter] else {
         notice = Notice(text: "Mark \(letter) is not set.", kind: .problem)
@@ -156,32 +168,35 @@ extension ClusterScreen {
 
   /// Performs an action triggered by a key or a click.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
+    if refuse(action) { return }
     pauseAutoplay(for: action)
     let press = KeyPress(key: key ?? .enter, action: action, count: repeats)
     if performInPane(press, isKey: key != nil) { return }
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Sends an action to the focused pane, falling back to the logs pane. Returns whether either pane handled the action. For a key press,
+  /// Sends an action to the focused pane, falling back to the main pane. Returns whether either pane handled the action. For a key press,
   /// the focused pane is skipped, because `handleInPane` has already sent the key to that pane. The lesson pane receives only scroll
   /// actions, so that a click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil
-    // The logs scroll horizontally regardless of which pane has the focus.
-    guard let screenActions = screenActions ?? panes.logs.handle(press, context()) else { return false }
+    // The main pane scrolls by pages regardless of which pane has the focus.
+    let main = source.traits.panes[0]
+    let isPaging = press.action == .olderIndexes || press.action == .newerIndexes
+    guard let screenActions = screenActions ?? (isPaging ? self[main].handle(press, context()) : nil) else { return false }
     perform(screenActions)
     return true
   }
 
   mutating func moveFocus(by steps: Int) {
-    let order: [Pane] = Pane.allCases.filter { $0 != .cluster && ($0 != .lesson || lesson.pane != nil) }
+    let order: [Pane] = source.traits.panes + (lesson.pane == nil ? [] : [.lesson])
     focus.pane = order[((order.firstIndex(of: focus.pane) ?? 0) + steps + order.count) % order.count]
   }
 
   /// Moves the selection through the nodes in the order of the log rows.
   mutating func selectNode(by steps: Int) {
-    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : context().cluster.nodesBySide.map { $0.id }
+    let ids: [NodeID] = isReadOnly || run.cluster.network.cutLinks.isEmpty ? source.nodeIDs : context().cluster.nodesBySide.map { $0.id }
     let position: Int = (ids.firstIndex(of: focus.node) ?? 0) + steps
     if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }
@@ -205,7 +220,7 @@ extension ClusterScreen {
   /// Applies an input to the simulation `times` times, and shows the equivalent command.
   mutating func apply(_ input: Input, times: Int = 1) {
     let command = Command(for: input)
-    if sendFaults({ try $0.faultCommands(for: input) }) { return }
+    if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: input) }) { return }
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
     var record = times > 1 ? run.apply(input) : showing { $0.apply(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
@@ -232,13 +247,13 @@ extension ClusterScreen {
 
   /// Runs a command and echoes it in the notice line.
   mutating func perform(_ command: Command) {
-    if sendFaults({ try $0.faultCommands(for: command) }) { return }
+    if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: command) }) { return }
     perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
   }
 
   /// Parses and runs a line of the command language.
   mutating func perform(line: String) {
-    if sendFaults({ try $0.faultCommands(for: line) }) { return }
+    if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: line) }) { return }
     perform(line) { run throws(CommandFailure) in try run.perform(line: line) }
   }
 

@@ -35,7 +35,9 @@ extension ClusterScreen {
   /// - Returns: Whether any events were discarded.
   @discardableResult
   private mutating func discardOldEventsIfFull(_ state: inout LiveState, wasAway: Bool) -> Bool {
-    guard state.retention.isFull, run.isAtLiveHead, !state.isHeld, stack.allSatisfy({ $0 is PromptOverlay }) else { return false }
+    guard state.retention.isFull, run.isAtLiveHead, !state.isHeld, stack.allSatisfy({ $0.unwrapped(as: PromptOverlay.self) != nil }) else {
+      return false
+    }
     let hadUserWork: Bool = run.branches.count > 1 || !bookmarks.marks.isEmpty
     state.retention.discardOldEvents(of: &run)
     state.forgetEvents()
@@ -52,7 +54,13 @@ extension ClusterScreen {
   }
 
   /// The status line's text for a live cluster, or nil for a simulation.
-  var liveText: String? { isReadingRecordings ? "reading" : live?.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) }
+  var liveText: String? {
+    if isReadOnly { return isLive ? "live" : nil }
+    return isReadingRecordings ? "reading" : live?.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0)
+  }
+
+  /// Whether more events may arrive from outside.
+  var isLive: Bool { isReadOnly ? trace?.isLive == true : run.isLive }
 
   private var isReadingRecordings: Bool { run.isLive && live == nil }
 
@@ -72,7 +80,7 @@ extension ClusterScreen {
   /// Sends fault commands to a live cluster, if the cluster accepts fault injection and the screen is showing its latest state.
   ///
   /// - Returns: Whether the request was handled here. If so, the caller must not simulate it.
-  mutating func sendFaults(_ meant: (Run) throws -> [FaultCommand]?) -> Bool {
+  mutating func sendFaults(_ meant: (Run) throws(CommandFailure) -> [FaultCommand]?) -> Bool {
     guard run.isAtLiveHead, let live, live.acceptsFaults, !live.isHeld else { return false }
     do {
       guard let faults = try meant(run) else { return false }
@@ -94,9 +102,10 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether the run is live.
   mutating func refuseIfLive() -> Bool {
-    let doing = isReadingRecordings ? "Recordings are still loading" : "A live cluster is open"
-    if run.isLive { problem("\(doing). Open scenarios and lessons in another terminal.") }
-    return run.isLive
+    guard isLive else { return false }
+    let doing = isReadOnly ? "The trace is still growing" : isReadingRecordings ? "Recordings are still loading" : "A live cluster is open"
+    problem("\(doing). Open scenarios and lessons in another terminal.")
+    return true
   }
 
   /// Shows a notice if the user tries to step past the latest event of a live cluster.
@@ -113,7 +122,7 @@ extension ClusterScreen {
   ///
   /// - Returns: False if nothing was toggled, because the cursor is not at the latest event of a live cluster.
   mutating func toggleLivePause() -> Bool {
-    guard run.isAtLiveHead, let isHeld = live?.isHeld else { return false }
+    guard let isHeld = live?.isHeld, run.isAtLiveHead else { return false }
     live?.isHeld = !isHeld
     let text =
       isHeld
@@ -127,7 +136,7 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether it switched branches.
   mutating func returnToCluster() -> Bool {
-    guard run.isLive, run.branch != 0, run.isAtHead else { return false }
+    guard !isReadOnly, run.isLive, run.branch != 0, run.isAtHead else { return false }
     run.checkout(0)
     notice = Notice(text: "Returned to the live cluster. Press \(keyName(of: .branches)) to list simulated branches.", kind: .information)
     return true

@@ -68,9 +68,9 @@ extension ClusterScreen {
   }
 
   private mutating func navigate(to event: Int) {
-    if event != run.cursor { pauseAutoplay(for: .start) }
+    if event != cursor { pauseAutoplay(for: .start) }
     playback.play.isPlaying = false
-    run.seek(to: event)
+    seek(to: event)
     showNewest()
   }
 }

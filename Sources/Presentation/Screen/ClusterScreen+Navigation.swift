@@ -16,7 +16,7 @@ extension ClusterScreen {
   /// Goes to `event`, or to the end of the run if `event` is nil. If `event` is nil and the cursor is already at the end of a branch forked
   /// from a live cluster, switches back to the live cluster instead.
   mutating func goToEnd(or event: Int?) {
-    if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
+    if event != nil || !returnToCluster() { seek(to: event ?? eventCount) }
   }
 
   mutating func ask(_ letter: InputState.PendingLetter, _ question: String) {
@@ -25,6 +25,7 @@ extension ClusterScreen {
   }
 
   mutating func stepForward(_ times: Int) {
+    if isReadOnly { return seek(to: cursor + times) }
     for _ in 0..<min(times, 10_000) {
       if stopAtLiveHead() { return }
       let isNew = run.isAtHead
@@ -45,11 +46,15 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether a milestone was reached.
   private mutating func goToNextMilestone() -> Bool {
-    if let event = run.nextMilestone(after: run.cursor) {
-      run.seek(to: event)
+    if let event = source.milestone(after: cursor) {
+      seek(to: event)
       return true
     }
-    run.seek(to: run.eventCount)
+    seek(to: eventCount)
+    if isReadOnly {
+      notice = Notice(text: "There is no later \(source.traits.milestones).", kind: .information)
+      return false
+    }
     if stopAtLiveHead() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
@@ -62,16 +67,11 @@ extension ClusterScreen {
   }
 
   private mutating func goToPreviousMilestone() {
-    guard let event = run.previousMilestone(before: run.cursor) else {
-      notice = Notice(text: "There is no earlier election, decision, commit or fault.", kind: .information)
+    guard let event = source.milestone(before: cursor) else {
+      notice = Notice(text: "There is no earlier \(source.traits.milestones).", kind: .information)
       return
     }
-    run.seek(to: event)
-  }
-
-  mutating func go(to mark: Bookmark) {
-    if mark.branch != run.branch { run.checkout(mark.branch, at: mark.event) } else { run.seek(to: mark.event) }
-    settle()
+    seek(to: event)
   }
 
   /// Goes back to just before the user's last action.
@@ -117,39 +117,34 @@ extension ClusterScreen {
   /// Searches the events from the cursor in either direction, wrapping around at the ends.
   mutating func search(forward: Bool) {
     guard !input.searchText.isEmpty else {
+      // A transcript starts out as a search for differences.
+      if source is TranscriptSource { return goToDifference(forward: forward) }
       problem("No search yet. Press \(keyName(of: .search)) to search.")
       return
     }
-    let (earlier, later) = ((0..<run.cursor).dropLast(), run.cursor..<run.eventCount)
+    let (earlier, later) = (1..<max(cursor, 1), cursor + 1..<eventCount + 1)
     if let event = eventMatching(in: forward ? later : earlier, forward: forward) {
       goToMatch(event, more: "")
     } else if let event = eventMatching(in: forward ? earlier : later, forward: forward) {
       goToMatch(event, more: forward ? ", wrapped to the start" : ", wrapped to the end")
     } else {
-      let isHere = eventMatching(in: max(0, run.cursor - 1)..<run.cursor, forward: true) != nil
+      let isHere = eventMatching(in: earlier.upperBound..<cursor + 1, forward: true) != nil
       problem("No \(isHere ? "other " : "")event matches \"\(input.searchText)\".")
     }
   }
 
-  private mutating func goToMatch(_ event: Int, more: String) {
-    run.seek(to: event)
-    notice = Notice(text: "/\(input.searchText)   event \(event)\(more)", kind: .information)
-    settle()
+  private mutating func goToDifference(forward: Bool) {
+    if let event = forward ? source.milestone(after: cursor) : source.milestone(before: cursor) { return seek(to: event) }
+    let text = source.milestone(after: 0) == nil ? "All directives match." : "No \(forward ? "later" : "earlier") directive differs."
+    notice = Notice(text: text, kind: .information)
   }
 
-  /// Returns the number of the first event that matches the search text, or of the last one if searching backwards. Events are read in
-  /// batches, because old events have to be recomputed from a checkpoint.
-  ///
-  /// - Parameter counts: The events to search, as zero-based positions. Position 0 is event number 1.
-  private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
-    let stretch = 512
-    var rest = counts
-    while !rest.isEmpty {
-      let part = forward ? rest.prefix(stretch) : rest.suffix(stretch)
-      rest = forward ? part.upperBound..<rest.upperBound : rest.lowerBound..<part.lowerBound
-      let found = run.lines(of: part.lowerBound + 1...part.upperBound).filter { "S\($0.node ?? 0) \($0.text)".contains(input.searchText) }
-      if let line = forward ? found.first : found.last { return line.event }
-    }
-    return nil
+  private mutating func goToMatch(_ event: Int, more: String) {
+    seek(to: event)
+    notice = Notice(text: "/\(input.searchText)   event \(event)\(more)", kind: .information)
+  }
+
+  private func eventMatching(in events: Range<Int>, forward: Bool) -> Int? {
+    source.event(matching: input.searchText, in: events, isFirst: forward)
   }
 }

@@ -6,22 +6,21 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// How many events before the cursor the SVG message diagram covers by default.
-  private static let diagramEventCount: Int = 100
+  /// Whether the source has a part to export.
+  public func canExport(_ part: ScreenPart) -> Bool { part == .race ? !isReadOnly : source.traits.panes.contains(.logs) }
 
   /// Exports one part of the screen, cropped to its contents.
   ///
   /// - Parameters:
   ///   - first: The first event whose messages are drawn. The image grows to fit them. If nil, the most recent messages are drawn.
   ///   - size: The available space.
-  /// - Returns: Nil if the format can't export a single part.
+  /// - Returns: Nil if the format can't export a single part, or the source doesn't have the part.
   public func picture(
     _ format: PictureFormat, of part: ScreenPart, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
   ) -> String? {
-    guard format.hasParts else { return nil }
+    guard format.hasParts, canExport(part) else { return nil }
     let title: String = "\(scenarioTitle ?? "fastraft"): \(part.rawValue)"
-    if format == .svg && part == .messages {
-      let diagram: TimeDiagram = TimeDiagram(run, from: first ?? run.cursor - Self.diagramEventCount + 1, names: names)
+    if format == .svg && part == .messages, let diagram = source.timeDiagram(from: first, names: names) {
       return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
     }
     let buffer: CellBuffer = names.render { self.buffer(of: part, from: first, size: size, glyphs: glyphs) }
@@ -29,9 +28,9 @@ extension ClusterScreen {
   }
 
   private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
-    let source: CachedViewModel.Source = viewModel(width: size.width).source
-    var context: RenderContext = context(CachedViewModel(run, source, history: first.map(run.messageHistory)))
-    context.glyphs = glyphs
+    var context: RenderContext = context(CachedViewModel(source, viewModel(width: size.width).key, messagesFrom: first))
+    if isReadOnly { context.ui.highlights = [] }
+    context.ui.glyphs = glyphs
     guard part == .race else { return part.buffer(context, size: size, growsToFit: first != nil) }
     var drawing: RaceDrawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: keyMap))
     drawing.drawRace(in: Rect(size))
@@ -46,13 +45,15 @@ extension ScreenPart {
   /// - Parameter growsToFit: Whether the message diagram may be taller than `size`.
   func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {
     let view: ClusterView = context.cluster
+    let clients = self == .clients ? context.source.clientHistory?.lines(width: size.width, context.ui.glyphs) ?? [] : []
     let height: Int =
       switch self {
       case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
       case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
+      case .clients: clients.count
       case .votes, .race: size.height
       }
-    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.glyphs, keys: context.keys)
+    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
     switch self {
     case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
     case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
@@ -60,6 +61,7 @@ extension ScreenPart {
       var drawing: SequenceDrawing = SequenceDrawing(context)
       (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
       drawing.draw(in: canvas.bounds, on: &canvas)
+    case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .race: break
     }
     return canvas.buffer.trimmed()

@@ -1,6 +1,5 @@
 import RaftExport
 import RaftSession
-import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
@@ -14,7 +13,7 @@ extension ClusterScreen {
     if let part { return picture(format, of: part, from: nil, size: size, glyphs: glyphs, theme: theme) }
     let title: String = scenarioTitle ?? "fastraft"
     switch format {
-    case .asciicast: return recording(of: 0...run.eventCount, size: size, theme: theme, glyphs: glyphs).text
+    case .asciicast: return recording(of: source.recordedEvents, size: size, theme: theme, glyphs: glyphs).text
     case .svg: return SVGExport.text(of: frame(size: size, glyphs: glyphs), theme: theme, ground: .matching(theme), title: title)
     case .text: return frame(size: size, glyphs: glyphs).picture() + "\n"
     }
@@ -26,17 +25,21 @@ extension ClusterScreen {
     return last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "3,000 events") : nil
   }
 
+  /// The events that a screen recording covers by default.
+  public var recordedEvents: ClosedRange<Int> { source.recordedEvents }
+
   /// Returns an asciicast recording that steps through the events, with a marker at each milestone.
   public func recording(of events: ClosedRange<Int>, size: Size, theme: Theme, glyphs: GlyphSet) -> ExportedText {
     let title: String = scenarioTitle ?? "fastraft"
-    let milestones: [Int: [Milestone]] = Dictionary(grouping: run.milestones, by: { $0.event })
     var recording: ScreenRecording = ScreenRecording(size: size, theme: theme, title: title)
-    var (time, state): (Int, Run) = (0, run)
+    var (time, state): (Int, any EventSource) = (0, source)
+    var preferences = Preferences(themeName: theme.name, themeNames: [], keyMap: .standard, isMouseOn: false)
+    preferences.messageNames = self.preferences.messageNames
     for event in events.prefix(Self.recordedEventCountMax + 1) {
-      state.seek(to: event)
-      var screen: ClusterScreen = ClusterScreen(run: state, scenarioTitle: title)
-      if let names = preferences.messageNames { screen.use(names) }
-      let marker: String? = milestones[event].map { "\(event) " + $0.map { $0.kind.name }.joined(separator: ", ") }
+      state = state.moved(to: Bookmark(branch: bookmark.branch, event: event))
+      var screen = ClusterScreen(state, preferences, title: title)
+      let milestones = state.milestoneNames
+      let marker: String? = milestones.isEmpty ? nil : "\(event) " + milestones.joined(separator: ", ")
       recording.add(screen.frame(size: size, glyphs: glyphs), atMilliseconds: time, marker: marker)
       time += marker == nil ? Self.millisecondsPerEvent : Self.millisecondsPerMilestone
     }

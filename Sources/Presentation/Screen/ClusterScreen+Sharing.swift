@@ -28,20 +28,20 @@ extension ClusterScreen {
       return true
     }
     var text: String = entry.text
-    for rule in entry.rules(fastPath: run.settings.fastPath) { text += "\n\n\(rule.citation)" }
+    for rule in entry.rules(fastPath: source.run?.settings.fastPath ?? false) { text += "\n\n\(rule.citation)" }
     if !entry.related.isEmpty { text += "\n\nSee also: \(entry.related.joined(separator: ", "))" }
     open(TextOverlay(title: entry.word, text: text))
     return true
   }
 
   /// Repeats this run's proposals in a fast-track cluster and a classic cluster, and returns a web page that compares the results.
-  public func racePage() -> String { page(of: RaceMode(settled: context()).race) }
+  public func racePage() -> String { page(of: RaceMode(settled: run, context()).race) }
 
-  private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
+  private var openRace: RaceMode? { stack.lazy.compactMap { $0.unwrapped(as: RaceMode.self) }.last }
 
   /// The currently open race, which compares the fast track with classic Raft. If no race is open, this creates one from the run's
   /// proposals and runs it to completion.
-  var race: RaceMode { openRace ?? RaceMode(settled: context()) }
+  var race: RaceMode { openRace ?? RaceMode(settled: run, context()) }
 
   private func page(of race: Race) -> String {
     RacePageExport.text(of: race, title: "Fast track or classic Raft?" + (scenarioTitle.map { " \($0)" } ?? ""), names: names)
@@ -73,16 +73,21 @@ extension ClusterScreen {
     let (part, path): (ScreenPart?, String) = Self.partAndPath(words[1])
     autosave.isSaving = false
     exportWarning = nil
-    if name == ExportFormat.html.rawValue, part == .race || (part == nil && openRace != nil) {
+    if let part, !canExport(part) {
+      problem("The \(part.rawValue) cannot be exported from \(source.traits.name).")
+    } else if name == ExportFormat.html.rawValue, part == .race || (part == nil && openRace != nil) {
       effects.append(.save(path: path, text: page(of: race.race)))
     } else if let part, PictureFormat(rawValue: name)?.hasParts != true {
       problem("\(name) cannot export the \(part.rawValue) alone; use svg or text")
     } else if let format = ExportFormat(rawValue: name) {
-      let exported: ExportedText = format.export(run, title: scenarioTitle, names: names)
+      guard let exported = source.export(format, title: scenarioTitle, names: names) else {
+        problem("Only pictures can be exported from \(source.traits.name); use svg, text or asciicast.")
+        return true
+      }
       exportWarning = exported.truncation?.warning
       effects.append(.save(path: path, text: exported.text))
     } else if let format = PictureFormat(rawValue: name) {
-      if format == .asciicast { exportWarning = Self.truncation(ofRecording: 0...run.eventCount)?.warning }
+      if format == .asciicast { exportWarning = Self.truncation(ofRecording: source.recordedEvents)?.warning }
       effects.append(.picture(path: path, format, of: part))
     }
     return true

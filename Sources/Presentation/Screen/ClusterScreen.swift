@@ -1,30 +1,32 @@
+import ClusterView
 import Raft
 import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The state of the main screen. Keys change it and ``frame(size:glyphs:)`` draws it. It performs no I/O: it emits ``ScreenEffect``s.
+/// The screen, for every source of events. Keys and elapsed time change it, and ``frame(size:glyphs:)`` draws it. It performs no I/O: it
+/// emits ``ScreenEffect``s.
 public struct ClusterScreen: Sendable {
-  public internal(set) var run: Run
+  var content: ScreenContent
   /// The side effects that the executable has not yet collected, oldest first.
   public internal(set) var effects: [ScreenEffect] = []
   var scenarioTitle: String?
   /// The state of the live cluster, or nil if the run isn't following one.
   var live: LiveState?
-  var panes: Panes = Panes()
+  var panes = Panes()
   /// The open overlays. The last one is on top and receives key presses.
-  var stack: [any Component] = []
+  var stack: [AnyComponent] = []
   /// The feedback line shown for the last key press.
   var notice: Notice?
   var preferences: Preferences
-  var focus: Focus = Focus()
-  var playback: Playback = Playback()
-  var presenter: Presenter = Presenter()
-  var lesson: LessonState = LessonState()
-  var autosave: Autosave = Autosave()
-  var input: InputState = InputState()
-  var bookmarks: Bookmarks = Bookmarks()
-  var cache: FrameCache = FrameCache()
+  var focus = Focus()
+  var playback = Playback()
+  var presenter = Presenter()
+  var lesson = LessonState()
+  var autosave = Autosave()
+  var input = InputState()
+  var bookmarks = Bookmarks()
+  var cache = FrameCache()
   /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
 
@@ -33,16 +35,20 @@ public struct ClusterScreen: Sendable {
     scenarioTitle: String? = nil
   ) {
     self.init(
-      run: run, Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn), title: scenarioTitle)
+      SimulationSource(run), Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn),
+      title: scenarioTitle)
   }
 
-  init(run: Run, _ preferences: Preferences, title: String?) {
-    self.run = run
+  init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
+    content = ScreenContent(source)
     self.preferences = preferences
     scenarioTitle = title
+    focus.pane = source.traits.panes[0]
     // Select a follower initially, because the fast track only speeds up proposals that are made at a follower.
-    focus.node = run.nodeIDs.first { $0 != run.leaderID } ?? 1
-    if run.isLive {
+    focus.node = source.nodeIDs.first { $0 != source.run?.leaderID } ?? 1
+    if isReadOnly {
+      show(source)
+    } else if run.isLive {
       let text: String = "Press \(keyName(of: .back)) to go back in time while the cluster runs, and \(keyName(of: .end)) to return."
       notice = Notice(text: text, kind: .information)
     }
@@ -113,7 +119,19 @@ public struct ClusterScreen: Sendable {
     return due > 0
   }
 
+  /// Moves to the next event of a read-only source.
+  ///
+  /// - Returns: Whether playback should go on, which it doesn't at a violation.
+  mutating func replayOne() -> Bool {
+    seek(to: cursor + 1)
+    return source.headline(ClusterView())?.tone != .violation
+  }
+
   private mutating func playOne() {
+    if isReadOnly {
+      playback.play.isPlaying = replayOne() && cursor < eventCount
+      return
+    }
     if run.isAtLiveHead {
       playback.play.isPlaying = false
       return
@@ -133,14 +151,14 @@ public struct ClusterScreen: Sendable {
   /// Replaces the run with a scenario that was read from a file.
   ///
   /// - Throws: ``ScenarioError`` with the file, the line and what was expected. The current run is kept.
-  public mutating func load(scenario text: String, from file: String) throws {
+  public mutating func load(scenario text: String, from file: String) throws(ScenarioError) {
     if refuseIfLive() { return }
     let scenario = try Scenario.parse(text, file: file)
     var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()
     let title = scenario.title.isEmpty ? file : scenario.title
     let before = self
-    self = ClusterScreen(run: runner.run, preferences, title: title)
+    self = ClusterScreen(SimulationSource(runner.run), preferences, title: title)
     copySettings(of: before)
     if case .failed(let failure) = outcome {
       notice = Notice(text: failure.description, kind: .problem)

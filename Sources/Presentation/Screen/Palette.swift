@@ -5,14 +5,15 @@ struct Palette: Sendable {
   var themeNames: [String] = []
 
   /// The completions of a partial line, best first.
-  func completions(of text: String, in run: Run) -> [Completion] {
+  func completions(of text: String, in source: any EventSource) -> [Completion] {
     let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-    if words.count > 1, let verb = ScreenVerb.named(words[0]) {
-      let typing = ScreenVerb.CompletionContext(words: Array(words.dropFirst()), run: run, themeNames: themeNames)
+    if words.count > 1, let verb = ScreenVerb.named(words[0]), verb.isAvailable(source) {
+      let typing = ScreenVerb.CompletionContext(words: Array(words.dropFirst()), run: source.run, themeNames: themeNames)
       return verb.completions(typing).map { ("\(verb.name) \($0.text)", $0.help) }
     }
-    let screen = words.count == 1 ? ScreenVerb.all.filter { $0.name.hasPrefix(text) }.map { ($0.name, $0.help) } : []
-    let simulation = run.suggestions(for: text).map { ($0.text, $0.help) }
+    let screen =
+      words.count == 1 ? ScreenVerb.all.filter { $0.name.hasPrefix(text) && $0.isAvailable(source) }.map { ($0.name, $0.help) } : []
+    let simulation = source.run?.suggestions(for: text).map { ($0.text, $0.help) } ?? []
     return (simulation + screen).map { (text: $0.0, help: $0.1) }
   }
 }

@@ -17,7 +17,7 @@ extension ScreenKey {
     )
     .navigating { $0.stepForward($1 ?? 1) },
     KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many events.")
-      .navigating { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
+      .navigating { $0.seek(to: $0.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
       "Jump to the next election, decision, commit or fault. At the end of the run, simulate until one occurs."
@@ -28,7 +28,7 @@ extension ScreenKey {
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")
-      .navigating { $0.run.seek(to: $1 ?? 0) },
+      .navigating { $0.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .navigating { $0.goToEnd(or: $1) },
     KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
@@ -42,7 +42,7 @@ extension ScreenKey {
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigating { screen, _ in screen.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter, so that you can jump back to it.")
-      .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
+      .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.cursor).") },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to an event that you marked with a letter.")
       .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
     .opening(BranchesOverlay.opener),
@@ -50,44 +50,36 @@ extension ScreenKey {
 
   private static let cluster: [ScreenKey] = [
     KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
-      .requesting {
-        $0.valuePrompt
-      },
+      .intervening { $0.valuePrompt },
     KeyBinding(
       [.character("P")], .contend, .cluster, "contend", "Propose values at two nodes at once, so that they compete for the same index."
     )
-    .requesting {
-      $0.contention
-    },
+    .intervening { $0.contention },
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
-      .requesting { $0.readKeyPrompt },
+      .intervening { $0.readKeyPrompt },
     KeyBinding(
       [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. Only its on-disk state survives."
     )
-    .requesting { $0.crashOfLeader },
+    .intervening { $0.crashOfLeader },
     KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
-      .requesting { $0.crash },
+      .intervening { $0.crash },
     KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.")
-      .requesting { $0.restart },
+      .intervening { $0.restart },
     KeyBinding([.character("t")], .campaign, .cluster, "elect", "Start an election at the selected node.")
-      .requesting {
-        $0.campaign
-      },
+      .intervening { $0.campaign },
     KeyBinding(
       [.character(".")], .tick, .cluster, "tick", "Advance every node's clock by one tick. Ticks drive heartbeats, timeouts and retries."
     )
-    .requesting {
-      [.apply(.tick(nil), times: $0.cappedRepeatCount)]
-    },
+    .intervening { [.apply(.tick(nil), times: $0.cappedRepeatCount)] },
     KeyBinding(
       [.character("S")], .stepNode, .cluster, "step node",
       "Step only the selected node: deliver the oldest message addressed to it, or tick its clock."
     )
-    .requesting { [.perform(.step($0.cappedRepeatCount, .id($0.selectedNode)))] },
+    .intervening { [.perform(.step($0.cappedRepeatCount, .id($0.selectedNode)))] },
     KeyBinding(
       [.character("f")], .fastSwitch, .cluster, "fast/classic", "Choose the fast track or the classic track for new proposals."
     )
-    .requesting { $0.trackSwitch },
+    .intervening { $0.trackSwitch },
     .opening(RaceMode.opener),
     .opening(MembersOverlay.opener),
   ]
@@ -96,7 +88,7 @@ extension ScreenKey {
     .opening(PartitionOverlay.opener),
     .opening(LinksOverlay.opener),
     KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
-      .requesting { _ in [.perform(.heal())] },
+      .intervening { _ in [.perform(.heal())] },
     KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).handledByPane,
     KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).handledByPane,
     KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Duplicate the selected message.", panes: [.messages])
@@ -189,22 +181,23 @@ extension ScreenKey {
 
 /// The registry of overlays and full-screen modes.
 package enum Components {
-  static let all: [any Component.Type] = [
-    BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
-    InspectorOverlay.self, ClientHistoryOverlay.self,
-    ConfirmLeaveOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
-    ConfirmationOverlay.self,
-    RaceMode.self,
-    RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
+  static let all: [ComponentKind] = [
+    BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, GlossaryOverlay.kind, HelpOverlay.kind,
+    InspectorOverlay.kind, ClientHistoryOverlay.kind,
+    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, PartitionOverlay.kind, PromptOverlay.kind,
+    ConfirmationOverlay.kind,
+    RaceMode.kind,
+    RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
+    WhyOverlay.kind,
   ]
 
-  /// The type names of all components. Tests use this set to check that every component is tested.
-  package static var names: Set<String> { Set(all.map { "\($0)" }) }
+  /// The names of all components. Tests use this set to check that every component is tested.
+  package static var names: Set<String> { Set(all.map { $0.place }) }
 }
 
 extension ClusterScreen {
-  /// The type name of the topmost overlay.
-  package var topOverlayName: String? { stack.last.map { "\(type(of: $0))" } }
+  /// The name of the topmost overlay.
+  package var topOverlayName: String? { stack.last?.kind.place }
 
   /// The pane that is shown below the logs in a small terminal.
   package var visiblePane: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }

@@ -24,6 +24,14 @@ extension KeyBinding {
     }
   }
 
+  /// Attaches a handler that acts on the simulated cluster.
+  func intervening(_ screenActions: @escaping @Sendable (Interventions) -> [ScreenAction]) -> ScreenKey {
+    requesting { context in
+      guard let run = context.source.run else { return [] }
+      return screenActions(Interventions(run: run, selectedNode: context.ui.selectedNode, repeats: context.ui.repeats, keys: context.keys))
+    }
+  }
+
   /// Attaches a handler that moves along the timeline. Playback is paused before the handler runs. The handler receives the repeat count.
   func navigating(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
     performing { screen, press in

@@ -12,6 +12,8 @@ extension ScreenLayout {
     var lessonRows: Int?
     var isPresenting: Bool = false
     var enlargesMessages: Bool = false
+    /// The pane that fills the screen, if the source has only one.
+    var onlyPane: Pane?
 
     var hasLesson: Bool { lessonRows != nil }
   }
@@ -23,6 +25,11 @@ extension ScreenLayout {
     self.init()
     kind = Kind(size)
     var free: Rect = Rect(size)
+    if let pane = needs.onlyPane {
+      if size.holds(Size(width: 31, height: 9)) { (hints, notice) = (free.takeBottom(1), free.takeBottom(1)) }
+      (kind, self[pane]) = (.single, free)
+      return
+    }
     status = free.takeTop(1)
     if kind == .tiny {
       notice = free.takeBottom(1)

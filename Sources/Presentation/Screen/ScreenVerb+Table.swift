@@ -3,33 +3,33 @@ import RaftExport
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import RaftVerification
 
 extension ScreenVerb {
   /// All screen commands, sorted by name.
   package static let all: [ScreenVerb] = [
     switching("autoplay", help: "Play the recorded run automatically, with pauses.") { $0.autoplay($1 ?? !$0.playback.autoplay.isOn) },
-    naming("branch NAME", help: "Name the current branch.") { $0.run.rename($0.run.branch, to: $1) },
+    naming("branch NAME", help: "Name the current branch.") { $0.run.rename($0.run.branch, to: $1) }.inSimulations,
     ScreenVerb(
       usage: "compare EVENT EVENT | compare BRANCH",
       help: "Compare two events on this branch, or two branches at the same event."
     ) { $0.compare($1) }
-    .completing { typing in typing.one(of: typing.run.branches.filter { $0.id != typing.run.branch }.map { ($0.name, "") }) },
+    .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
+    .inSimulations,
     ScreenVerb(usage: "explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") { $0.explain($1) }
       .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
-    explore, export,
+    explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
-    ScreenVerb(usage: "goto EVENT", help: "Go to an event.") { screen, word in
-      guard let event = Int(word) else { return false }
-      screen.run.seek(to: event)
-      screen.settle()
-      return true
-    },
+    numbered("goto EVENT", help: "Go to an event.") { $0.seek(to: $1) },
     performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
     performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
     naming("lesson NAME", help: "Open a built-in lesson.") { $0.replaceRun(from: .lesson($1)) }
       .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) },
+    numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
+      if let event = screen.trace?.event(atLine: line) { screen.seek(to: event) }
+    }.inTraces,
     switching("mouse", help: "Turn mouse support on or off.") {
       $0.preferences.isMouseOn = $1 ?? !$0.preferences.isMouseOn
       $0.effects.append(.mouse($0.preferences.isMouseOn))
@@ -38,7 +38,7 @@ extension ScreenVerb {
       guard let names = MessageNames(rawValue: word) else { return false }
       screen.use(names)
       return true
-    }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) },
+    }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) }.inSimulations,
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
@@ -47,9 +47,16 @@ extension ScreenVerb {
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },
     faultVerb("resume", help: "Resume a paused real node."),
-    naming("save FILE", help: "Save this branch as a scenario file.") { $0.save(to: $1) },
-    naming("theme NAME", help: "Switch to another theme.") { $0.effects.append(.theme($1)) }
-      .completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
+    numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
+      guard let runs = screen.trace?.runs else { return }
+      guard (1...runs.count).contains(number) else { return screen.problem("expected a run from 1 to \(runs.count)") }
+      screen.go(to: Bookmark(branch: number - 1, event: runs[number - 1].firstViolation?.step ?? .max))
+    }.inTraces,
+    naming("save FILE", help: "Save this branch as a scenario file.") { $0.save(to: $1) }.inSimulations,
+    ScreenVerb(usage: "theme NAME", help: "Switch to another theme.") { screen, name in
+      if name.isEmpty { screen.perform(.theme) } else { screen.effects.append(.theme(name)) }
+      return true
+    }.completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
     performing("tour", help: "Watch a 60-second tour.") { $0.startTour() },
   ]
 

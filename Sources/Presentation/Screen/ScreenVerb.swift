@@ -6,7 +6,7 @@ package struct ScreenVerb: Sendable {
   struct CompletionContext {
     /// The arguments typed so far. The last one is incomplete and may be empty.
     let words: [String]
-    let run: Run
+    let run: Run?
     let themeNames: [String]
 
     /// Completes the last argument with each matching choice.
@@ -24,12 +24,17 @@ package struct ScreenVerb: Sendable {
   package let help: String
   /// Returns the completions of the arguments, best first.
   var completions: @Sendable (CompletionContext) -> [Completion] = { _ in [] }
+  /// Whether the command applies to a source.
+  var isAvailable: @Sendable (any EventSource) -> Bool = { _ in true }
   /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
   var name: String { String(usage.prefix { $0 != " " }) }
 
-  static func named(_ name: some StringProtocol) -> ScreenVerb? { all.first { $0.name == name } }
+  static func named(_ name: some StringProtocol) -> ScreenVerb? {
+    let name = name.lowercased()
+    return all.first { $0.name == (name == "q" ? "quit" : name) }
+  }
 }
 
 extension ScreenVerb {
@@ -49,6 +54,15 @@ extension ScreenVerb {
     }
   }
 
+  /// Creates a command whose argument is a number.
+  static func numbered(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Int) -> Void) -> ScreenVerb {
+    ScreenVerb(usage: usage, help: help) { screen, word in
+      guard let number = Int64(word) else { return false }
+      act(&screen, Int(clamping: number))
+      return true
+    }
+  }
+
   /// Creates a command that takes `on` or `off`. The handler gets nil if neither is given.
   static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
     ScreenVerb(usage: "\(name) [on|off]", help: help + " Omit the argument to toggle.") { screen, word in
@@ -60,7 +74,16 @@ extension ScreenVerb {
 
   /// Creates a fault injection command that works only on a live cluster.
   static func faultVerb(_ name: String, help: String) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }
+    ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }.inSimulations
+  }
+
+  var inSimulations: ScreenVerb { available { $0.run != nil } }
+  var inTraces: ScreenVerb { available { $0 is TraceSource } }
+
+  private func available(where isAvailable: @escaping @Sendable (any EventSource) -> Bool) -> ScreenVerb {
+    var verb = self
+    verb.isAvailable = isAvailable
+    return verb
   }
 
   func completing(_ completions: @escaping @Sendable (CompletionContext) -> [Completion]) -> ScreenVerb {

@@ -5,6 +5,11 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
   case lesson
   /// The diagram of the nodes. It can't be focused, so Tab skips it.
   case cluster
+  /// The directives of an etcd/raft transcript, which fill the screen.
+  case transcript
+
+  /// The panes of a cluster that Tab visits.
+  static let focusable: [Pane] = [.logs, .messages, .votes, .events]
 
   public var title: String {
     switch self {
@@ -14,6 +19,7 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
     case .events: "Events"
     case .lesson: "Lesson"
     case .cluster: "Cluster"
+    case .transcript: "Transcript"
     }
   }
 }

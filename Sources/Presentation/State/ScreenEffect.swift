@@ -7,12 +7,12 @@ public enum ScreenEffect: Hashable, Sendable {
   case theme(String)
   /// Turn mouse reporting on or off.
   case mouse(Bool)
-  /// Write a new file. If it already exists, the executable calls ``ScreenModel/askToReplace(file:with:)``.
+  /// Write a new file. If it already exists, the executable calls ``ClusterScreen/askToReplace(file:with:)``.
   case save(path: String, text: String)
   /// Overwrite a file, after the user has confirmed it.
   case replace(path: String, text: String)
   /// Export the screen or a part of it to a file. Only the executable knows the terminal size and the theme, so the executable calls
-  /// ``ScreenModel/picture(_:of:size:glyphs:theme:)`` with those values.
+  /// ``ClusterScreen/picture(_:of:size:glyphs:theme:)`` with those values.
   case picture(path: String, PictureFormat, of: ScreenPart?)
   /// Save the lesson progress.
   case saveProgress(String)

@@ -10,6 +10,23 @@ extension Run {
   /// All nodes, including those that are down or aren't members.
   public var nodeIDs: [NodeID] { cluster.nodes.map { $0.id } }
 
+  /// The running nodes other than the leader.
+  public var runningFollowers: [NodeID] { cluster.nodes.filter { $0.isAlive && $0.id != leaderID }.map { $0.id } }
+
+  /// The first key in a node's store, if it has one.
+  public func firstKey(at node: NodeID) -> String? { cluster.node(node)?.application.pairs.first?.key }
+
+  /// The state of the network, and which nodes are down.
+  public var linkView: LinkView { ViewBuilder(cluster: cluster, touched: [], window: nil).links }
+
+  /// The details of a message in flight.
+  public func details(ofMessage number: MessageNumber) -> MessageDetails? {
+    cluster.network.messages.first { $0.number == number }.map {
+      MessageDetails(
+        item: $0, text: text(of: $0), status: cluster.network.status(of: $0), statusIfReleased: cluster.network.linkStatus(of: $0))
+    }
+  }
+
   /// The highest index at which any node has an entry.
   public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }
 

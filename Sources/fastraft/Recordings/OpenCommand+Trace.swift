@@ -52,16 +52,19 @@ extension OpenCommand {
       }
       close(terminal)
     }
-    var model: TraceScreen = TraceScreen(
-      runs: runs, title: input.title, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
+    var model = ClusterScreen(
+      trace: runs, title: input.title, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
       keyMap: setting.keyMap)
     model.update(runs, isLive: !isComplete)
-    model.isPresenting = audience.present
-    if audience.autoplay { model.autoplay() }
+    if audience.present { model.present(true) }
+    if audience.autoplay {
+      model.seek(to: 0)
+      model.autoplay(true)
+    }
     if let first = warnings.first { model.report(problem: first) }
     defer { for warning in warnings { Output.error("fastraft: warning: \(warning)") } }
 
-    var loop: ScreenLoop<TraceScreen> = try ScreenLoop(model: model, setting: setting)
+    var loop = try ScreenLoop(model: model, setting: setting)
     var (isStale, lastInput, nextCheck): (Bool, ContinuousClock.Instant, ContinuousClock.Instant) = (false, .now, .now)
     loop.feed = { model in
       do {

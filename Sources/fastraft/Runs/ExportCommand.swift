@@ -152,15 +152,22 @@ struct ExportCommand: ParsableCommand {
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.
   private func exportTrace(_ runs: [TraceRun]) throws {
     let setting: ScreenSetting = try ScreenSetting(look)
-    var screen: TraceScreen = TraceScreen(runs: runs, title: file)
-    screen.seek(to: try lastEvent(default: screen.step, count: screen.run.stepCount))
+    var screen = ClusterScreen(trace: runs, title: file)
+    screen.seek(to: try lastEvent(default: screen.cursor, count: screen.eventCount))
     switch format {
-    case .run(let format) where part == nil: try write(format.export(screen.run, title: file, from: from, to: screen.step))
+    case .run(let format) where part == nil:
+      if let run = screen.traceRun { try write(format.export(run, title: file, from: from, to: screen.cursor)) }
     case .screen(let format) where part != .race:
       let (size, glyphs): (Size, GlyphSet) = (Size(width: width, height: height), setting.options.ascii ? .ascii : .unicode)
-      try write(
-        ExportedText(
-          screen.picture(format, of: part, from: from.map { min($0, screen.step) }, size: size, glyphs: glyphs, theme: setting.theme)))
+      let first = from.map { min($0, screen.cursor) }
+      if format == .asciicast {
+        let events = max(first ?? 0, screen.recordedEvents.lowerBound)...screen.cursor
+        return try write(screen.recording(of: events, size: size, theme: setting.theme, glyphs: glyphs))
+      }
+      let text =
+        part.flatMap { screen.picture(format, of: $0, from: first, size: size, glyphs: glyphs, theme: setting.theme) }
+        ?? screen.picture(format, of: nil, size: size, glyphs: glyphs, theme: setting.theme)
+      try write(ExportedText(text ?? ""))
     default: throw Failure(message: "export: \(file) is a trace, so it cannot be exported as a share token or a race", status: 64)
     }
   }

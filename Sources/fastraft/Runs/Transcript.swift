@@ -72,15 +72,17 @@ struct Transcript: ParsableCommand {
 
   private func show(_ name: String) throws {
     let screen = try ScreenSetting(look)
-    let model: TranscriptScreen
+    let model: ClusterScreen
     do {
       let file = try parse(name)
       guard file.kind == .interaction, !file.directives.isEmpty else {
         throw Failure.unusable("\(name): expected an interaction file for --open")
       }
-      model = try TranscriptScreen(file, keyMap: screen.keyMap)
+      model = try ClusterScreen(
+        transcript: file, themeName: screen.themeName, themeNames: screen.library.names, isMouseOn: screen.options.mouse,
+        keyMap: screen.keyMap)
     } catch let error as TranscriptError { throw Failure.unusable("\(error)") }
-    var loop = try ScreenLoop(model: model, setting: screen)
+    var loop = try ScreenLoop(model: model, setting: screen, hasPlainMode: false)
     try loop.run()
   }
 }

@@ -62,7 +62,7 @@ struct PlainSession {
     }
     guard run.cursor > before else { return holds }
     try printLines(of: (before + 1)...run.cursor)
-    return holds && !run.view(indexes: 1...1).violations.contains { $0.event > before }
+    return holds && run.violation(after: before) == nil
   }
 
   /// Prints the answer to a `why` or `why not` command. Returns false if the command is invalid.

@@ -8,10 +8,10 @@ import UserFiles
 
 /// The event loop that connects a screen model to the terminal. It reads keys, advances time, paints and performs effects. No other part of
 /// the screen reads a clock.
-struct ScreenLoop<Model: ScreenModel> {
+struct ScreenLoop {
   private let session: TerminalSession
   private let library: ThemeLibrary
-  private var application: Model
+  private var application: ClusterScreen
   private var theme: Theme
   private var files = SessionFiles { ProcessInfo.processInfo.environment[$0] }
   private var isOver = false
@@ -28,12 +28,12 @@ struct ScreenLoop<Model: ScreenModel> {
   }
 
   /// Passes external events to the model. Nil if there is no event source.
-  var feed: ((inout Model) -> PollResult)?
+  var feed: ((inout ClusterScreen) -> PollResult)?
   /// Sends a command to real nodes and reports the result to the model.
-  var send: ((FaultCommand, inout Model) -> Void)?
+  var send: ((FaultCommand, inout ClusterScreen) -> Void)?
   private var pollResult = PollResult.same
 
-  init(model: Model, setting: ScreenSetting) throws {
+  init(model: ClusterScreen, setting: ScreenSetting, hasPlainMode: Bool = true) throws {
     library = setting.library
     theme = setting.theme
     application = model
@@ -43,7 +43,7 @@ struct ScreenLoop<Model: ScreenModel> {
         environment[$0]
       }
     } catch {
-      if case .typeCannotBeDrawnOn = error, model is ClusterScreen || model is TraceScreen {
+      if case .typeCannotBeDrawnOn = error, hasPlainMode {
         throw Failure.unusable("\(error); use --plain for text output")
       }
       throw Failure.unusable("\(error)")

@@ -66,6 +66,7 @@ import Testing
     case .votes: #expect(text.contains("to commit fast") && !text.contains("follower"))
     case .messages: #expect(text.contains("S3→all propose x"))
     case .race: #expect(text.contains("Classic Raft"))
+    case .clients: #expect(text.contains("[propose x]"))
     }
     let svg = try #require(model.picture(.svg, of: part, size: size, glyphs: .unicode, theme: theme))
     #expect(SVGReader().read(svg) && (part == .messages || svg.contains("height=\"\(17 * lines.count)\"")))

@@ -18,8 +18,10 @@ struct ClusterPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    ClusterDrawing(view: context.cluster, selectedNode: context.selectedNode, travel: context.travel, highlights: context.highlights)
-      .drawPane(
-        in: rect, on: &canvas)
+    ClusterDrawing(
+      view: context.cluster, selectedNode: context.ui.selectedNode, travel: context.ui.travel, highlights: context.ui.highlights
+    )
+    .drawPane(
+      in: rect, on: &canvas)
   }
 }

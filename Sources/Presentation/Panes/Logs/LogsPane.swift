@@ -1,7 +1,5 @@
 import ClusterView
 import Raft
-import RaftExplanation
-import RaftSession
 import TerminalUI
 
 /// Shows each node's log. This pane is visible in every layout.
@@ -15,7 +13,7 @@ struct LogsPane: Component, Hashable {
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     guard press.action == .olderIndexes || press.action == .newerIndexes else { return nil }
-    let last: LogIndex = context.trace?.view.lastIndex ?? context.run.indexLast
+    let last: LogIndex = context.source.lastIndex
     let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
     lastShown = target >= Int(last) ? nil : LogIndex(target)
     return []
@@ -24,7 +22,7 @@ struct LogsPane: Component, Hashable {
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
     // Clicking a node to answer a lesson's question must not take the focus from the lesson.
-    case .node(let node) where context.isQuestionOpen, .cell(let node, _) where context.isQuestionOpen: [.select(node)]
+    case .node(let node) where context.ui.isQuestionOpen, .cell(let node, _) where context.ui.isQuestionOpen: [.select(node)]
     case .node(let node): [.select(node), .focus(.logs)]
     case .cell(let node, let index):
       [.select(node), .focus(.logs), .showNotice(Notice(text: Self.describe(node, index, in: context.cluster), kind: .information))]
@@ -43,8 +41,10 @@ struct LogsPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    LogsDrawing(view: context.cluster, selectedNode: context.selectedNode, isFocused: context.isFocused, highlights: context.highlights)
-      .drawPane(in: rect, hasFrame: context.layout?[.cluster].isEmpty == false, on: &canvas)
+    LogsDrawing(
+      view: context.cluster, selectedNode: context.ui.selectedNode, isFocused: context.ui.isFocused, highlights: context.ui.highlights
+    )
+    .drawPane(in: rect, hasFrame: context.ui.layout?[.cluster].isEmpty == false, on: &canvas)
   }
 
   /// Describes in one sentence what a node has at a log index.

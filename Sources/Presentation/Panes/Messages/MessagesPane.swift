@@ -57,6 +57,8 @@ struct MessagesPane: Component, Hashable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps: Int = press.count ?? 1
     switch press.action {
+    case .deliver where context.source.run == nil, .cause where context.source.run == nil:
+      return [message(in: context.cluster).map { .seek($0.sentIn) } ?? .problem("No message is selected.")]
     case .rowDown: move(by: steps, context.cluster)
     case .rowUp: move(by: -steps, context.cluster)
     case .deliver, .drop, .duplicate, .hold, .reorder, .delay:
@@ -82,7 +84,7 @@ struct MessagesPane: Component, Hashable {
     case .node(let node): return [.select(node)]
     default: return []
     }
-    if context.isFocused && selected == item { return [.main(.deliver)] }
+    if context.ui.isFocused && selected == item { return [.main(.deliver)] }
     chosen = item
     return [.focus(.messages)]
   }
@@ -100,7 +102,7 @@ struct MessagesPane: Component, Hashable {
 
   private mutating func selectCause(_ context: RenderContext) -> [ScreenAction] {
     guard let message = message(in: context.cluster) else { return [.problem("No message is selected.")] }
-    guard case .delivered(let cause)? = context.run.record(of: message.sentIn)?.facts.first else {
+    guard case .delivered(let cause)? = context.source.run?.record(of: message.sentIn)?.facts.first else {
       return [.problem("Message \(message.number) was caused by event \(message.sentIn), not by another message.")]
     }
     chosen = .message(cause.number)
@@ -124,7 +126,7 @@ struct MessagesPane: Component, Hashable {
     }
     switch action {
     case .deliver:
-      let obstacle: String? = context.view.flow.first { $0.number == message.number }?.obstacleText
+      let obstacle: String? = context.source.run?.details(ofMessage: message.number)?.obstacleText
       return [obstacle.map { .problem("Message \(message.number) cannot arrive: \($0).") } ?? .apply(.deliver(message.number))]
     case .drop: return [.apply(.drop(message.number))]
     case .duplicate: return [.apply(.duplicate(message.number))]
@@ -136,15 +138,15 @@ struct MessagesPane: Component, Hashable {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     var drawing: SequenceDrawing = SequenceDrawing(context)
-    (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.isFocused ? selected : nil, !isDense)
-    drawing.drawPane(in: rect, isFocused: context.isFocused, on: &canvas)
+    (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.ui.isFocused ? selected : nil, !isDense)
+    drawing.drawPane(in: rect, isFocused: context.ui.isFocused, on: &canvas)
   }
 }
 
 extension SequenceDrawing {
   init(_ context: RenderContext) {
     self.init(
-      view: context.cluster, names: context.names, prefersNames: context.prefersNames, travel: context.travel,
-      highlights: context.highlights)
+      view: context.cluster, names: context.ui.names, prefersNames: context.ui.prefersNames, travel: context.ui.travel,
+      highlights: context.ui.highlights)
   }
 }

@@ -10,26 +10,27 @@ struct VotesPane: Component, Hashable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.isFocused, in: rect)
+    let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     for (row, line) in Self.lines(context, size: room.size).enumerated() { canvas.write(line, row: row, in: room) }
-    if !context.isQuestionOpen { canvas.writeLegend(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).key, below: rect) }
+    if !context.ui.isQuestionOpen { canvas.writeLegend(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).key, below: rect) }
   }
 
   static func lines(_ context: RenderContext, size: Size) -> [StyledText] {
     // The counts would give away the answer to a lesson's question.
-    if context.isQuestionOpen {
+    if context.ui.isQuestionOpen {
       return StyledText("The votes are hidden until you answer the question.", .dim).wrapped(toColumns: size.width)
     }
     var closing: [StyledText] = []
     if case .closed(let reason?) = context.cluster.fastTrack {
-      closing = context.glyphs.show(StyledText("The leader has closed the fast track: \(reason).", .dim)).wrapped(toColumns: size.width)
+      closing = context.ui.glyphs.show(StyledText("The leader has closed the fast track: \(reason).", .dim)).wrapped(toColumns: size.width)
     }
     if closing.count > size.height / 4 { closing = [] }
     var notes: [StyledText] = closing
-    for choice in context.trackChoices {
-      let lines: [StyledText] = context.glyphs.show(StyledText(choice, .dim)).wrapped(toColumns: size.width, hangingIndent: 2)
+    for choice in context.ui.trackChoices {
+      let lines: [StyledText] = context.ui.glyphs.show(StyledText(choice, .dim)).wrapped(toColumns: size.width, hangingIndent: 2)
       if notes.count + lines.count <= size.height / 2 { notes += lines }
     }
-    return VotesDrawing(view: context.cluster, glyphs: context.glyphs).lines(width: size.width, height: size.height - notes.count) + notes
+    return VotesDrawing(view: context.cluster, glyphs: context.ui.glyphs).lines(width: size.width, height: size.height - notes.count)
+      + notes
   }
 }

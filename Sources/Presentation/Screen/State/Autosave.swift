@@ -40,7 +40,9 @@ struct Autosave: Sendable {
 }
 
 extension ClusterScreen {
-  public mutating func takeAutosaveUpdate() -> AutosaveUpdate { autosave.takeAutosaveUpdate(of: run, hasUnsaved: hasUnsaved) }
+  public mutating func takeAutosaveUpdate() -> AutosaveUpdate {
+    isReadOnly ? .nothing : autosave.takeAutosaveUpdate(of: run, hasUnsaved: hasUnsaved)
+  }
 
   /// Asks whether to resume a session that ended without being saved.
   public mutating func offer(unsavedSession path: String) {

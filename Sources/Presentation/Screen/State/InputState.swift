@@ -1,4 +1,3 @@
-import RaftSession
 import TerminalUI
 
 /// The state of user input: incomplete key sequences, dragging, and the input history.
@@ -33,12 +32,6 @@ struct InputState: Sendable {
     guard let dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return nil }
     return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]
   }
-}
-
-/// A position in a run, given by a branch and an event number.
-struct Bookmark: Hashable, Sendable {
-  var branch: Branch.ID
-  var event: Int
 }
 
 /// The places in the run that the user can return to.

@@ -13,9 +13,7 @@ extension Run {
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: touched, window: (changed.first ?? 1)...(changed.last ?? 1))
     let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, isFast: settings.fastPath, keyLimit: isBrief ? 6 : .max)
     var sections: [InspectorView.Section] = details.rows.filter { $0.id == node }.map(builder.section)
-    if let item = cluster.network.messages.first(where: { $0.number == message }) {
-      let flow: MessageDetails = MessageDetails(
-        item: item, text: text(of: item), status: cluster.network.status(of: item), statusIfReleased: cluster.network.linkStatus(of: item))
+    if let flow = message.flatMap({ self.details(ofMessage: $0) }) {
       sections.append(builder.section(flow))
     } else if let message,
       let event = view.sequence.lazy.compactMap({ $0.group }).flatMap({ $0.messages }).first(where: { $0.number == message })?.endedIn,

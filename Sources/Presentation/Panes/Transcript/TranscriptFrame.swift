@@ -2,21 +2,20 @@ import Raft
 import RaftTranscripts
 import TerminalUI
 
-/// Draws one frame of the transcript viewer.
+/// Draws one frame of the transcript pane.
 struct TranscriptFrame {
   var canvas: Canvas
-  /// The first visible line of output, set during drawing.
+  /// The first visible line of output. If nil, drawing chooses it.
   var firstLine: Int?
-  let viewer: TranscriptViewer
+  let transcript: TranscriptSource
   var glyphs: GlyphSet { canvas.glyphs }
 
-  private var step: TranscriptStep? {
-    viewer.steps.indices.contains(viewer.cursor) ? viewer.steps[viewer.cursor] : nil
-  }
+  private var step: TranscriptStep? { transcript.step }
 
   mutating func draw(in whole: Rect) {
+    canvas.hit(whole, .pane(.transcript))
     drawStatus(in: whole.row(0))
-    guard let step, whole.height > 8, whole.width > 30 else { return }
+    guard let step, whole.height > 6, whole.width > 30 else { return }
     let nodes = step.environment.nodes
     let directiveLines = lines(of: step.directive)
     let upper = min(nodes.count + 1, 10)
@@ -25,9 +24,8 @@ struct TranscriptFrame {
     let top = upper + 2
     for (row, line) in directiveLines.prefix(3).enumerated() { write(line, row: top + row, in: whole) }
     let body = top + min(directiveLines.count, 3)
-    let room = whole.rows(body, count: whole.height - body - 2)
+    let room = whole.rows(body)
     drawOutputs(of: step, in: room)
-    write(StyledText(" " + viewer.notice, .explanation), row: whole.height - 2, in: whole)
   }
 
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
@@ -35,10 +33,10 @@ struct TranscriptFrame {
   }
 
   private mutating func drawStatus(in rect: Rect) {
-    let failed = viewer.steps.count { !$0.passed }
+    let failed = transcript.steps.count { !$0.passed }
     let left =
       StyledText(" fastraft", .statusBarStrong, .bold)
-      + StyledText("   \(viewer.name)   directive \(viewer.cursor + 1)/\(viewer.steps.count)", .statusBar)
+      + StyledText("   \(transcript.name)   directive \(transcript.bookmark.event)/\(transcript.steps.count)", .statusBar)
     let right = failed == 0 ? StyledText("all as expected ", .statusBar) : StyledText("\(failed) differ ", .error, .bold)
     Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }

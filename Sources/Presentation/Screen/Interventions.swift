@@ -4,11 +4,13 @@ import RaftSession
 import RaftSimulation
 
 /// Key commands whose effect depends on the cluster's current state.
-extension RenderContext {
-  private var selectedNode: NodeID { uiState.selectedNode }
-  private var repeats: Int? { uiState.repeats }
+struct Interventions {
+  let run: Run
+  let selectedNode: NodeID
+  let repeats: Int?
+  let keys: KeyMap
 
-  private var selectedRow: NodeRow? { view.rows.first { $0.id == selectedNode } }
+  private func isRunning(_ node: NodeID) -> Bool { run.cluster.running(node) != nil }
 
   /// The repeat count for small steps such as ticks, capped at 1000.
   var cappedRepeatCount: Int { min(repeats ?? 1, 1000) }
@@ -17,7 +19,7 @@ extension RenderContext {
   var valuePrompt: [ScreenAction] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
 
   /// Prompts for a key to read at the selected node.
-  var readKeyPrompt: [ScreenAction] { [.open(PromptOverlay(.read(selectedNode), suggestion: selectedRow?.keyValues.first?.key ?? "k"))] }
+  var readKeyPrompt: [ScreenAction] { [.open(PromptOverlay(.read(selectedNode), suggestion: run.firstKey(at: selectedNode) ?? "k"))] }
 
   /// Starts an election at the selected node.
   var campaign: [ScreenAction] {
@@ -31,14 +33,14 @@ extension RenderContext {
 
   /// Restarts the selected node. If the selected node is running and exactly one node is down, restarts the crashed node instead.
   var restart: [ScreenAction] {
-    let down = view.rows.filter { !$0.isAlive }
-    if selectedRow?.isAlive == true, down.count == 1 { return [.apply(.restart(down[0].id))] }
+    let down = run.nodeIDs.filter { !isRunning($0) }
+    if isRunning(selectedNode), down.count == 1 { return [.apply(.restart(down[0]))] }
     return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
   }
 
   /// Applies `input` if the selected node is in the required state (running if `isAlive`, down if not). Otherwise, shows `problem`.
   private func atSelected(_ input: Input, whileAlive isAlive: Bool, _ problem: String) -> [ScreenAction] {
-    (selectedRow?.isAlive ?? !isAlive) == isAlive ? [.apply(input)] : [.problem("S\(selectedNode) \(problem)")]
+    isRunning(selectedNode) == isAlive ? [.apply(input)] : [.problem("S\(selectedNode) \(problem)")]
   }
 
   var crashOfLeader: [ScreenAction] {
@@ -50,16 +52,15 @@ extension RenderContext {
 
   /// Switches new proposals between the fast track and the classic track.
   var trackSwitch: [ScreenAction] {
-    guard view.fastPath else {
+    guard run.settings.fastPath else {
       return [.problem("This cluster has no fast track (rule R17). Start fastraft without --classic.")]
     }
-    return [.apply(.fastProposals(!view.fastProposalsOn))]
+    return [.apply(.fastProposals(!run.cluster.fastProposalsOn))]
   }
 
   /// Makes the selected node and the next running follower propose at the same time, so that they compete for one index.
   var contention: [ScreenAction] {
-    let view = view
-    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map { $0.id }
+    let followers = run.runningFollowers
     let first = followers.contains(selectedNode) ? selectedNode : followers.first
     guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
       return [.problem("Competing proposals need two running followers.")]

@@ -10,13 +10,13 @@ struct TraceRunsOverlay: ListComponent {
   private let rows: [StyledText]
   var cursor: ListCursor
 
-  init(_ runs: [TraceRun], selected: Int) {
-    rows = runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
+  init(_ trace: TraceSource) {
+    rows = trace.runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
       let verdict: StyledText =
         run.firstViolation.map { StyledText("breaks \($0.rule.rawValue)", .error) } ?? StyledText("no violation", .dim)
       return StyledText("\(number + 1)  " + (run.title ?? run.location(of: 1).file).padded(toColumns: 32, ellipsis: "…") + "  ") + verdict
     }
-    cursor = ListCursor(selected: selected)
+    cursor = ListCursor(selected: trace.bookmark.branch)
   }
 
   func count(_ context: RenderContext) -> Int { rows.count }

@@ -17,7 +17,7 @@ extension TranscriptFrame {
     let lines = step.rows.flatMap { self.lines(of: $0, width: width) }
     let height = max(room.height - 2, 0)
     let end = max(lines.count - height, 0)
-    let first = min(viewer.firstLine ?? start(of: lines, height: height), end)
+    let first = min(firstLine ?? start(of: lines, height: height), end)
     firstLine = first
     let shown = lines[first..<min(first + height, lines.count)]
     let note = lines.count > height ? "\(first + 1) to \(first + shown.count) of \(lines.count)" : ""

@@ -1,0 +1,103 @@
+import RaftSession
+import RaftTraces
+import RaftTranscripts
+
+/// What the screen shows: a simulation, which changes in place, or a read-only source.
+struct ScreenContent: Sendable {
+  fileprivate var run: Run?
+  fileprivate var readOnly: (any EventSource)?
+
+  init(_ source: any EventSource) {
+    run = source.run
+    readOnly = run == nil ? source : nil
+  }
+}
+
+extension ClusterScreen {
+  /// Creates a screen at the first violation in a trace, or at its end if there is none.
+  ///
+  /// - Precondition: There is at least one run.
+  public init(
+    trace runs: [TraceRun], title: String, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
+    keyMap: KeyMap = .standard
+  ) {
+    let trace = TraceSource(runs, file: title, isLive: false)
+    self.init(trace, Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn), title: title)
+    notice = trace.openingNotice(keyMap).map { Notice(text: $0, kind: .information) }
+  }
+
+  /// Runs an etcd/raft transcript, and creates a screen at its first directive.
+  ///
+  /// - Throws: ``TranscriptError`` with the file, the line and what was expected.
+  public init(
+    transcript file: TranscriptFile, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
+    keyMap: KeyMap = .standard
+  ) throws(TranscriptError) {
+    let preferences = Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn)
+    self.init(try TranscriptSource(file), preferences, title: file.name)
+  }
+
+  /// The events that the screen shows. Don't keep the result while the run changes, because that would force a copy of the run.
+  var source: any EventSource { content.readOnly ?? SimulationSource(run, history: run.isAtLiveHead ? live?.history : nil) }
+
+  /// Whether the screen shows a trace or a transcript, whose cluster the user cannot act on.
+  public var isReadOnly: Bool { content.readOnly != nil }
+
+  /// The simulation.
+  ///
+  /// - Precondition: The screen is not read-only.
+  public internal(set) var run: Run {
+    _read { yield content.run! }
+    _modify { yield &content.run! }
+  }
+
+  /// The number of the current event.
+  public var cursor: Int { bookmark.event }
+  public var eventCount: Int { source.eventCount }
+  var bookmark: Bookmark { source.bookmark }
+
+  /// Moves to an event of the current branch or run.
+  public mutating func seek(to event: Int) { go(to: Bookmark(branch: bookmark.branch, event: event)) }
+
+  mutating func go(to bookmark: Bookmark) {
+    if let source = content.readOnly { show(source.moved(to: bookmark)) } else { run.go(to: bookmark) }
+    settle()
+  }
+
+  /// Replaces a read-only source, and selects what its current event is about.
+  mutating func show(_ source: any EventSource) {
+    if source.bookmark != bookmark { notice = nil }
+    content.readOnly = source
+    guard let subject = source.subject else { return }
+    panes.messages.select(subject.message)
+    panes.logs.show(subject.index)
+    if let node = subject.node { focus.node = node }
+  }
+
+  /// Shows why an action is not available, if the source is read-only and lacks it.
+  ///
+  /// - Returns: Whether the action was refused.
+  mutating func refuse(_ action: Action) -> Bool {
+    guard let text = content.readOnly?.traits.refusal(of: action) else { return false }
+    problem(text)
+    return true
+  }
+}
+
+// Traces have several runs, and can grow while they are shown.
+extension ClusterScreen {
+  var trace: TraceSource? { content.readOnly.flatMap { $0 as? TraceSource } }
+
+  /// The run of the trace that is shown. Nil for other sources.
+  public var traceRun: TraceRun? { trace?.trace }
+
+  /// Replaces a trace's runs after more input has been read. An empty list keeps the runs.
+  public mutating func update(_ runs: [TraceRun], isLive: Bool) {
+    guard let old = trace else { return }
+    let new = TraceSource(runs.isEmpty ? old.runs : runs, file: old.file, isLive: isLive, at: old.isFollowing ? nil : old.bookmark)
+    clearCaches()
+    show(new)
+    showNewest()
+    if old.isFollowing, let text = new.openingNotice(keyMap) { notice = Notice(text: text, kind: .information) }
+  }
+}

@@ -1,0 +1,27 @@
+/// The state of each pane.
+struct Panes: Sendable {
+  var logs = LogsPane()
+  var messages = MessagesPane()
+  var events = EventsPane()
+  private var transcript = TranscriptPane()
+
+  /// Accesses a pane's component. The lesson pane isn't stored here, so `.lesson` returns the logs pane.
+  subscript(pane: Pane) -> AnyComponent {
+    get {
+      switch pane {
+      case .logs, .lesson: AnyComponent(logs)
+      case .messages: AnyComponent(messages)
+      case .votes: AnyComponent(VotesPane())
+      case .events: AnyComponent(events)
+      case .cluster: AnyComponent(ClusterPane())
+      case .transcript: AnyComponent(transcript)
+      }
+    }
+    set {
+      logs = newValue.unwrapped() ?? logs
+      messages = newValue.unwrapped() ?? messages
+      events = newValue.unwrapped() ?? events
+      transcript = newValue.unwrapped() ?? transcript
+    }
+  }
+}

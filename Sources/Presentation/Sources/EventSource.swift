@@ -1,0 +1,94 @@
+import ClusterView
+import Raft
+import RaftExport
+import RaftSession
+import TerminalUI
+
+/// A read-only sequence of events, seen from one of them: a simulation, another program's trace or an etcd/raft transcript.
+///
+/// Sources are immutable classes, because Embedded Swift has existentials only for those.
+protocol EventSource: AnyObject, Sendable {
+  var traits: SourceTraits { get }
+  /// The simulation behind the events. Nil if the user cannot act on the cluster.
+  var run: Run? { get }
+
+  /// The branch of a simulation, or the run of a trace, and the current event in it.
+  var bookmark: Bookmark { get }
+  var eventCount: Int { get }
+  /// The same source at another event, which is clamped to those that exist.
+  func moved(to bookmark: Bookmark) -> any EventSource
+  func milestone(after event: Int) -> Int?
+  func milestone(before event: Int) -> Int?
+  /// The first or last of `events` that mentions `text`.
+  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int?
+
+  var nodeIDs: [NodeID] { get }
+  var lastIndex: LogIndex { get }
+  /// - Parameter first: The first event whose messages are included. If nil, the most recent messages are.
+  func clusterView(indexes: ClosedRange<LogIndex>, messagesFrom first: Int?) -> ClusterView
+  func headline(_ view: ClusterView) -> Headline?
+  func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView
+  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView
+  /// Up to `count` lines of the event list, ending with those of `event`.
+  func rows(endingAt event: Int, count: Int) -> [EventRow]
+  /// What the current event is about, if the selection should follow it.
+  var subject: EventSubject? { get }
+  /// The names of the milestones at the current event.
+  var milestoneNames: [String] { get }
+  var clientHistory: ClientHistoryView? { get }
+
+  /// The events that a screen recording covers by default.
+  var recordedEvents: ClosedRange<Int> { get }
+  /// Exports the events. Returns nil if the source has nothing to write in that format.
+  func export(_ format: ExportFormat, title: String?, names: MessageNames) -> ExportedText?
+  /// The messages up to the current event, to scale in time. Nil if the events have no times.
+  func timeDiagram(from first: Int?, names: MessageNames) -> TimeDiagram?
+}
+
+/// How a kind of source presents itself.
+struct SourceTraits: Sendable {
+  /// The kind of source, such as `a trace`.
+  var name: String
+  /// What counts as a milestone, such as `election, commit, crash or violation`.
+  var milestones: String
+  /// The panes that show the source, in the order in which Tab visits them.
+  var panes: [Pane] = Pane.focusable
+  /// The footer's keys. If nil, they depend on the state of the cluster.
+  var footer: [KeyHintSpec]?
+  /// The help for keys that do something else than in a simulation.
+  var help: [Action: String] = [:]
+
+  /// The reason why an action is not available in a read-only source, or nil if it is.
+  func refusal(of action: Action) -> String? {
+    if let pane = action.pane, !panes.contains(pane) { return "That key does nothing in \(name)." }
+    guard action.needsSimulation else { return nil }
+    return switch action {
+    case .names: "The messages in \(name) keep the names that its program gave them."
+    case .share: "Only a simulation can be shared. Send the file instead, or export it."
+    case .undo, .redo: "Nothing can be changed in \(name), so there is nothing to undo."
+    case .recovery, .race: "That key works only in a simulation, not in \(name)."
+    default: cannotAct
+    }
+  }
+
+  var cannotAct: String { "This is \(name). Its nodes do not run here, so you cannot act on them." }
+}
+
+/// A position in a source: a branch of a simulation or a run of a trace, and an event in it.
+struct Bookmark: Hashable, Sendable {
+  var branch: Branch.ID
+  var event: Int
+}
+
+/// One line of the event list.
+struct EventRow: Sendable {
+  var event: Int
+  var text: StyledText
+}
+
+/// The parts of the cluster that an event concerns.
+struct EventSubject: Sendable {
+  var node: NodeID?
+  var message: Int?
+  var index: LogIndex?
+}

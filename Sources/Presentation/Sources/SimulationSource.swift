@@ -1,0 +1,122 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftExport
+import RaftSession
+import RaftSimulation
+import RaftTraces
+import TerminalUI
+
+/// A simulation or a recording of real nodes, at its cursor.
+///
+/// Don't keep one while the run changes: its reference to the run would force a copy at every step.
+final class SimulationSource: EventSource {
+  private static let traits = SourceTraits(name: "a simulation", milestones: "election, decision, commit or fault")
+  /// How many events before the cursor a time diagram covers by default.
+  private static let diagramEventCount: Int = 100
+
+  private let simulation: Run
+  /// The recent messages of a live cluster, without the heartbeats that would crowd out all others.
+  private let history: MessageHistory?
+
+  init(_ run: Run, history: MessageHistory? = nil) { (simulation, self.history) = (run, history) }
+
+  var traits: SourceTraits { Self.traits }
+  var run: Run? { simulation }
+
+  var bookmark: Bookmark { Bookmark(branch: simulation.branch, event: simulation.cursor) }
+  var eventCount: Int { simulation.eventCount }
+
+  func moved(to bookmark: Bookmark) -> any EventSource {
+    var run = simulation
+    run.go(to: bookmark)
+    return SimulationSource(run)
+  }
+
+  func milestone(after event: Int) -> Int? { simulation.nextMilestone(after: event) }
+  func milestone(before event: Int) -> Int? { simulation.previousMilestone(before: event) }
+
+  /// Reads the events in batches, because old events have to be recomputed from a checkpoint.
+  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
+    let batchSize = 512
+    var rest = events
+    while !rest.isEmpty {
+      let batch = isFirst ? rest.prefix(batchSize) : rest.suffix(batchSize)
+      rest = isFirst ? batch.upperBound..<rest.upperBound : rest.lowerBound..<batch.lowerBound
+      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text) }
+      if let line = isFirst ? found.first : found.last { return line.event }
+    }
+    return nil
+  }
+
+  var nodeIDs: [NodeID] { simulation.nodeIDs }
+  var lastIndex: LogIndex { simulation.indexLast }
+
+  func clusterView(indexes: ClosedRange<LogIndex>, messagesFrom first: Int?) -> ClusterView {
+    simulation.clusterView(indexes: indexes, history: first.map(simulation.messageHistory) ?? history)
+  }
+
+  func headline(_ view: ClusterView) -> Headline? { simulation.headline(view) }
+
+  func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView {
+    simulation.timeline(resolution: resolution, hidesFuture: hidesFuture)
+  }
+
+  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView {
+    simulation.inspectorView(node: node, message: message, in: view, isBrief: isBrief)
+  }
+
+  func rows(endingAt event: Int, count: Int) -> [EventRow] { simulation.lines(endingAt: event, countMax: count).map(EventRow.init) }
+
+  var subject: EventSubject? { nil }
+  var milestoneNames: [String] { simulation.milestones.filter { $0.event == simulation.cursor }.map { $0.kind.name } }
+
+  /// Converts the run to a trace, so that simulations and traces share the linearizability check.
+  var clientHistory: ClientHistoryView? {
+    (try? TraceReader.runs(in: TraceExport.text(of: simulation, to: simulation.cursor)))?.first?.clientHistory
+  }
+
+  var recordedEvents: ClosedRange<Int> { 0...eventCount }
+
+  func export(_ format: ExportFormat, title: String?, names: MessageNames) -> ExportedText? {
+    format.export(simulation, title: title, names: names)
+  }
+
+  func timeDiagram(from first: Int?, names: MessageNames) -> TimeDiagram? {
+    TimeDiagram(simulation, from: first ?? simulation.cursor - Self.diagramEventCount + 1, names: names)
+  }
+}
+
+extension Run {
+  mutating func go(to bookmark: Bookmark) {
+    if bookmark.branch == branch { seek(to: bookmark.event) } else { checkout(bookmark.branch, at: bookmark.event) }
+  }
+}
+
+extension EventRow {
+  /// Formats a line of a simulation's event log, prefixed with its event number and node.
+  init(_ line: EventLine) {
+    event = line.event
+    text = StyledText((line.label + " ").padded(toColumns: max(7, line.label.count + 1)), .dim)
+    text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])
+    text.append(line.text, line.kind.role, line.kind.isCommit ? .bold : [])
+  }
+}
+
+extension LineKind {
+  fileprivate var role: StyleRole {
+    switch self {
+    case .neutral, .heal: .text
+    case .selfApproved: .selfApproved
+    case .leaderApproved, .decision: .leaderApproved
+    case .fastCommit: .committedFast
+    case .classicCommit: .committedClassic
+    case .election: .candidate
+    case .recovery, .membership: .milestone
+    case .refused: .dim
+    case .fault: .fault
+    case .read: .match
+    case .violation: .error
+    }
+  }
+}
