@@ -16,6 +16,10 @@ public struct ClusterView: Hashable, Sendable {
   public var network: NetworkView = NetworkView()
   /// The messages in flight, in the order in which they will be delivered.
   public var messages: [MessageView] = []
+  /// The messages that were lost in the current event.
+  public var lostMessages: [MessageView] = []
+  /// The simulated time of the current event, in microseconds.
+  public var time: UInt64 = 0
   /// Recent messages and events, grouped into rows.
   public var sequence: [SequenceRow] = []
   /// The vote tallies: undecided ones first, then recently decided ones, newest first.
@@ -89,6 +93,15 @@ public struct NetworkView: Hashable, Sendable {
   public var impairedLinkCount: Int = 0
 
   public init() {}
+
+  public func isPartitioned(between one: NodeID, and other: NodeID) -> Bool {
+    sides.contains { $0.nodes.contains(one) != $0.nodes.contains(other) }
+  }
+
+  public func isCut(from: NodeID, to: NodeID) -> Bool {
+    isPartitioned(between: from, and: to)
+      || cuts.contains { ($0.from, $0.to) == (from, to) || ($0.isBothWays && ($0.to, $0.from) == (from, to)) }
+  }
 
   /// Computes the sides of the partition. Two nodes are on the same side if they are connected by links that work in at least one
   /// direction.

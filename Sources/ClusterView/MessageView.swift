@@ -7,12 +7,14 @@ public struct MessageView: Hashable, Sendable {
     case held
     /// The message is still in the network but cannot arrive, because its link is cut or lossy, or its receiver is down.
     case blocked
+    /// The message was blocked at this point of the sequence diagram. It goes on in a later row.
+    case waited
     case received
     case lost
     /// The message comes from an imported trace that doesn't say whether it arrived.
     case unknown
 
-    public var isPending: Bool { self != .received && self != .lost && self != .unknown }
+    public var isPending: Bool { self == .inFlight || self == .held || self == .blocked }
   }
 
   /// What a message is for, which decides its colour.
@@ -32,12 +34,18 @@ public struct MessageView: Hashable, Sendable {
     public var purpose: Purpose
     /// Whether `verb` is the message name from an imported trace. If so, `kind` is only an approximation and is not shown.
     public var isForeign: Bool = false
-    /// Whether the message carries a value that competes with an earlier proposal for the same log index.
-    public var isRival: Bool = false
+    /// The number of other values that were proposed earlier for the same log index.
+    public var rivalRank: Int = 0
+    /// The one word that stands for the message where there is little room, such as `x` or `ack`.
+    public var word: String
+    public var isRefusal: Bool = false
+    /// Whether `value` names entries. An append without entries only announces the commit index.
+    public var hasEntries: Bool = false
 
     public init(kind: MessageKind, verb: String, purpose: Purpose) {
       self.kind = kind
       self.verb = verb
+      word = verb
       self.purpose = purpose
     }
 
@@ -59,11 +67,22 @@ public struct MessageView: Hashable, Sendable {
   public var endedIn: Int?
   /// Whether this is a heartbeat, or a reply that had no effect on its receiver. Such messages are shown only while they are in flight.
   public var isRoutine: Bool = false
+  /// The simulated times of sending and of the scheduled arrival, in microseconds. Nil if the source has no times.
+  public var flight: ClosedRange<UInt64>?
+  /// Whether the message had to wait for its receiver to restart or its link to heal.
+  public var isLate: Bool = false
 
   public init(number: Int, from: NodeID, to: NodeID, content: Content) {
     self.number = number
     self.from = from
     self.to = to
     self.content = content
+  }
+
+  /// The fraction of the way that the message has travelled at a simulated time. An overdue message waits at the end.
+  public func progress(at time: UInt64) -> Double {
+    guard let flight else { return 0.5 }
+    if time >= flight.upperBound { return 1 }
+    return time <= flight.lowerBound ? 0 : Double(time - flight.lowerBound) / Double(flight.upperBound - flight.lowerBound)
   }
 }

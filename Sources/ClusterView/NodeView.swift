@@ -19,14 +19,38 @@ public struct NodeView: Hashable, Sendable {
     case unreported = "role unknown"
   }
 
+  public struct Timer: Hashable, Sendable {
+    public var ticksLeft: Int
+    /// The longest possible timeout in the cluster, so that all timers are drawn on one scale.
+    public var scale: Int
+
+    public init(ticksLeft: Int, scale: Int) {
+      self.ticksLeft = ticksLeft
+      self.scale = max(scale, ticksLeft, 1)
+    }
+  }
+
+  /// What the leader believes about a follower's log.
+  public struct Progress: Hashable, Sendable {
+    public var next: LogIndex
+    public var match: LogIndex
+
+    public init(next: LogIndex, match: LogIndex) {
+      self.next = next
+      self.match = match
+    }
+  }
+
   public var id: NodeID
   public var name: String
   public var role: Role
   public var term: Term
   /// Whether the node's term is known. An imported trace may not report it.
   public var isTermKnown: Bool = true
-  /// The fraction of the election timeout that is left. Nil if the node will not start an election.
-  public var timer: Double?
+  /// The election timer. Nil if the node will not start an election.
+  public var timer: Timer?
+  /// Set for every follower while the leader is looking for the point at which some follower's log matches its own.
+  public var progress: Progress?
   /// The node's log, with one cell per element of `ClusterView.columns`. For a crashed node, this is the log on its disk.
   public var cells: [LogCell] = []
   /// The writes that are waiting for a slow disk, oldest first.
@@ -83,8 +107,8 @@ public struct LogCell: Hashable, Sendable {
   public var term: Term?
   /// Whether the cell's contents are known. An imported trace may omit an entry's term, or may not report whether the entry exists.
   public var isKnown: Bool = true
-  /// Whether the entry's value competes with an earlier proposal for the same log index.
-  public var isRival: Bool = false
+  /// The number of other values that were proposed earlier for the same log index.
+  public var rivalRank: Int = 0
   /// Whether the entry is on disk. False while its write is waiting for a slow disk.
   public var isDurable: Bool = true
   /// Whether the current event wrote the entry.

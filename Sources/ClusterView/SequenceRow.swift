@@ -26,6 +26,8 @@ public struct SequenceNote: Hashable, Sendable {
   /// The node at which the event happened, or nil for a network event such as a partition.
   public var node: NodeID?
   public var text: String
+  /// The links that were cut or healed.
+  public var links: [NodeLink] = []
 
   public init(_ kind: Kind, event: Int, node: NodeID?, text: String) {
     self.kind = kind
@@ -57,6 +59,12 @@ public struct MessageGroup: Hashable, Sendable {
     var group: MessageGroup = self
     group.messages = messages.filter(isIncluded)
     return group.messages.isEmpty ? nil : group
+  }
+
+  func updating(_ change: (inout MessageView) -> Void) -> MessageGroup {
+    var group: MessageGroup = self
+    for position in messages.indices { change(&group.messages[position]) }
+    return group
   }
 
   /// Formats the senders and receivers, such as `S2→all` or `S4,S5→S3`.

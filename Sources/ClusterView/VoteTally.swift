@@ -21,8 +21,8 @@ public struct VoteTally: Hashable, Sendable {
     public var label: String
     /// The state of each voter's vote. Non-voters have no entry.
     public var marks: [NodeID: Mark]
-    /// Whether this value competes with an earlier proposal for the same log index.
-    public var isRival: Bool = false
+    /// The number of other values that were proposed earlier for the same log index.
+    public var rivalRank: Int = 0
     /// Whether this value or candidate lost to another one.
     public var hasLost: Bool = false
 
@@ -35,13 +35,27 @@ public struct VoteTally: Hashable, Sendable {
   }
 
   public struct Threshold: Hashable, Sendable {
-    /// A description of the threshold, such as `4 equal votes to commit fast`.
-    public var text: String
+    public var count: Int
+    public var needed: Int
+    /// What is counted, such as `equal vote`.
+    public var unit: String
+    public var units: String
+    /// What the threshold allows, such as `commit fast`.
+    public var effect: String
     public var isReached: Bool
 
-    public init(_ text: String, isReached: Bool) {
-      self.text = text
+    public init(_ count: Int, of needed: Int, _ unit: String, plural: String? = nil, to effect: String, isReached: Bool) {
+      self.count = count
+      self.needed = needed
+      self.unit = unit
+      units = plural ?? unit + "s"
+      self.effect = effect
       self.isReached = isReached
+    }
+
+    /// A phrase that cannot be mistaken for a count, such as `needs 4 equal votes to commit fast`.
+    public var text: String {
+      isReached ? "enough \(units) to \(effect)" : "needs \(needed) \(needed == 1 ? unit : units) to \(effect)"
     }
   }
 

@@ -3,11 +3,12 @@ import ClusterView
 /// A semantic colour. The raw value is its name in the built-in themes and in the pages' style sheet.
 public enum SemanticColor: String, Hashable, Sendable, CaseIterable {
   case text, quiet, frame, leader, conflict, election, committed, rival
+  case rival2 = "rival-2"
   case selfApproved = "self"
 
-  init(_ purpose: MessageView.Purpose, isRival: Bool) {
+  init(_ purpose: MessageView.Purpose, rivalRank: Int) {
     switch purpose {
-    case .fastTrack: self = isRival ? .rival : .selfApproved
+    case .fastTrack: self = [.selfApproved, .rival, .rival2][rivalRank % 3]
     case .replication: self = .leader
     case .election: self = .election
     case .other: self = .text
@@ -27,7 +28,7 @@ public enum SemanticColor: String, Hashable, Sendable, CaseIterable {
 }
 
 extension MessageView.Content {
-  var ink: SemanticColor { SemanticColor(purpose, isRival: isRival) }
+  var ink: SemanticColor { SemanticColor(purpose, rivalRank: rivalRank) }
 
   /// The message's summary followed by its detail, such as `append x, index 2`.
   var fullText: String { detail.isEmpty ? summary : "\(summary), \(detail)" }

@@ -53,7 +53,7 @@ package struct PageEvents {
   }
 
   private mutating func json(of record: EventRecord, milestone: Milestone?, isRequired: Bool) -> String {
-    let isRoutine: Bool = Self.isRoutine(record)
+    let isRoutine: Bool = record.isRoutine
     logChanges.add(record)
     if !isRoutine {
       history.extend(from: record.number, in: run)
@@ -90,7 +90,7 @@ package struct PageEvents {
     let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
     if restingRows != nil && kept == nil { forgetMessages(before: view.sequence) }
-    view.sequence = Self.visible(view.sequence)
+    view.sequence = Self.visible(SequenceRow.separatingLateArrivals(in: view.sequence))
     return encoder.changes(in: view, headline: headline)
   }
 
@@ -108,18 +108,5 @@ package struct PageEvents {
   private static func visible(_ rows: [SequenceRow]) -> [SequenceRow] {
     let earlier: [SequenceRow] = rows.dropLast(rowCount).filter { $0.isPending }
     return Array(earlier.prefix(pendingRowCountMax - rowCount)) + Array(rows.suffix(rowCount))
-  }
-
-  /// Whether nothing happened except ticks and heartbeats.
-  private static func isRoutine(_ record: EventRecord) -> Bool {
-    guard record.milestones.isEmpty, record.violations.isEmpty, !record.facts.isEmpty else { return false }
-    return record.facts.allSatisfy { fact in
-      switch fact {
-      case .ticked: true
-      case .recorded(_, let recorded): recorded.isRoutine
-      case .delivered(let item), .lost(let item, _): item.isHeartbeat
-      default: false
-      }
-    }
   }
 }

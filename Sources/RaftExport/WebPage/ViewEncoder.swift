@@ -30,6 +30,7 @@ struct ViewEncoder {
       ("headline", part(JSONText.array([SemanticColor(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
       ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { node($0) }), ("rows", rows(of: view)),
       ("pending", JSONText.array(pending.map { "\($0)" })), ("lastIndex", "\(view.lastIndex)"),
+      ("tokens", view.tokens.jsonArray(Self.json)),
       ("hiddenTallies", "\(view.tallies.dropFirst(Self.tallyCount).count { $0.outcome == .open })"),
     ]
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(Self.tallyCount)
@@ -116,8 +117,19 @@ struct ViewEncoder {
     JSONText.object([
       ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json),
       ("term", node.isTermKnown ? "\(node.term)" : "\"?\""),
-      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray { $0.json }),
+      ("timer", node.timer.jsonOrNull { "[\($0.ticksLeft),\($0.scale)]" }),
+      ("writes", node.pendingWrites.prefix(writeCount).jsonArray { $0.json }),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
+    ])
+  }
+
+  /// Encodes a token as `[from, to, sent, due, status, ink, text]`. A heartbeat has no text, and a trace has no times.
+  private static func json(of token: MessageToken) -> String {
+    let message: MessageView = token.message
+    return JSONText.array([
+      "\(message.from)", "\(message.to)", message.flight.jsonOrNull { "\($0.lowerBound)" },
+      message.flight.jsonOrNull { "\($0.upperBound)" }, message.status.word.json, message.content.ink.rawValue.json,
+      (message.isRoutine ? "" : token.text(isWordy: false)).json,
     ])
   }
 
@@ -126,7 +138,7 @@ struct ViewEncoder {
       let marks: [(String, String)] = option.marks.sorted { $0.key < $1.key }.map { ("\($0.key)", $0.value.symbol.json) }
       let (result, ink): (String, SemanticColor) =
         switch tally.outcome {
-        case .open: ("\(option.count) of \(option.marks.count)", SemanticColor(tally.purpose, isRival: option.isRival))
+        case .open: ("\(option.count) of \(option.marks.count)", SemanticColor(tally.purpose, rivalRank: option.rivalRank))
         case .reached(let word): (option.hasLost ? "" : word, .committed)
         case .failed(let word): (word, .quiet)
         }
@@ -147,6 +159,7 @@ extension MessageView.Status {
     case .inFlight: "in flight"
     case .held: "held"
     case .blocked: "blocked"
+    case .waited: "waited"
     case .received: "received"
     case .lost: "lost"
     case .unknown: "arrival unknown"

@@ -20,7 +20,7 @@ function columnAt(index, view) {
   return { index, track, delays, cells: view.nodes.map((node, position) => ({ state, unknown: index <= data.logsBase, ...data.cells[cells[position]], new: isNew(node) })) };
 }
 
-const roleInks = { leader: "leader", "stale leader": "conflict", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
+const roleInks = { leader: "leader", "stale leader": "leader", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
 const roleInk = (node) => roleInks[node.role] ?? "text";
 const isRunning = (node) => !["crashed", "unknown"].includes(node.role);
 const leadersOf = (view) => view.nodes.filter((node) => node.role === "leader").map((node) => node.name);
@@ -56,6 +56,11 @@ function placeNodes(view) {
   return { places, edges, height };
 }
 
+function drawTimer([ticks, scale], x, y) {
+  const ink = 4 * ticks <= scale ? "election" : "text";
+  return [path(`line thick ${ink}`, `M${x - 43} ${y + 17}h${(66 * ticks) / scale}`), label(`end small ${ink}`, x + 46, y + 16, `${ticks}`)];
+}
+
 function drawNode(node, { x, y }) {
   const ink = roleInk(node);
   const role = { leader: "LEADER", "stale leader": "STALE", crashed: "CRASHED" }[node.role] ?? node.role;
@@ -64,7 +69,7 @@ function drawNode(node, { x, y }) {
     svg("rect", { class: `hollow ${border}`, x: x - 50, y: y - 22, width: 100, height: 44, rx: 6 }),
     label("middle", x + 3, y - 11, words([`${ink} bold`, node.name], ["quiet", `term ${node.term}`])),
     node.role === "leader" ? badge(ink, x, y + 8, role) : label(`middle ${node.role === "crashed" ? "conflict bold" : ink}`, x, y + 6, role),
-    node.timer !== null && path(`line thick ${node.timer <= 25 ? "election" : "text"}`, `M${x - 43} ${y + 17}h${node.timer * 0.86}`),
+    node.timer !== null && drawTimer(node.timer, x, y),
   ];
 }
 
@@ -74,35 +79,29 @@ function boxEdge(from, to) {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-function drawCluster(view) {
+// A message on the line between two boxes, at a simulated time. Opposite directions have their own lanes.
+function drawToken([sender, receiver, sent, due, status, ink, text], time, places, edges) {
+  const [from, to] = [places.get(sender), places.get(receiver)];
+  if (!from || !to) return {};
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const lane = ({ x, y }) => ({ x: x - (9 * (to.y - from.y)) / length, y: y + (9 * (to.x - from.x)) / length });
+  const [start, end] = [lane(boxEdge(from, to)), lane(boxEdge(to, from))];
+  const walls = edges.map((x) => (x - start.x) / (end.x - start.x)).filter((share) => share > 0 && share < 1);
+  const limit = status === "in flight" ? 0.85 : status === "held" ? 0.5 : Math.min(0.85, ...walls.map((share) => share - 0.03));
+  const share = Math.min(limit, 0.15 + 0.7 * (sent === null ? 0.5 : time >= due ? 1 : (time - sent) / (due - sent)));
+  const [x, y] = [start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share];
+  const behind = path(`${text ? ink : "quiet"} line dashed`, `M${start.x} ${start.y}L${x} ${y}`);
+  if (status === "lost") return { trail: behind, token: cross(x, y) };
+  if (status === "blocked" && share === limit) return { trail: behind, token: label("conflict bold middle halo", x, y, "ø") };
+  if (!text) return { trail: behind, token: dot("quiet", x, y) };
+  const tip = arrowhead(ink, end.x, end.y, Math.atan2(end.y - start.y, end.x - start.x), false);
+  return { trail: [behind, path("frame line dashed", `M${x} ${y}L${end.x} ${end.y}`), tip], token: badge(ink, x, y, status === "held" ? `■ ${text}` : text) };
+}
+
+function drawCluster(view, time = data.events[view.event].time) {
   const { places, edges, height } = placeNodes(view);
   const width = edges.at(-1);
-  const taken = [...places.values()].map(({ x, y }) => ({ x, y, width: 104, height: 48 }));
-  const [arrows, labels] = [[], []];
-  for (const row of view.rows.filter((row) => row.ends)) {
-    const peers = row.ends.filter(([peer, status]) => status === "in flight" && places.has(peer)).map(([peer]) => peer);
-    if (!peers.length || !places.has(row.hub)) continue;
-    const middle = { x: 0, y: 0 };
-    for (const peer of peers) {
-      const [from, to] = (row.reply ? [peer, row.hub] : [row.hub, peer]).map((id) => places.get(id));
-      const [start, end] = [boxEdge(from, to), boxEdge(to, from)];
-      const tip = { x: start.x + (end.x - start.x) * 0.8, y: start.y + (end.y - start.y) * 0.8 };
-      arrows.push(path(`${row.ink} line dashed`, `M${start.x} ${start.y}L${tip.x} ${tip.y}`));
-      arrows.push(arrowhead(row.ink, tip.x, tip.y, Math.atan2(to.y - from.y, to.x - from.x), false));
-      middle.x += (from.x + to.x) / 2 / peers.length;
-      middle.y += (from.y + to.y) / 2 / peers.length;
-    }
-    const [hub, others] = [namesOf(view, [row.hub]), peers.length > 1 && peers.length === view.nodes.length - 1 ? "all" : namesOf(view, peers)];
-    const text = `${row.reply ? `${others}→${hub}` : `${hub}→${others}`} ${row.text}`;
-    const size = { width: text.length * 7.3, height: 16 };
-    const x = Math.max(size.width / 2, Math.min(width - size.width / 2, middle.x));
-    const isFree = (y) => y > 30 && y < height - 8 &&
-      taken.every((box) => 2 * Math.abs(box.x - x) >= box.width + size.width || 2 * Math.abs(box.y - y) >= box.height + size.height);
-    const y = Array.from({ length: 40 }, (_, step) => middle.y + (step % 2 ? -1 : 1) * Math.ceil(step / 2) * 8).find(isFree);
-    if (y === undefined) continue;
-    taken.push({ x, y, ...size });
-    labels.push(label(`${row.ink} bold middle halo`, x, y, text));
-  }
+  const tokens = view.tokens.map((token) => drawToken(token, time, places, edges));
   const sides = view.sides.map((side, position) => {
     const running = view.nodes.filter((node) => side.nodes.includes(node.id) && isRunning(node)).length;
     const text = `${running} of ${view.nodes.length}: ${side.quorum ? "quorum" : "no quorum"}`;
@@ -112,7 +111,8 @@ function drawCluster(view) {
     ];
   });
   element("#cluster").setAttribute("viewBox", `0 0 ${width} ${height}`);
-  show(element("#cluster"), sides, arrows, view.nodes.map((node) => drawNode(node, places.get(node.id))), labels);
+  show(element("#cluster"), sides, tokens.map(({ trail }) => trail), view.nodes.map((node) => drawNode(node, places.get(node.id))),
+    tokens.map(({ token }) => token));
 }
 
 function drawCell(cell, node, isClassic) {
@@ -121,7 +121,7 @@ function drawCell(cell, node, isClassic) {
   }
   const termInk = isClassic && cell.term !== null && `term-${((cell.term + 3) % 4) + 1}`;
   const looks = {
-    "self-approved": `${cell.rival ? "rival" : "self"} slot bold`, "leader-approved": termInk ? `${termInk} bold` : "leader filled",
+    "self-approved": `${["self", "rival", "rival-2"][(cell.rival ?? 0) % 3]} slot bold`, "leader-approved": termInk ? `${termInk} bold` : "leader filled",
     committed: `${termInk || "committed"} filled bold`, conflict: "conflict filled",
   };
   const look = cell.violation ? "conflict filled bold" : isRunning(node) ? looks[cell.state] : "quiet";
@@ -184,12 +184,12 @@ function drawGroup(row, view, xOf, y) {
     lines.push(path(`${row.ink} line ${isReceived ? "" : "dashed"}`, `M${hub} ${y}H${x}`));
     if (row.reply) marks.push(arrowhead(row.ink, hub, y, side > 0 ? Math.PI : 0, received.some((other) => Math.sign(other - hub) === side)));
     if (status === "lost") marks.push(cross(x, y));
-    else if (status === "blocked") marks.push(label("conflict bold middle halo", x, y, "ø"));
+    else if (["blocked", "waited"].includes(status)) marks.push(label("conflict bold middle halo", x, y, "ø"));
     else if (status === "arrival unknown") marks.push(label(`${row.ink} bold middle halo`, x, y, "?"));
     else if (status === "held") marks.push(label(`${row.ink} middle`, x, y, "■"));
     else marks.push(row.reply ? dot(row.ink, x, y, isReceived) : arrowhead(row.ink, x, y, side > 0 ? 0 : Math.PI, isReceived));
   }
-  const pending = ["lost", "blocked", "held", "in flight", "arrival unknown"].flatMap((status) => {
+  const pending = ["lost", "blocked", "waited", "held", "in flight", "arrival unknown"].flatMap((status) => {
     const peers = row.ends.filter(([, other]) => other === status).map(([peer]) => peer);
     return !peers.length ? [] : peers.length === row.ends.length ? status : `${namesOf(view, peers)} ${status}`;
   });
@@ -228,7 +228,7 @@ function drawMessages(view) {
     drawn);
   const statuses = view.rows.flatMap((row) => row.ends ?? []).map(([, status]) => status);
   const [inFlight, held, blocked] = view.pending;
-  const hidden = inFlight + held + blocked - statuses.filter((status) => !["received", "lost"].includes(status)).length;
+  const hidden = inFlight + held + blocked - statuses.filter((status) => !["received", "lost", "waited"].includes(status)).length;
   show(element("#messages-title"), `Messages: ${inFlight || "none"} in flight`,
     held > 0 && `, ${held} held`, blocked > 0 && `, ${blocked} blocked`, hidden > 0 && ` (${hidden} not shown)`);
   const rare = Object.entries({ lost: "×", blocked: "ø", held: "■" }).filter(([status]) => statuses.includes(status));
@@ -312,11 +312,39 @@ function pause() {
   show(element("#play"), "Play");
 }
 
+// The real time in milliseconds from the current event to the next. A message delay takes about a second, and a milestone stays for two.
+function pacing() {
+  const [{ time, milestone }, next] = [data.events[current], data.events[current + 1]];
+  const flights = viewAt(current).tokens.filter(([, , sent, due]) => sent !== null && due > time)
+    .map(([, , sent, due, , , text]) => (due - sent) / (text ? 1000 : 300));
+  const gap = next.time - time;
+  const travel = gap <= 0 ? 0 : flights.length ? Math.min(gap / Math.min(...flights), 1000) : 300;
+  return { hold: milestone ? 2000 : travel > 0 || next.routine ? 0 : 250, travel, time, gap };
+}
+
+// Plays up to an event. Between events, only the tokens move.
+function playTo(goal, finish, speed = 1) {
+  const frame = 40;
+  const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+  let elapsed = pacing().hold;
+  player = setInterval(() => {
+    elapsed += frame * speed;
+    while (current < goal) {
+      const { hold, travel, time, gap } = pacing();
+      if (elapsed < hold + travel) return isStill || elapsed <= hold || drawCluster(viewAt(current), time + (gap * (elapsed - hold)) / travel);
+      elapsed -= hold + travel;
+      go(current + 1);
+    }
+    return finish();
+  }, frame);
+}
+
 function play() {
   if (player !== null) return pause();
+  if (lastEvent === 0) return;
   if (current === lastEvent) go(0);
   show(element("#play"), "Pause");
-  player = setInterval(() => (current === lastEvent ? pause() : step(1)), 900);
+  playTo(lastEvent, pause);
 }
 
 function toggleRoutine() {
@@ -369,7 +397,7 @@ function readOn() {
   const goal = data.stops[next].event;
   if (goal <= current || window.matchMedia("(prefers-reduced-motion: reduce)").matches) return readAt(next);
   reading = next;
-  player = setInterval(() => (current >= goal ? readAt(next) : step(1, (event) => event === goal || isStep(event))), 450);
+  playTo(goal, () => readAt(next), Math.max(1, (goal - current) / 20));
   drawLesson();
 }
 

@@ -13,6 +13,8 @@ public struct Race: Sendable {
   /// The number of user actions so far. The action number identifies a proposal in both clusters. Request IDs can't, because they differ
   /// between the clusters after a retry.
   private var actionCount: Int = 0
+  /// The number of times that ``playForward()`` has been called.
+  public private(set) var playCount: Int = 0
   /// Descriptions of the events that could not be copied from the original run.
   public private(set) var omissions: [String] = []
 
@@ -38,12 +40,15 @@ public struct Race: Sendable {
   public var classic: Run { classicLane.run }
   /// The race's current simulated time, in microseconds.
   public var time: UInt64 { max(fast.cluster.time, classic.cluster.time) }
+  /// The simulated time of the next event in either cluster, in microseconds.
+  public var nextDue: UInt64 { min(fastLane.nextDue, classicLane.nextDue) }
 }
 
 extension Race {
   /// Applies the next event in whichever of the two clusters is due first, and returns that cluster's track.
   @discardableResult
   public mutating func playForward() -> CommitTrack {
+    playCount += 1
     if fastLane.nextDue <= classicLane.nextDue {
       fastLane.playForward()
       return .fast
@@ -54,15 +59,13 @@ extension Race {
 
   /// Runs both clusters up to a simulated time in microseconds.
   public mutating func play(until time: UInt64) {
-    while min(fastLane.nextDue, classicLane.nextDue) <= time { playForward() }
+    while nextDue <= time { playForward() }
   }
 
   /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
   public mutating func settle(timeoutsMax: Int = 40) {
     let end = time + UInt64(timeoutsMax * fast.settings.electionTicks) * fast.settings.tickMicroseconds
-    while !isAtRest && min(fastLane.nextDue, classicLane.nextDue) <= end {
-      playForward()
-    }
+    while !isAtRest && nextDue <= end { playForward() }
   }
 
   /// Whether both clusters are idle, so that only clock ticks remain.
@@ -110,14 +113,16 @@ extension Race {
 extension Race {
   /// Starts a race that repeats a run's proposals, faults, elections and membership changes in both clusters at their original times.
   /// Messages are delivered automatically. Where the run dropped a message, both clusters lose the messages in flight on that link.
-  public init(replaying run: Run, options: RaceOptions? = nil) {
+  ///
+  /// - Parameter eventCount: The number of the run's events to repeat.
+  public init(replaying run: Run, options: RaceOptions? = nil, eventCount: Int = .max) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
     // The delay of the replayed inputs relative to the original run. It grows if the replay has a slower network.
     var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)
-    while let input = replay.input(of: replay.cursor + 1) {
+    while replay.cursor < eventCount, let input = replay.input(of: replay.cursor + 1) {
       let before = replay.cluster
       let record = replay.stepForward()
       if case .impossible? = record.facts.first { continue }
@@ -126,19 +131,18 @@ extension Race {
         settle()
         lag = max(time, before.time + lag) - before.time
       }
-      transfer(input, from: before)
+      transfer(RaceInput(input, after: before))
     }
     if options.network != nil && replay.cluster.isSettled { settle() }
   }
 
-  private mutating func transfer(_ input: Input, from state: Cluster) {
+  /// Repeats an input of the original run in both clusters.
+  mutating func transfer(_ original: RaceInput) {
+    let input: Input = original.input
     switch input {
-    case .deliver, .tick(nil): break
-    case .drop(let number):
-      guard let link = state.network.message(number)?.link else { return }
-      loseMessages(on: link)
-    case _ where Command(for: input).verb.isForOneRun:
-      omissions.append("event \(state.eventCount + 1) acts on a single message")
+    case _ where original.isAutomatic: break
+    case .drop: if let link = original.link { loseMessages(on: link) }
+    case _ where original.isOmitted: omissions.append("event \(original.event) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
       // These inputs need a leader, and either cluster may be without one right now.
       apply(input) { $0.leader != nil }

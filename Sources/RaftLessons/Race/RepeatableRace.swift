@@ -1,90 +1,155 @@
 import RaftSession
 import RaftSimulation
 
-/// A race between a fast-track cluster and a classic cluster. The race records the user's commands, so that they can be replayed from the
-/// start with the same or different ``RaceOptions``.
+/// A race between a fast-track cluster and a classic cluster that can be rewound, and repeated with the same or different ``RaceOptions``.
+///
+/// It starts just before the first proposal of the run that it is made from. The rest of that run, and the user's commands, are its steps.
 public struct RepeatableRace: Sendable {
   private struct Step: Sendable {
     var command: Command
-    /// The time since the previous command, in microseconds.
+    /// Set if the step comes from the original run.
+    var original: RaceInput?
+    /// The time since the previous step, in microseconds.
     var gap: UInt64
-    /// Whether both clusters were idle when the user gave the command. If so, a replay waits for both clusters to become idle before it
-    /// runs the command. That wait may be longer with different network settings.
+    /// Whether the clusters were idle before the step. If so, a replay waits for both to become idle, which may take longer with different
+    /// network settings.
     var followedIdle: Bool
   }
 
   public private(set) var race: Race
   public private(set) var options: RaceOptions
+  /// The number of the original run's inputs that the race cannot repeat.
+  public private(set) var omissionCount: Int = 0
   private let origin: Run
-  private var steps: [Step] = []
-  /// The recorded commands that the current replay has not reached yet.
-  private var pending: ArraySlice<Step> = []
+  /// The number of the original run's events before its first proposal.
+  private let openingCount: Int
+  private var start: Race
+  /// The steps that have been taken, each with the race's play count just before it.
+  private var taken: [(step: Step, playCount: Int)] = []
+  private var pending: [Step] = []
   private var lastStepTime: UInt64
+  private var lastStepPlayCount: Int
 
   public init(replaying run: Run) {
     origin = run
     options = RaceOptions(for: run.settings)
-    race = Race(replaying: run, options: options)
-    lastStepTime = race.time
+    var (replay, previous): (Run, UInt64?) = (run, nil)
+    var openingCount: Int = run.eventCount
+    replay.seek(to: 0)
+    while let input = replay.input(of: replay.cursor + 1) {
+      let (original, time): (RaceInput, UInt64) = (RaceInput(input, after: replay.cluster), replay.cluster.time)
+      let wasIdle: Bool = !original.isAutomatic && replay.cluster.network.nextDeliverable == nil && replay.cluster.isSettled
+      if case .impossible? = replay.stepForward().facts.first { continue }
+      if original.isOmitted { omissionCount += 1 }
+      guard !original.isAutomatic && !original.isOmitted && (previous != nil || original.isProposal) else { continue }
+      if previous == nil { openingCount = original.event - 1 }
+      pending.append(Step(command: Command(for: input), original: original, gap: time - (previous ?? time), followedIdle: wasIdle))
+      previous = time
+    }
+    self.openingCount = openingCount
+    start = Race(replaying: run, options: options, eventCount: openingCount)
+    (race, lastStepTime, lastStepPlayCount) = (start, start.time, start.playCount)
   }
 
-  /// Whether the race has no proposals and no commands are waiting to be replayed.
+  /// Whether the race has no proposals and no steps are waiting.
   public var isEmpty: Bool { pending.isEmpty && race.rows.isEmpty }
-  /// Whether all commands have been replayed and both clusters are idle.
+  public var hasPendingSteps: Bool { !pending.isEmpty }
+  /// Whether all steps have been taken and both clusters are idle.
   public var isFinished: Bool { pending.isEmpty && race.isAtRest }
+  /// The simulated time of whatever ``playForward()`` does next, in microseconds.
+  public var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
 
-  /// Replays any remaining recorded commands, and then runs a new command in both clusters.
+  private var isStepDue: Bool { pending.first.map { race.time >= lastStepTime + $0.gap && (race.isAtRest || !$0.followedIdle) } ?? false }
+
+  /// Runs a command in both clusters now. The steps that are waiting follow it.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
-    while !pending.isEmpty { skipToNextStep() }
-    let step: Step = Step(command: command, gap: race.time - lastStepTime, followedIdle: race.isAtRest)
-    try race.perform(command)
-    steps.append(step)
-    lastStepTime = race.time
+    let step = Step(command: command, gap: race.time - lastStepTime, followedIdle: race.isAtRest)
+    let playCount: Int = race.playCount
+    var next: Race = race
+    try next.perform(command)
+    race = next
+    if !pending.isEmpty { pending[0].gap -= min(pending[0].gap, step.gap) }
+    note(step, playCount: playCount)
   }
 
-  /// Replays the next recorded command if it is due. Otherwise, applies the next event.
+  /// Takes the next step if it is due. Otherwise, applies the next event.
   ///
-  /// - Returns: The command that was replayed, or nil if no command was due.
+  /// - Returns: The step's command, or nil if no step was due.
   public mutating func playForward() -> Command? {
-    guard let step = pending.first, race.time >= lastStepTime + step.gap, race.isAtRest || !step.followedIdle else {
+    guard isStepDue else {
       race.playForward()
       return nil
     }
-    repeatNextStep()
-    return step.command
+    take(pending.removeFirst())
+    return taken.last?.step.command
   }
 
-  /// Replays the next recorded command, if any, and then runs both clusters until they are idle.
+  /// Undoes the last event or step by replaying the race from its start.
+  public mutating func stepBack() {
+    var (steps, target): ([(step: Step, playCount: Int)], Int) = (taken, race.playCount - 1)
+    if race.playCount == lastStepPlayCount {
+      guard let last = steps.popLast() else { return }
+      pending.insert(last.step, at: 0)
+      target = last.playCount
+    }
+    restart()
+    for (step, playCount) in steps {
+      while race.playCount < playCount { race.playForward() }
+      take(step)
+    }
+    while race.playCount < target { race.playForward() }
+  }
+
+  /// Takes the next step, if any, and those that interrupted it, and then runs both clusters until they are idle.
   public mutating func settle() {
-    skipToNextStep()
+    repeat { skipToNextStep() } while pending.first?.followedIdle == false
     race.settle()
   }
 
-  /// Goes back to the start. Playing forward repeats the commands.
-  public mutating func rewind() {
-    race = Race(replaying: origin, options: options)
-    (pending, lastStepTime) = (steps[...], race.time)
+  /// Takes all remaining steps.
+  public mutating func skipToLastStep() {
+    while !pending.isEmpty { skipToNextStep() }
   }
 
-  /// Changes the options and replays all commands from the start. If the race had finished, the replay also runs to the end.
-  public mutating func change(_ change: (inout RaceOptions) -> Void) {
-    let wasFinished: Bool = isFinished
-    change(&options)
-    rewind()
-    while !pending.isEmpty { skipToNextStep() }
-    if wasFinished { race.settle() }
+  /// Goes back to before the first proposal. Playing forward repeats the steps.
+  public mutating func rewind() {
+    pending = taken.map { $0.step } + pending
+    restart()
   }
+
+  /// Changes the options and repeats the steps that had been taken. If both clusters were idle, the replay runs until they are again.
+  public mutating func change(_ change: (inout RaceOptions) -> Void) {
+    let (wasIdle, stepCount): (Bool, Int) = (race.isAtRest, taken.count)
+    change(&options)
+    start = Race(replaying: origin, options: options, eventCount: openingCount)
+    rewind()
+    for _ in 0..<stepCount { skipToNextStep() }
+    if wasIdle { race.settle() }
+  }
+
+  private mutating func restart() { (race, taken, lastStepTime, lastStepPlayCount) = (start, [], start.time, start.playCount) }
 
   private mutating func skipToNextStep() {
     guard let step = pending.first else { return }
     race.play(until: lastStepTime + step.gap)
     if step.followedIdle { race.settle() }
-    repeatNextStep()
+    take(pending.removeFirst())
   }
 
-  private mutating func repeatNextStep() {
-    // A command may no longer apply, such as restarting a node that is running.
-    try? race.perform(pending.removeFirst().command)
-    lastStepTime = race.time
+  private mutating func take(_ step: Step) {
+    let playCount: Int = race.playCount
+    if let original = step.original {
+      race.play(until: race.time)
+      race.transfer(original)
+    } else {
+      // A command may no longer apply, such as restarting a node that is running.
+      try? race.perform(step.command)
+    }
+    note(step, playCount: playCount)
+  }
+
+  private mutating func note(_ step: Step, playCount: Int) {
+    taken.append((step, playCount))
+    (lastStepTime, lastStepPlayCount) = (race.time, race.playCount)
   }
 }

@@ -30,6 +30,9 @@ package enum ScenarioSettings {
     .flag(
       "merge-messages", { $0.mergesMessages }, { $0.mergesMessages = $1 },
       "A node merges messages of the same kind that it sends to the same peer at once."),
+    .flag(
+      "drop-when-down", { $0.dropsWhenDown }, { $0.dropsWhenDown = $1 },
+      "Whatever is sent to a node while it is down is lost, even if the node restarts at once."),
     .flag("recorded", { $0.isRecorded }, { $0.isRecorded = $1 }, "The run comes from recordings of real nodes."),
     .recordedIDs,
     .number("election", 2...1000, { $0.electionTicks }, { $0.electionTicks = $1 }, units: ticks, "The election timeout, in ticks."),

@@ -44,6 +44,7 @@ extension Cluster {
     network.setDown(id, false)
     draft.add(.restarted(id, applied: nodes[position].application.appliedIndex))
     draft.mark(.heal)
+    loseMessages(atRestartOf: id)
     pump(at: position)
   }
 

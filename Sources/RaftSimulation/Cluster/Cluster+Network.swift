@@ -34,6 +34,14 @@ extension Cluster {
     reportSnapshot(message, hasArrived: false)
   }
 
+  /// Drops the messages that were sent to a node while it was down, if the settings say so.
+  mutating func loseMessages(atRestartOf id: NodeID) {
+    for message in network.removeLost(atRestartOf: id) {
+      draft.add(.lost(message, .receiverDown))
+      reportSnapshot(message, hasArrived: false)
+    }
+  }
+
   /// Reports the outcome of a snapshot transfer to the sender. A transport must do this, because the sender pauses replication to the
   /// receiver until it gets the report. The transfer counts as failed if the link back to the sender is cut.
   private mutating func reportSnapshot(_ item: InFlightMessage, hasArrived: Bool) {

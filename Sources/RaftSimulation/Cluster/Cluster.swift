@@ -31,6 +31,7 @@ public struct Cluster: Sendable {
   /// The stale lease reads so far, in order. They are kept apart from `violations` because the protocol does not promise to prevent them.
   public internal(set) var unpromised: [Violation] = []
   public internal(set) var elections = ElectionHistory()
+  package private(set) var activity = RecentActivity()
   /// The reads and writes as observed by clients, for linearizability checking.
   @Boxed package internal(set) var clientHistory = ClientHistory()
   @Boxed package internal(set) var invariants = Invariants()
@@ -69,7 +70,7 @@ public struct Cluster: Sendable {
     var latency = Latency(
       randomness: randomness, baseMicroseconds: settings.latencyMicroseconds, jitterMicroseconds: settings.jitterMicroseconds)
     latency.matrix = settings.latencyMatrix
-    network = Network(latency: latency)
+    network = Network(latency: latency, dropsWhenDown: settings.dropsWhenDown)
     nextTickAt = settings.tickMicroseconds
     nodes = []
     // Start simulated request numbers high so that they do not collide with those of real clients.
@@ -160,6 +161,7 @@ extension Cluster {
     captureContextAfter()
     let record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
     elections.note(record)
+    if settings.recordsDecisions && !record.isRoutine { activity.add(record.number) }
     noteReadRound(record)
     let nodes = nodes
     commits.noteCounts(of: record) { id in

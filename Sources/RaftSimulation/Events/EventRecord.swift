@@ -34,6 +34,21 @@ public struct EventRecord: Hashable, Sendable {
   }
 }
 
+extension EventRecord {
+  /// Whether nothing happened except ticks and heartbeats.
+  package var isRoutine: Bool {
+    guard milestones.isEmpty, violations.isEmpty, !facts.isEmpty else { return false }
+    return facts.allSatisfy { fact in
+      switch fact {
+      case .ticked, .clockRan: true
+      case .recorded(_, let recorded): recorded.isRoutine
+      case .delivered(let item), .lost(let item, _): item.isHeartbeat
+      default: false
+      }
+    }
+  }
+}
+
 /// The node and log index of an entry that was written during an event.
 public struct TouchedEntry: Hashable, Sendable {
   public var node: NodeID

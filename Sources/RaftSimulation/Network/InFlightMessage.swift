@@ -21,6 +21,8 @@ public struct InFlightMessage: Hashable, Sendable {
   public var isHeld = false
   /// Whether a lossy link dropped the message, so that it will never arrive.
   public var isDroppedByLink = false
+  /// Whether the receiver's restart will discard the message; see ``ClusterSettings/dropsWhenDown``.
+  var isLostAtRestart: Bool = false
   /// The number of the original message, if this message is a duplicate.
   public var copyOf: MessageNumber?
   /// The actual sender, if that is not `message.from`. The two can differ because `message.from` is the original requester in a forwarded
@@ -41,6 +43,7 @@ extension InFlightMessage: StateEncodable {
     encoder.encode(message)
     encoder.encode(isHeld)
     encoder.encode(isDroppedByLink)
+    if isLostAtRestart { encoder.encode(isLostAtRestart) }
     if let forwardedBy { encoder.encode(forwardedBy) }
     if encoder.omits(.arrivals) { return }
     encoder.encode(number)

@@ -23,9 +23,11 @@ public struct Network: Hashable, Sendable {
   /// The blocked message kinds, in the order they were blocked.
   public private(set) var blocked: [BlockedKind] = []
   private var downNodes: [Bool] = Array(repeating: false, count: LinkTable<Bool>.side)
+  private let dropsWhenDown: Bool
 
-  public init(latency: Latency) {
+  public init(latency: Latency, dropsWhenDown: Bool = false) {
     self.latency = latency
+    self.dropsWhenDown = dropsWhenDown
   }
 }
 
@@ -44,9 +46,10 @@ extension Network {
     if message.isDroppedByLink { return .swallowed }
     if cuts[message.link] { return .cutOff }
     if !blocked.isEmpty && blocked.contains(BlockedKind(link: message.link, kind: message.message.kind)) { return .cutOff }
-    let receiver: Int = Int(message.message.to)
-    return receiver < downNodes.count && downNodes[receiver] ? .receiverDown : .inFlight
+    return isDown(message.message.to) ? .receiverDown : .inFlight
   }
+
+  private func isDown(_ node: NodeID) -> Bool { Int(node) < downNodes.count && downNodes[Int(node)] }
 
   /// Returns the message with this number, if it is in flight. Takes linear time.
   public func message(_ number: MessageNumber) -> InFlightMessage? {
@@ -73,6 +76,7 @@ extension Network {
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
     if sender != message.from { item.forwardedBy = sender }
+    item.isLostAtRestart = dropsWhenDown && isDown(message.to)
     item.isDroppedByLink =
       !isReal
       && latency.randomness.happens(
@@ -189,6 +193,14 @@ extension Network {
   mutating func setDown(_ node: NodeID, _ isDown: Bool) {
     while downNodes.count <= Int(node) { downNodes.append(false) }
     downNodes[Int(node)] = isDown
+  }
+
+  /// Removes and returns the messages that a node must not receive after its restart.
+  mutating func removeLost(atRestartOf node: NodeID) -> [InFlightMessage] {
+    guard dropsWhenDown else { return [] }
+    let lost: [InFlightMessage] = messages.filter { $0.isLostAtRestart && $0.message.to == node }
+    for message in lost { remove(message.number) }
+    return lost
   }
 
   /// Removes and returns the messages that are due but undeliverable. Held messages are kept.

@@ -29,6 +29,9 @@ public struct ClusterSettings: Hashable, Sendable {
   /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
   /// `latencyMicroseconds`. Scenario files do not store it.
   package var latencyMatrix: [[UInt64]] = []
+  /// Whether a message that is sent to a node while it is down is always lost. If not, it still arrives if the node restarts before the
+  /// first tick after the message is due.
+  public var dropsWhenDown: Bool = false
   /// Protocol rules that are disabled to show why they are needed.
   public var mutants: [Mutant] = []
   /// The initial number of learners, numbered after the voters. Learners store entries and can propose, but never count toward a quorum.

@@ -114,6 +114,8 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   case term2 = "term-2"
   case term3 = "term-3"
   case term4 = "term-4"
+  /// A third value that competes for an index on the fast track.
+  case rival2 = "rival-2"
 
   public static let terms: [StyleRole] = [.term1, .term2, .term3, .term4]
 
@@ -123,7 +125,7 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
     case .slot, .rival, .term3: .selfApproved
     case .term1: .leaderApproved
     case .term2: .candidate
-    case .term4: .text
+    case .term4, .rival2: .text
     default: nil
     }
   }

@@ -56,7 +56,7 @@ extension EventWording {
     case .delivered(let item): return delivered(item)
     case .dropped(let item):
       return lost(item, "\(name(item)) is dropped. Contents: \(explainer.text(of: item.message))", "A network may lose any message.")
-    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
+    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) was down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
       return lost(

@@ -28,12 +28,16 @@ struct LogViewBuilder {
   }
 
   func nodes(indexes: ClosedRange<LogIndex>?) -> [NodeView] {
-    rows.map { row in
+    // A timeout is drawn from the range between one and two times the setting.
+    let scale: Int = max(2 * cluster.settings.electionTicks - 1, rows.compactMap { $0.electionClock?.timeoutTicks }.max() ?? 0)
+    let isRepairing: Bool = rows.contains { $0.isAlive && $0.progress.map { $0.state != .replicate } == true }
+    return rows.map { row in
       var node: NodeView = NodeView(id: row.id, name: nodeName(row.id), role: role(of: row), term: row.term)
       node.pendingWrites = row.waitingWrites.map { $0.text }
       if let clock = row.electionClock, clock.timeoutTicks > 0, [.follower, .candidate, .preCandidate].contains(node.role) {
-        node.timer = Double(max(clock.timeoutTicks - clock.elapsedTicks, 0)) / Double(clock.timeoutTicks)
+        node.timer = NodeView.Timer(ticksLeft: max(clock.timeoutTicks - clock.elapsedTicks, 0), scale: scale)
       }
+      if isRepairing && node.role != .leader { node.progress = row.progress.map { NodeView.Progress(next: $0.next, match: $0.match) } }
       guard let indexes else { return node }
       node.cells = zip(indexes, row.cells).enumerated().map { position, pair in
         var cell: LogCell = cell(pair.1, at: pair.0, position: position)
@@ -65,7 +69,7 @@ struct LogViewBuilder {
     }
     cell.value = entry.value.displayText
     cell.term = entry.approval == .leaderApproved ? entry.term : nil
-    cell.isRival = entry.approval == .selfApproved && values.isRival(entry.content, at: index)
+    cell.rivalRank = entry.approval == .selfApproved ? values.rivalRank(of: entry.content, at: index) : 0
     cell.isDurable = entry.isDurable
     cell.isNew = entry.changedByEvent
     return cell

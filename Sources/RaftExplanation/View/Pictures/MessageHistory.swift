@@ -20,9 +20,12 @@ public struct MessageHistory: Hashable, Sendable {
     var text: String
     var value: String?
     var suffix: String = ""
+    var links: [Link] = []
 
     func note(_ values: ValueNames) -> SequenceNote {
-      SequenceNote(kind, event: event, node: node, text: text + (value.map(values.label) ?? "") + suffix)
+      var note = SequenceNote(kind, event: event, node: node, text: text + (value.map(values.label) ?? "") + suffix)
+      note.links = links.map { NodeLink(from: $0.from, to: $0.to) }
+      return note
     }
   }
 
@@ -31,16 +34,17 @@ public struct MessageHistory: Hashable, Sendable {
 
   public init() {}
 
-  /// Adds the events of a run from `first` up to its cursor.
-  public mutating func extend(from first: Int, in run: Run) {
-    guard max(first, 1) <= run.cursor else { return }
+  /// Adds the events of a run from `first` through `last`, which defaults to the cursor.
+  public mutating func extend(from first: Int, through last: Int? = nil, in run: Run) {
+    let last: Int = last ?? run.cursor
+    guard max(first, 1) <= last else { return }
     var commits: [Int: [CommitRecord]] = [:]
     var index: LogIndex = run.cluster.commits.lastIndex
     while let commit = run.cluster.commits[index], commit.event >= first {
       commits[commit.event, default: []].insert(commit, at: 0)
       index -= 1
     }
-    for record in run.records(max(first, 1)...run.cursor) {
+    for record in run.records(max(first, 1)...last) {
       var found: [Note] = record.facts.compactMap { Self.note(for: $0, in: run) }
       found += commits[record.number].map(Self.notes) ?? []
       found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
@@ -50,6 +54,11 @@ public struct MessageHistory: Hashable, Sendable {
       }
       addMessages(of: record)
     }
+  }
+
+  mutating func append(_ later: MessageHistory) {
+    messages += later.messages
+    notes += later.notes
   }
 
   /// Forgets all but the most recent messages, and the notes that precede them.
@@ -90,8 +99,8 @@ public struct MessageHistory: Hashable, Sendable {
     case .crashed(let node, _): Note(kind: .crash, node: node, text: "\(nodeName(node)) crashes")
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")
-    case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut")
-    case .linksHealed: Note(kind: .heal, text: "links are healed")
+    case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
+    case .linksHealed(let links): Note(kind: .heal, text: "links are healed", links: links)
     case .decision(let node, let decision): note(for: decision, at: node)
     default: nil
     }

@@ -11,6 +11,7 @@ struct MessageViewBuilder {
     view.delay = item.delay
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
+    view.flight = item.sentAt...max(item.sentAt, item.dueAt)
     view.status =
       switch status {
       case .inFlight: .inFlight
@@ -38,7 +39,7 @@ struct MessageViewBuilder {
     case .append, .fastProposal, .fastVote:
       content.value = values.label(entries)
       content.detail = Self.indexes(of: entries)
-      content.isRival = message.kind != .append && entries.last.map { values.isRival($0.content, at: $0.index) } == true
+      if message.kind != .append, let last = entries.last { content.rivalRank = values.rivalRank(of: last.content, at: last.index) }
     case .appendResponse, .readIndexResponse: content.detail = "index \(message.index)"
     case .snapshot: content.detail = "index \(message.snapshot?.index ?? 0)"
     case .voteResponse where !entries.isEmpty:
@@ -48,7 +49,25 @@ struct MessageViewBuilder {
     case .vote, .preVote, .voteResponse, .preVoteResponse: content.detail = "term \(message.term)"
     default: break
     }
+    (content.isRefusal, content.hasEntries) = (message.reject, !entries.isEmpty)
+    content.word = Self.word(of: message, value: content.value) ?? content.verb
     return content
+  }
+
+  /// Returns the word for a token, if the verb is too long or says too little.
+  private static func word(of message: Message, value: String) -> String? {
+    switch message.kind {
+    case .append where message.entries.isEmpty: "commit"
+    case .propose, .fastProposal, .append: value
+    case .fastVote, .appendResponse: message.reject ? "no" : nil
+    case .vote, .preVote: "vote?"
+    case .voteResponse: message.reject ? "no" : "yes"
+    case .snapshot: "snap"
+    case .heartbeat, .readIndex: "read?"
+    case .heartbeatResponse, .readIndexResponse: "ok"
+    case .timeoutNow: "go"
+    default: nil
+    }
   }
 
   private static func indexes(of entries: [Entry]) -> String {

@@ -45,8 +45,11 @@ struct ReportTallyBuilder {
         ($0.voter, $0.content == .none && $0.term == 0 ? nil : $0.content, $0.voter == election.candidate ? .own : .counted)
       }
       var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
-      let needed: String = counted(QuorumSize.reports(grants: reports.count), "equal report")
-      tally.thresholds = [VoteTally.Threshold("\(needed) to force the choice", isReached: recovery.isByMajority)]
+      tally.thresholds = [
+        VoteTally.Threshold(
+          reports.count { $0.content == recovery.content }, of: QuorumSize.reports(grants: reports.count), "equal report",
+          to: "force the choice", isReached: recovery.isByMajority)
+      ]
       tally.outcome = .reached("kept")
       return tally
     }

@@ -11,7 +11,8 @@ extension Run {
   ///   - history: The past messages and events for the sequence diagram. Nil shows the most recent events.
   ///   - tallyCount: The number of vote tallies that the caller will draw. Further tallies may be omitted or have only a title.
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
-    let history: MessageHistory = history ?? messageHistory(from: cursor - Self.eventsShownBefore + 1)
+    var recent = RecentHistory()
+    let history: MessageHistory = history ?? recent.history(of: self)
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
     let rows: [NodeRow] = details.rows
     let values: ValueNames = ValueNames(history: history, cluster: cluster, rows: rows)
@@ -26,8 +27,10 @@ extension Run {
     view.fastTrack = fastTrackState(details.fastTrack)
     view.network = network(details.links, details.members, rows)
     view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }
-    view.sequence = SequenceRow.rows(
-      messages: history.messages.map(messages.view) + view.messages, notes: history.notes.map { $0.note(values) })
+    let ended: [MessageView] = history.messages.map(messages.view)
+    view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
+    view.time = cluster.time
+    view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
     view.tallies = TallyViewBuilder(details: details, values: values, countMax: tallyCount).tallies
     view.membership = details.members.summary(in: view)
     view.violatedProperty = cluster.violations.first?.checker

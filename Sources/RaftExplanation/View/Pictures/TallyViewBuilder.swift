@@ -20,7 +20,14 @@ struct TallyViewBuilder {
       position < countMax ? tally(source.view()) : VoteTally(title: "index \(source.index)", purpose: .fastTrack)
     }
     let room: Int = min(countMax - fast.count, Self.recentCommitCount)
-    let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
+    let votedIndexes: [LogIndex] = details.lazyTallies.map { $0.index }
+    let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map { count in
+      var tally: VoteTally = tally(count)
+      if case .entries(let range) = count.subject, tally.note == nil, votedIndexes.contains(where: range.contains) {
+        tally.note = "either the votes or the copies can commit it"
+      }
+      return tally
+    }
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
@@ -65,15 +72,17 @@ struct TallyViewBuilder {
         return (voter, candidate.incoming.contains { $0.voter == voter } ? .inFlight : .missing)
       }
       var option: VoteTally.Option = VoteTally.Option(label: values.label(candidate.tag), marks: Dictionary(marks) { first, _ in first })
-      option.isRival = values.isRival(candidate.content, at: source.index)
+      option.rivalRank = values.rivalRank(of: candidate.content, at: source.index)
       return option
     }
     // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
-    tally.options = tally.options.filter { !$0.isRival } + tally.options.filter { $0.isRival }
+    tally.options = tally.options.sorted { $0.rivalRank < $1.rivalRank }
     tally.thresholds = [
       VoteTally.Threshold(
-        "\(counted(source.classicQuorum, "vote")) to choose a value", isReached: source.voteCount >= source.classicQuorum),
-      VoteTally.Threshold("\(counted(source.fastQuorum, "equal vote")) to commit fast", isReached: source.votesShortToCommitFast == 0),
+        source.voteCount, of: source.classicQuorum, "vote", to: "choose a value", isReached: source.voteCount >= source.classicQuorum),
+      VoteTally.Threshold(
+        tally.options.map { $0.count }.max() ?? 0, of: source.fastQuorum, "equal vote", to: "commit fast",
+        isReached: source.votesShortToCommitFast == 0),
     ]
     tally.note = source.decidedTag.map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" }
     return tally.options.isEmpty ? withoutVotes(tally, at: source.index, voters: voters) : tally
@@ -134,7 +143,7 @@ struct TallyViewBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(marks) { first, _ in first })]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
-      tally.thresholds = [VoteTally.Threshold("\(counted(classic, "vote")) to choose a value", isReached: true)]
+      tally.thresholds = [VoteTally.Threshold(agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
       tally.thresholds += Self.thresholds(count, "equal vote", "equal votes", effect: "commit fast")
     } else {
       tally.thresholds = Self.thresholds(count, "copy", "copies", effect: "commit")
@@ -144,13 +153,11 @@ struct TallyViewBuilder {
   }
 
   private static func thresholds(_ count: QuorumCount, _ noun: String, _ plural: String, effect: String) -> [VoteTally.Threshold] {
-    guard let outgoing = count.outgoing else {
-      return [VoteTally.Threshold("\(counted(count.incoming.needed, noun, plural)) to \(effect)", isReached: count.isReached)]
+    func threshold(_ half: QuorumCount.Half, _ noun: String, _ plural: String?) -> VoteTally.Threshold {
+      VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
     }
-    return [
-      VoteTally.Threshold("\(count.incoming.needed) new voters needed", isReached: count.incoming.isReached),
-      VoteTally.Threshold("\(outgoing.needed) old voters needed", isReached: outgoing.isReached),
-    ]
+    guard let outgoing = count.outgoing else { return [threshold(count.incoming, noun, plural)] }
+    return [threshold(count.incoming, "new voter", nil), threshold(outgoing, "old voter", nil)]
   }
 
   private func mark(of ballot: Ballot, counter: NodeID?, isOpen: Bool) -> VoteTally.Mark {

@@ -6,17 +6,17 @@ import RaftSimulation
 struct ValueNames {
   private let labels: ValueLabels
   private let registry: ValueRegistry
-  /// The first value proposed on the fast track for each index.
-  private var firstProposals: [LogIndex: ContentID] = [:]
+  /// The values proposed on the fast track for each index, in order.
+  private var proposals: [LogIndex: [ContentID]] = [:]
 
   static let labelLength: Int = 12
 
   init(history: MessageHistory, cluster: Cluster, rows: [NodeRow]) {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
-    var firstMessages: [LogIndex: MessageNumber] = [:]
+    var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []
     var previous: [Entry] = []
-    func add(_ item: InFlightMessage, to firstProposals: inout [LogIndex: ContentID]) {
+    func add(_ item: InFlightMessage) {
       let entries: [Entry] = item.message.entries
       // Skip entries that equal those of the previous message, as in a broadcast, because decoding values is expensive.
       if !entries.isEmpty && entries != previous {
@@ -25,18 +25,18 @@ struct ValueNames {
         }
         previous = entries
       }
-      guard item.message.kind == .fastProposal else { return }
-      for entry in entries where item.number < firstMessages[entry.index] ?? .max {
-        (firstMessages[entry.index], firstProposals[entry.index]) = (item.number, entry.content)
-      }
+      if item.message.kind == .fastProposal { proposed += entries.map { (item.number, $0.index, $0.content) } }
     }
-    for ended in history.messages { add(ended.item, to: &firstProposals) }
-    for item in cluster.network.messages { add(item, to: &firstProposals) }
+    for ended in history.messages { add(ended.item) }
+    for item in cluster.network.messages { add(item) }
     for row in rows {
       for case .entry(let entry) in row.cells {
         values.append(entry.value.displayText)
-        if entry.approval == .selfApproved, firstProposals[entry.index] == nil { firstProposals[entry.index] = entry.content }
+        if entry.approval == .selfApproved { proposed.append((.max, entry.index, entry.content)) }
       }
+    }
+    for (_, index, content) in proposed.sorted(by: { $0.number < $1.number }) where proposals[index]?.contains(content) != true {
+      proposals[index, default: []].append(content)
     }
     labels = ValueLabels(values, length: Self.labelLength)
   }
@@ -57,7 +57,8 @@ struct ValueNames {
     return "\(label(first))…\(label(last))"
   }
 
-  func isRival(_ content: ContentID, at index: LogIndex) -> Bool { firstProposals[index].map { $0 != content } ?? false }
+  /// The number of other values that were proposed for the index before this one.
+  func rivalRank(of content: ContentID, at index: LogIndex) -> Int { proposals[index].map { $0.firstIndex(of: content) ?? $0.count } ?? 0 }
 }
 
 extension EntryValue {
