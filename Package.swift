@@ -11,58 +11,6 @@ let optimized: [SwiftSetting] =
 /// Keeps a module from using all of Foundation just because one of its dependencies imports it.
 let explicitImports: [SwiftSetting] = strict + [.enableUpcomingFeature("MemberImportVisibility")]
 
-/// The built-in scenarios, embedded in the code so that an installed program needs no files.
-let scenarios: [Resource] = [
-  "classic-commit",
-  "contention",
-  "crash-before-vote",
-  "fast-commit",
-  "first-steps",
-  "late-joiner",
-  "leader-dies-after-fast-commit",
-  "leader-dies-with-minority",
-  "lost-votes",
-  "partition",
-  "split-vote",
-].map { .embedInCode("Scenarios/BuiltIn/\($0).fastraft") }
-
-/// The built-in scenarios that disable a safety rule, embedded in the code. Each is named after its mutant.
-let brokenRules: [Resource] = [
-  "m1", "m2", "m3", "m4", "m5", "m6", "m7", "m8", "m8b", "m9", "m10", "m11", "m12", "m14", "m15", "m16", "m17", "m18", "m19", "m20", "m21",
-  "m22", "m22b-append", "m22b-snapshot", "m22b-stored", "m22c", "m22d-drop", "m22d-wipe", "m23", "m24", "m25", "m26",
-  "m26-fast", "m26-two-lives",
-  "fast-despite-inherited-conf-change", "former-slot-content-wins", "older-writes-count-by-index", "repeated-grant-without-hints",
-  "older-terms-committed-by-count", "vote-forgotten", "logs-not-compared", "acknowledgement-before-durable", "reads-unconfirmed",
-  "commit-by-union", "inherited-conf-changes-forgotten",
-].map { .embedInCode("Scenarios/BuiltIn/break-\($0).fastraft") }
-
-/// The built-in lessons, embedded in the code.
-let lessons: [Resource] = [
-  "a-lost-disk",
-  "a-rule-switched-off",
-  "contention-and-fall-back",
-  "delays-and-time",
-  "figure-8",
-  "leader-dies-after-a-fast-commit",
-  "leader-election",
-  "log-repair",
-  "membership-changes",
-  "partitions-and-stale-leaders",
-  "pre-vote",
-  "quorum-arithmetic",
-  "reads",
-  "reads-by-lease",
-  "replication-and-commit",
-  "safety-in-one-picture",
-  "snapshots",
-  "split-votes-and-timers",
-  "the-fast-track",
-  "tour",
-  "two-frontiers",
-  "what-is-a-log",
-  "why-the-new-leader-must-ask",
-].map { .embedInCode("Lessons/BuiltIn/\($0).lesson") }
-
 /// A product of another package. It is fetched only if one of `traits` is enabled.
 func product(_ name: String, of package: String, traits: Set<String>) -> Target.Dependency {
   .product(name: name, package: package, condition: .when(traits: traits))
@@ -87,9 +35,9 @@ let ncurses: [LinkerSetting] = [
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
 func module(
-  _ name: String, _ dependencies: [Target.Dependency], resources: [Resource]? = nil, settings: [SwiftSetting] = strict
+  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = strict
 ) -> Target {
-  .target(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings)
+  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: settings)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
@@ -125,8 +73,10 @@ let libraries: [Target] = [
 
 let program: [Target] = [
   .target(name: "CBuildOrigin", cSettings: commit),
+  .target(name: "CBuiltInFiles"),
   .target(name: "CCrashGuard"),
   .target(name: "CNcurses", linkerSettings: ncurses),
+  module("BuiltInFiles", ["CBuiltInFiles"]),
   module("ClusterView", ["Raft"]),
   module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
   module("Platform", []),
@@ -138,23 +88,18 @@ let program: [Target] = [
     ]),
   module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
   module(
-    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
-    resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
-      .map { .embedInCode("WebPage/\($0)") }),
-  module("RaftLessons", session + ["ClusterView", "RaftExplanation", "TextFormats"], resources: lessons),
-  module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
-  module("RaftSimulation", ["Raft"], settings: strict + optimized),
+    "RaftExport", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
+    exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
+      .map { "WebPage/\($0)" }),
+  module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"], exclude: ["Lessons/BuiltIn"]),
+  module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"], exclude: ["Scenarios/BuiltIn"]),
+  module("RaftSimulation", ["Raft", "TextFormats"], settings: strict + optimized),
   module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: strict + optimized),
   module("RaftTranscripts", ["Raft"]),
-  module(
-    "RaftVerification", session + ["TextFormats"],
-    resources: ["FastRaft.tla", "FastRaftTrace.tla"].map { .embedInCode("../../Specification/\($0)") }),
+  module("RaftVerification", session + ["BuiltInFiles", "TextFormats"]),
   module("TerminalUI", [], settings: strict + optimized),
   module("TextFormats", []),
-  module(
-    "UserFiles", ["Platform", "TerminalUI", "TextFormats"],
-    resources: ["colorblind", "dark", "high-contrast", "light", "mono"].map { .embedInCode("../../themes/\($0).toml") },
-    settings: explicitImports),
+  module("UserFiles", ["BuiltInFiles", "Platform", "TerminalUI", "TextFormats"], settings: explicitImports),
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
@@ -210,7 +155,7 @@ let testTargets: [Target] = [
   tests("RaftTracesTests", ["RaftTraces", "TestSupport"]),
   tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
   tests("RaftVerificationTests", ["RaftVerification", "TestSupport"]),
-  tests("RepositoryTests", ["Raft", "TestSupport"]),
+  tests("RepositoryTests", ["BuiltInFiles", "Raft", "TestSupport"]),
   tests("TerminalUITests", ["TerminalUI"]),
   tests("TextFormatsTests", ["TextFormats"]),
   tests("UserFilesTests", ["UserFiles"]),

@@ -1,3 +1,4 @@
+import BuiltInFiles
 import Platform
 import TerminalUI
 import TextFormats
@@ -65,15 +66,6 @@ public struct ThemeLibrary: Sendable {
   }
 
   private static func builtInText(_ name: String) -> String? {
-    let bytes: [UInt8]? =
-      switch name {
-      case "colorblind": PackageResources.colorblind_toml
-      case "dark": PackageResources.dark_toml
-      case "high-contrast": PackageResources.high_contrast_toml
-      case "light": PackageResources.light_toml
-      case "mono": PackageResources.mono_toml
-      default: nil
-      }
-    return bytes.map { String(decoding: $0, as: UTF8.self) }
+    BuiltInFile.names.contains("\(name).toml") ? BuiltInFile.text("\(name).toml") : nil
   }
 }

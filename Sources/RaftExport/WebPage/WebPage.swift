@@ -1,17 +1,18 @@
+import BuiltInFiles
 import TextFormats
 
 /// A template for an exported web page. All pages share the outer HTML, the style sheet and the drawing code in pictures.js.
 package struct WebPage: Sendable {
-  package static let run: WebPage = WebPage(body: PackageResources.run_page_html, script: PackageResources.run_page_js)
-  package static let race: WebPage = WebPage(body: PackageResources.race_page_html, script: PackageResources.race_page_js)
+  package static let run: WebPage = WebPage("run-page")
+  package static let race: WebPage = WebPage("race-page")
 
   private let fixedParts: [String: String]
 
-  private init(body: [UInt8], script: [UInt8]) {
-    let script: String = String(decoding: PackageResources.pictures_js + script, as: UTF8.self)
-    let style: String = String(decoding: PackageResources.page_css, as: UTF8.self)
+  private init(_ name: String) {
+    let script: String = BuiltInFile.text("pictures.js") + BuiltInFile.text("\(name).js")
+    let style: String = BuiltInFile.text("page.css")
     fixedParts = [
-      "body": String(decoding: body, as: UTF8.self), "script": script, "style": style,
+      "body": BuiltInFile.text("\(name).html"), "script": script, "style": style,
       "policy": ContentSecurityPolicy.allowing(script: script, style: style),
     ]
   }
@@ -23,7 +24,7 @@ package struct WebPage: Sendable {
     var values: [String: String] = fixedParts
     values["title"] = MarkupText.escaped(title)
     values["data"] = JSONText.embeddedInScript(data)
-    return TextTemplate.fill(PackageResources.page_html, with: values)
+    return TextTemplate.fill(Array(BuiltInFile.text("page.html").utf8), with: values)
   }
 }
 

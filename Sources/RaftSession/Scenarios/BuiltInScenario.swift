@@ -1,3 +1,4 @@
+import BuiltInFiles
 import TextFormats
 
 /// A scenario that ships with the program.
@@ -13,10 +14,10 @@ public struct BuiltInScenario: Hashable, Sendable {
     case breakIt = "Break it: a safety rule is switched off, and something goes wrong"
   }
 
-  init(_ name: String, _ bytes: [UInt8], _ group: Group = .story) {
+  init(_ name: String, in group: Group) {
     self.name = name
     self.group = group
-    text = String(decoding: bytes, as: UTF8.self)
+    text = BuiltInFile.text("\(name).fastraft")
   }
 
   public var title: String { Scenario.title(of: SourceText.lines(of: text)) }
@@ -28,18 +29,9 @@ public struct BuiltInScenario: Hashable, Sendable {
   public static let all: [BuiltInScenario] = stories + breakIt
 
   private static let stories: [BuiltInScenario] = [
-    BuiltInScenario("first-steps", PackageResources.first_steps_fastraft),
-    BuiltInScenario("fast-commit", PackageResources.fast_commit_fastraft),
-    BuiltInScenario("classic-commit", PackageResources.classic_commit_fastraft),
-    BuiltInScenario("contention", PackageResources.contention_fastraft),
-    BuiltInScenario("split-vote", PackageResources.split_vote_fastraft),
-    BuiltInScenario("leader-dies-after-fast-commit", PackageResources.leader_dies_after_fast_commit_fastraft),
-    BuiltInScenario("leader-dies-with-minority", PackageResources.leader_dies_with_minority_fastraft),
-    BuiltInScenario("partition", PackageResources.partition_fastraft),
-    BuiltInScenario("crash-before-vote", PackageResources.crash_before_vote_fastraft),
-    BuiltInScenario("lost-votes", PackageResources.lost_votes_fastraft),
-    BuiltInScenario("late-joiner", PackageResources.late_joiner_fastraft),
-  ]
+    "first-steps", "fast-commit", "classic-commit", "contention", "split-vote", "leader-dies-after-fast-commit",
+    "leader-dies-with-minority", "partition", "crash-before-vote", "lost-votes", "late-joiner",
+  ].map { BuiltInScenario($0, in: .story) }
 
   public static func named(_ name: String) -> BuiltInScenario? { all.first { $0.name == name } }
 }

@@ -1,3 +1,5 @@
+import BuiltInFiles
+
 /// The TLA+ specification that traces are validated against. It is embedded so that an installed executable needs no extra files.
 public enum TraceSpecification {
   /// The name of the root module to pass to the model checker.
@@ -5,8 +7,8 @@ public enum TraceSpecification {
 
   /// The files that the model checker needs in addition to the traces.
   public static let files: [(name: String, text: String)] = [
-    ("FastRaft.tla", String(decoding: PackageResources.FastRaft_tla, as: UTF8.self)),
-    ("\(module).tla", String(decoding: PackageResources.FastRaftTrace_tla, as: UTF8.self)),
+    ("FastRaft.tla", BuiltInFile.text("FastRaft.tla")),
+    ("\(module).tla", BuiltInFile.text("FastRaftTrace.tla")),
     ("\(module).cfg", "CONSTANT None = None\nINIT Init\nNEXT Next\nVIEW Place\n"),
   ]
 }
