@@ -26,7 +26,7 @@ public struct Why: Hashable, Sendable {
   public var causes: [Cause]
   public var rule: Rule?
   /// All statements made by the event log line and its explanation.
-  public var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { Statement($0, text: $1) } }
+  public var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { $0.statement.saying($1) } }
   var claims: [EventClaim]
   private var texts: [String]
 
@@ -62,18 +62,5 @@ extension Why {
       }
     }
     texts = claims.map(wording.sentence)
-  }
-}
-
-extension Statement {
-  fileprivate init(_ claim: EventClaim, text: String) {
-    switch claim {
-    case .fact(.decision(let node, let decision)):
-      self.init(reflecting: decision, text: text)
-      fields["node"] = .number(node.value)
-    case .fact(let fact): self.init(reflecting: fact, text: text)
-    case .afterwards(let claim): self.init(reflecting: claim, text: text)
-    default: self.init(reflecting: claim, text: text)
-    }
   }
 }

@@ -129,7 +129,7 @@ extension WhyNot {
     noSolutionText =
       outlook.isEmpty || !search.ways.isEmpty ? "The search found no steps that would help." : wording.sentences(outlook) + "."
     claims = findings.stateClaims + outlook
-    statements = claims.map { Statement($0, text: wording.sentences([$0])) }
+    statements = claims.map { $0.flatStatement.saying(wording.sentences([$0])) }
   }
 
   /// The heading above ``wayTexts``.
@@ -192,13 +192,9 @@ extension WhyNot.Need {
   }
 }
 
-extension Statement {
-  fileprivate init(_ claim: Claim, text: String) {
-    guard case .after(let inputs, let inner) = claim else {
-      self.init(reflecting: claim, text: text)
-      return
-    }
-    self.init(reflecting: inner, text: text)
-    fields["after"] = .text(commands(inputs))
+extension Claim {
+  /// A prediction is exported as the claim that it predicts, with the commands that lead there.
+  fileprivate var flatStatement: Statement {
+    if case .after(let inputs, let inner) = self { inner.statement.adding("after", .text(commands(inputs))) } else { statement }
   }
 }

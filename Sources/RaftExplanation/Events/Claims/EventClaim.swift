@@ -4,8 +4,8 @@ import RaftSimulation
 /// A statement about an event that can be checked against the cluster's state. The lines of the event log and their explanations are all
 /// rendered from these claims.
 ///
-/// ``Transition`` and ``EventWording`` switch exhaustively over claims, facts and decisions, so a new case does not compile until there is
-/// code to check it and to describe it. Case names and labels appear in the output of `why --json`.
+/// ``EventWording``, ``statement`` and the tests' `Transition` switch exhaustively over claims, facts and decisions, so a new case does not
+/// compile until there is code to describe it and to check it.
 indirect enum EventClaim: Hashable, Sendable {
   // MARK: The subject of an event line
 

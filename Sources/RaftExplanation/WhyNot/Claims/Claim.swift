@@ -4,7 +4,7 @@ import RaftSimulation
 /// A statement about a cluster that can be checked against its state. Every answer to a "why not" question is rendered from these claims.
 ///
 /// ``holds(in:)`` and ``Wording/phrase(_:)`` switch over all cases without a default, so a new kind of claim does not compile until it
-/// has both a check and a wording. Case names and labels appear in the output of `why --json`.
+/// has both a check and a wording.
 indirect enum Claim: Hashable, Sendable {
   // MARK: Nodes, links and messages
 

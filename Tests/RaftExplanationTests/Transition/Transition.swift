@@ -2,6 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
+@testable import RaftExplanation
+
 /// The cluster's states before and after an event, which are used to check claims about the event. The claims are derived from the event
 /// record, so checking them against that record would prove nothing.
 struct Transition {

@@ -1,6 +1,8 @@
 import Raft
 import RaftSimulation
 
+@testable import RaftExplanation
+
 extension Transition {
   func holds(_ decision: Decision, of id: NodeID) -> Bool {
     func isLogged(_ index: LogIndex, _ content: ContentID) -> Bool { now(id) { $0.log.entry(at: index)?.content == content } }

@@ -1,6 +1,8 @@
 import Raft
 import RaftSimulation
 
+@testable import RaftExplanation
+
 extension Transition {
   func holds(_ fact: Fact) -> Bool {
     let (input, old, new): (Input, Network, Network) = (record.input, before.network, after.network)
