@@ -33,7 +33,7 @@ public struct ValueLabels: Sendable {
   public subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
 
   private static func clashes(in labels: [String]) -> [Int] {
-    let counts: [String: Int] = Dictionary(labels.map { ($0, 1) }, uniquingKeysWith: +)
+    let counts: [String: Int] = labels.reduce(into: [:]) { $0[$1, default: 0] += 1 }
     return labels.indices.filter { counts[labels[$0]] != 1 }
   }
 

@@ -15,7 +15,7 @@ enum ForeignRunPage {
     let last: Int = min(max(step + stepCountMax / 10, stepCountMax), run.stepCount)
     let first: Int = max(last - stepCountMax, 0)
     let names: [String] = run.nodeNames
-    let milestones: [Int: SequenceNote] = Dictionary(run.milestones.map { ($0.event, $0) }) { _, later in later }
+    let milestones: [Int: SequenceNote] = Dictionary(keepingFirst: run.milestones.reversed().map { ($0.event, $0) })
     let times: [UInt64]? = times(of: run, steps: first + 1..<last + 1)
     var encoder: ViewEncoder = ViewEncoder(names: .etcd)
     let top: LogIndex = max((first...last).map(run.lastIndex).max() ?? 0, 1)

@@ -29,7 +29,7 @@ public enum JSONLinesExport {
     var members: [(String, String)] = [
       ("event", "\(record.number)"), ("time", "\(record.time)"), ("command", JSONText.string("\(Command(for: record.input))")),
       ("lines", JSONText.array(event.lines.map(object(of:)))),
-      ("milestones", JSONText.array(record.milestones.map { JSONText.string("\($0)") })),
+      ("milestones", JSONText.array(record.milestones.map { JSONText.string($0.identifier) })),
     ]
     if !record.violations.isEmpty { members.append(("violations", JSONText.array(record.violations.map { JSONText.string($0.checker) }))) }
     return JSONText.object(members)
@@ -38,7 +38,7 @@ public enum JSONLinesExport {
   private static func object(of line: EventLine) -> String {
     var members: [(String, String)] = [("label", JSONText.string(line.label))]
     if let node = line.node { members.append(("node", JSONText.string(nodeName(node)))) }
-    members += [("kind", JSONText.string("\(line.kind)")), ("text", JSONText.string(line.text))]
+    members += [("kind", JSONText.string(line.kind.identifier)), ("text", JSONText.string(line.text))]
     if let rule = line.rule { members.append(("rule", JSONText.string(rule.name))) }
     return JSONText.object(members)
   }

@@ -44,7 +44,7 @@ public enum MermaidExport {
       default: break
       }
     }
-    for line in event.lines where isSignificant(line, names) {
+    for line in event.lines where isSignificant(line) {
       let span: [NodeID] = line.node.map { [$0] } ?? Array(nodes.prefix(1)) + Array(nodes.dropFirst().suffix(1))
       let place: String = span.map { nodeName($0) }.joined(separator: ",")
       statements.append("Note over \(place): " + MermaidText.escaped("\(line.label) \(line.text)"))
@@ -56,13 +56,13 @@ public enum MermaidExport {
     "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(names.name(of: item.message.kind)) \(item.number)"
   }
 
-  private static func isSignificant(_ line: EventLine, _ names: MessageNames) -> Bool {
+  private static func isSignificant(_ line: EventLine) -> Bool {
     switch line.kind {
     case .decision, .fastCommit, .classicCommit, .recovery, .violation, .membership, .read: true
-    case .election: line.text.hasPrefix("becomes the leader") || line.text.hasPrefix("campaigns")
+    case .election: line.topic == .newLeader || line.topic == .campaign
     // Omit notes about a fault that affects a single message, because the message's arrow already shows what happened to it.
-    case .fault, .heal: line.node == nil && !MessageKind.allCases.contains { line.text.hasPrefix(names.name(of: $0) + " ") }
-    default: line.part == 0 && line.text.hasPrefix("is asked")
+    case .fault, .heal: line.node == nil && line.topic != .messageFault
+    default: line.part == 0 && line.topic == .proposal
     }
   }
 }

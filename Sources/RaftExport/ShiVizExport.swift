@@ -58,7 +58,9 @@ private struct ShiVizWriter {
   private mutating func mergeSenderClock(of item: InFlightMessage) {
     let receiver: Int = Int(item.message.to)
     guard let sent = history[Int(item.sender)]?.last(where: { $0.event <= item.sentByEvent })?.clock else { return }
-    clocks[receiver, default: [:]].merge(sent.filter { $0.key != receiver }, uniquingKeysWith: max)
+    var clock = clocks[receiver, default: [:]]
+    for (node, count) in sent where node != receiver { clock[node] = max(clock[node] ?? count, count) }
+    clocks[receiver] = clock
   }
 
   private static func name(_ host: Int) -> String { host == 0 ? "network" : nodeName(NodeID(host)) }

@@ -157,7 +157,7 @@ public struct TraceExport {
       write(node, "log", [("from", "\(first + LogIndex(kept))"), ("entries", entries)])
     }
 
-    let slots: [LogIndex: String] = Dictionary(replica.slots.entries.map { ($0.index, Self.value($0)) }) { first, _ in first }
+    let slots: [LogIndex: String] = Dictionary(keepingFirst: replica.slots.entries.map { ($0.index, Self.value($0)) })
     for index in Set(slots.keys).union(written.slots.keys).sorted() where slots[index] != written.slots[index] {
       write(node, "slot", [("index", "\(index)"), ("value", slots[index] ?? "null")])
     }

@@ -21,14 +21,6 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
     guard let kind = Self.allCases.first(where: { $0.commands.contains(command) }) else { return nil }
     self = kind
   }
-
-  func makeInterpreter() -> any TranscriptInterpreter {
-    switch self {
-    case .quorum: QuorumInterpreter()
-    case .confChange: ConfChangeInterpreter()
-    case .interaction: InteractionEnvironment()
-    }
-  }
 }
 
 extension TranscriptFile {

@@ -11,7 +11,17 @@ public enum TranscriptRunner {
   ///
   /// - Throws: ``TranscriptError`` if a directive is malformed.
   public static func run(_ file: TranscriptFile) throws(TranscriptError) -> TranscriptReport {
-    var interpreter = file.kind.makeInterpreter()
+    switch file.kind {
+    case .quorum: try run(file, with: QuorumInterpreter())
+    case .confChange: try run(file, with: ConfChangeInterpreter())
+    case .interaction: try run(file, with: InteractionEnvironment())
+    }
+  }
+
+  private static func run(
+    _ file: TranscriptFile, with interpreter: some TranscriptInterpreter
+  ) throws(TranscriptError) -> TranscriptReport {
+    var interpreter = interpreter
     var outcomes: [TranscriptReport.Outcome] = []
     for directive in file.directives {
       outcomes.append(TranscriptReport.Outcome(directive: directive, actual: recorded(try interpreter.run(directive))))

@@ -147,7 +147,10 @@ import Testing
       """)
     let record = run.apply(.compact(1, 2))
     #expect(
-      record.facts == [.impossible(reason: "S1 can only compact its log up to index 1: its applied index is 2 and its commit index is 1")])
+      record.facts == [
+        .impossible(
+          reason: "S1 can only compact its log up to index 1: its applied index is 2 and its commit index is 1", isCompactionLimit: true)
+      ])
     #expect(run.view().rows[0].logFirst == 1)
   }
 
@@ -257,7 +260,7 @@ import Testing
       let digest = run.stateDigest()
       let record = run.apply(input)
       #expect(record.facts.count == 1)
-      guard case .impossible(let reason)? = record.facts.first else {
+      guard case .impossible(let reason, _)? = record.facts.first else {
         Issue.record("\(input) was possible")
         continue
       }

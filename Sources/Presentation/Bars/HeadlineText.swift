@@ -3,6 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// The headline text: a description of the latest event, followed by a suggestion for the next key to press if there is room.
 struct HeadlineText {
@@ -17,7 +18,7 @@ struct HeadlineText {
     let room: Rect = rect.columns(1, count: rect.width - 2)
     guard !room.isEmpty else { return }
     let lead: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
-    var sentences: [StyledText] = headline.detail.split(separator: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+    var sentences: [StyledText] = headline.detail.split(atText: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
     sentences.append(StyledText(advice, .dim))
     func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()

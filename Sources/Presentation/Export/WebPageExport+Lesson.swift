@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import RaftExport
 import RaftLessons
 import RaftSession

@@ -25,7 +25,7 @@ extension KeyMap {
     if !spec.fixedKeys.isEmpty { return KeyActionHint(keyText: spec.fixedKeys, label: spec.label, keys: [KeyName.key(spec.fixedKeys)]) }
     let keys = spec.actions.compactMap { shownKey(of: $0, among: keyHints) }
     if keys.isEmpty { return nil }
-    return KeyActionHint(keyText: keys.map(KeyName.text).joined(separator: " "), label: spec.label, keys: keys)
+    return KeyActionHint(keyText: keys.map(KeyName.text).joined(separator: " "), label: spec.label, keys: keys.map { $0 })
   }
 }
 

@@ -13,7 +13,7 @@ public struct KeyMap: Sendable {
 
   init(_ bindings: [KeyBinding]) {
     self.bindings = bindings
-    keysByAction = Dictionary(bindings.map { ($0.action, $0.keys) }) { first, _ in first }
+    keysByAction = Dictionary(keepingFirst: bindings.map { ($0.action, $0.keys) })
   }
 
   /// The keys bound to an action. Hints show the first one.

@@ -1,5 +1,7 @@
+import ClusterView
 import RaftExplanation
 import RaftSession
+import RaftSimulation
 import TerminalUI
 
 /// Lists the glossary terms. Below the list, it shows the definition of the selected term and links to related terms.

@@ -1,4 +1,5 @@
 import TerminalUI
+import TextFormats
 
 /// Explains the symbols that are on the screen now.
 struct LegendOverlay: Component {
@@ -17,10 +18,10 @@ struct LegendOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let (glyphs, screen): (GlyphSet, String) = (canvas.glyphs, canvas.buffer.picture())
     let lines: [StyledText] = Legend.groups.flatMap { group -> [StyledText] in
-      let entries: [LegendEntry] = group.entries.filter { screen.contains(glyphs.show($0.sign)) }
+      let entries: [LegendEntry] = group.entries.filter { screen.contains(text: glyphs.show($0.sign)) }
       return (entries.isEmpty ? [] : [StyledText(group.title, .heading, .bold)])
         + entries.map {
-          (StyledText("  ") + StyledText(glyphs.show($0.mark.replacing("✓", with: glyphs.tick)), $0.style)).padded(toColumns: 14)
+          (StyledText("  ") + StyledText(glyphs.show($0.mark.replacing(text: "✓", with: glyphs.tick)), $0.style)).padded(toColumns: 14)
             + StyledText($0.meaning)
         }
     }

@@ -1,4 +1,5 @@
 import TerminalUI
+import TextFormats
 
 /// A search string that filters the rows of a list.
 struct ListFilter: Hashable, Sendable {
@@ -10,7 +11,7 @@ struct ListFilter: Hashable, Sendable {
   /// Whether a row contains every word of the filter, ignoring case.
   func accepts(_ row: String) -> Bool {
     guard let text, !text.isEmpty else { return true }
-    return text.lowercased().split(separator: " ").allSatisfy { row.lowercased().contains($0) }
+    return text.lowercased().split(separator: " ").allSatisfy { row.lowercased().contains(text: String($0)) }
   }
 
   mutating func begin() { (text, isTyping) = (text ?? "", true) }

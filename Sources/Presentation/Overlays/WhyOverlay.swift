@@ -1,3 +1,4 @@
+import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation

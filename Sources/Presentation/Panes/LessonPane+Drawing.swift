@@ -2,6 +2,7 @@ import RaftExplanation
 import RaftLessons
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 extension LessonPane {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
@@ -96,7 +97,7 @@ extension LessonPane {
   /// Formats a question and its options, marking the correct answer and the user's choice.
   private static func verdict(_ question: LessonQuestion, _ chosen: Int?, _ glyphs: GlyphSet) -> [StyledText] {
     // Repeat only the question's last sentence.
-    let start = question.text.ranges(of: ". ").last?.upperBound ?? question.text.startIndex
+    let sentence = question.text.split(atText: ". ", omittingEmptySubsequences: false).last ?? ""
     var line = StyledText()
     for (number, option) in question.options.enumerated() {
       if !line.isEmpty { line.append("   ", .text) }
@@ -109,6 +110,6 @@ extension LessonPane {
         line.append(name, .dim)
       }
     }
-    return [StyledText(String(question.text[start...]), .explanation), line]
+    return [StyledText(String(sentence), .explanation), line]
   }
 }

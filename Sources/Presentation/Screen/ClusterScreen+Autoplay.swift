@@ -1,3 +1,5 @@
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 

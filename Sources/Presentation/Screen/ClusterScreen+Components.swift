@@ -1,5 +1,9 @@
+import ClusterView
 import Raft
 import RaftExplanation
+import RaftLessons
+import RaftRecording
+import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {

@@ -1,5 +1,6 @@
 import ClusterView
 import RaftSession
+import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {

@@ -1,5 +1,7 @@
 import ClusterView
 import Raft
+import RaftExplanation
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import TerminalUI

@@ -80,7 +80,9 @@ extension ClusterScreen {
       return
     }
     do {
-      let playback = try LessonPlayback(try lesson.lesson(), file: name)
+      let parsed: Lesson
+      do { parsed = try lesson.lesson() } catch { return problem("\(error)") }
+      let playback = try LessonPlayback(parsed, file: name)
       let before = self
       if refuseIfLive() { return }
       self = ClusterScreen(

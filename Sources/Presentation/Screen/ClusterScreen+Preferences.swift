@@ -1,3 +1,4 @@
+import Raft
 import RaftLessons
 import RaftSession
 

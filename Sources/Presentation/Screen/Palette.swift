@@ -1,3 +1,4 @@
+import RaftExplanation
 import RaftSession
 
 /// Provides completions for the command palette.

@@ -6,6 +6,7 @@ import RaftSession
 import RaftSimulation
 import RaftTraces
 import TerminalUI
+import TextFormats
 
 /// A simulation or a recording of real nodes, at its cursor.
 ///
@@ -43,7 +44,7 @@ final class SimulationSource: EventSource {
     while !rest.isEmpty {
       let batch = isFirst ? rest.prefix(batchSize) : rest.suffix(batchSize)
       rest = isFirst ? batch.upperBound..<rest.upperBound : rest.lowerBound..<batch.lowerBound
-      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text) }
+      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text: text) }
       if let line = isFirst ? found.first : found.last { return line.event }
     }
     return nil

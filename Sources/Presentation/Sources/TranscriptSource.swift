@@ -4,6 +4,7 @@ import RaftExport
 import RaftSession
 import RaftTranscripts
 import TerminalUI
+import TextFormats
 
 /// An etcd/raft test transcript, after one of its directives. Each directive is an event, and those whose output differs are milestones.
 final class TranscriptSource: EventSource {
@@ -59,7 +60,7 @@ final class TranscriptSource: EventSource {
   func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
     let found = events.filter { event in
       let step = steps[event - 1]
-      return [step.directive.text, step.directive.expected, step.actual].contains { $0.contains(text) }
+      return [step.directive.text, step.directive.expected, step.actual].contains { $0.contains(text: text) }
     }
     return isFirst ? found.first : found.last
   }

@@ -33,7 +33,10 @@ public struct LessonProgress: Hashable, Sendable {
 
   /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
-    marks.merge(other.marks) { own, other in own.count == other.count && own.stop < other.stop ? other : own }
+    for (title, mark) in other.marks {
+      if let own = marks[title], own.count != mark.count || own.stop >= mark.stop { continue }
+      marks[title] = mark
+    }
   }
 
   /// Records that a page was read.

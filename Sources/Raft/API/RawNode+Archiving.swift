@@ -13,13 +13,11 @@ extension RawNode where Store == MemoryStorage {
   }
 
   /// Restores a node from an archive.
-  ///
-  /// - Throws: ``ConfigError``.
-  package init(config: Config, from archive: inout some StateArchive) throws {
+  package init(config: Config, from archive: inout some StateArchive) throws(StartError) {
     var blank = config
     // The node is first created with empty storage, which requires an applied index of 0, and is then restored from the archive.
     blank.applied = 0
-    try self.init(config: blank, storage: MemoryStorage())
+    try self.init(config: blank, storage: MemoryStorage(), broken: [], checksItself: false)
     serialize(with: &archive)
   }
 }

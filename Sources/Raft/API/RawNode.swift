@@ -21,32 +21,42 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousHardState: HardState
   package internal(set) var stepsOnAdvance: [Message] = []
 
-  /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
-  /// (``HardState/incarnation``).
-  ///
-  /// - Throws: ``ConfigError`` if `config` is invalid, or ``RaftError`` if `storage` is unreadable or is inconsistent with `config`.
-  public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
-    try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: [])
-  }
+  #if !hasFeature(Embedded)
+    /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
+    /// (``HardState/incarnation``).
+    ///
+    /// - Throws: ``ConfigError`` if `config` is invalid, or ``RaftError`` if `storage` is unreadable or is inconsistent with `config`.
+    public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
+      do { try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: []) } catch {
+        switch error {
+        case .config(let error): throw error
+        case .raft(let error): throw error
+        }
+      }
+    }
+  #endif
 
   /// Creates a node for tests and simulations, optionally with safety rules disabled. The node checks its invariants after each step and
   /// halts on a violation (see ``haltReason``). If a safety rule is disabled, violations are expected, so the checks are off by default.
   package init(
     config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil, broken: BrokenRules,
     checksItself: Bool? = nil
-  ) throws {
+  ) throws(StartError) {
     try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: broken)
     if checksItself ?? broken.isSound { replica.stateBeforeStep = replica.monotonicState }
   }
 
   private init(
     validating config: Config, storage: Store, logger: (any RaftLogger)?, traceLogger: (any TraceLogger)?, broken: BrokenRules
-  ) throws {
-    let config = try config.validated()
+  ) throws(StartError) {
+    var config: Config = config
+    do { config = try config.validated() } catch { throw .config(error) }
     let initial: InitialState
-    do { initial = try storage.initialState() } catch { throw RaftError.storage(error) }
-    replica = try Replica(
-      config: config, storage: StorageBox(storage), initial: initial, logger: logger, traceLogger: traceLogger, broken: broken)
+    do { initial = try storage.initialState() } catch { throw .raft(.storage(error)) }
+    do {
+      replica = try Replica(
+        config: config, storage: StorageBox(storage), initial: initial, logger: logger, traceLogger: traceLogger, broken: broken)
+    } catch { throw .raft(error) }
     isAsync = config.asyncStorageWrites
     previousSoftState = replica.softState
     previousHardState = replica.hardState
@@ -216,7 +226,7 @@ extension RawNode {
     }
     if !replica.fastPath { return try stepWithoutFastTrack(message) }
     if !message.fastPath && message.kind.demandsSameFastPath && replica.demandsFastPathOfPeers {
-      replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "its sender has the fast path off (R17)"))
+      replica.record(.ignored(message, .senderHasFastPathOff))
       return
     }
     try replica.validate(message)
@@ -239,7 +249,7 @@ extension RawNode {
   /// term, and fast-track fields are stripped from all other messages.
   private mutating func stepWithoutFastTrack(_ message: Message) throws(RaftError) {
     if message.kind == .fastProposal || message.kind == .fastVote {
-      replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "the fast track is off (R17)"))
+      replica.record(.ignored(message, .fastPathOff))
       return
     }
     try replica.validate(message)

@@ -6,7 +6,7 @@ extension Replica {
     if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
     if message.reject { return handleFastRejection(message) }
     guard role == .leader else {
-      record(.messageIgnored(kind: .fastVote, from: message.from, reason: "only the leader of term \(term) counts votes"))
+      record(.ignored(message, .notLeader(term)))
       return
     }
     withLeadership { $0.countVotes(in: message, &$1) }

@@ -20,6 +20,6 @@ package class AnyStorage: @unchecked Sendable {
 
   /// Returns a new box containing a copy of the storage.
   func copy() -> AnyStorage { preconditionFailure("a storage is a StorageBox") }
-  /// Encodes the underlying storage, if it is `StateEncodable`.
+  /// Encodes the underlying storage, if it is a ``MemoryStorage``.
   func encodeStored(into encoder: inout StateEncoder) { preconditionFailure("a storage is a StorageBox") }
 }

@@ -43,9 +43,6 @@ extension ReadPause: StateArchivable {
   package mutating func serialize(with archive: inout some StateArchive) {
     archive.serialize(natural: &ticksLeft)
     archive.serialize(natural: &ticksNext)
-    if archive.isReading && isActive { error = .failed(EarlierFailure()) }
+    if archive.isReading && isActive { error = .earlierFailure }
   }
 }
-
-/// A placeholder for the error that caused a pause, since errors are not archived.
-private struct EarlierFailure: Error {}

@@ -26,12 +26,7 @@ final class StorageBox<Store: Storage>: AnyStorage, @unchecked Sendable {
   override func copy() -> AnyStorage { StorageBox(stored) }
 
   override func encodeStored(into encoder: inout StateEncoder) {
-    // Avoid a slow dynamic cast for the storage type that simulations use.
-    if Store.self == MemoryStorage.self {
-      memory.encode(into: &encoder)
-    } else if let state = stored as? any StateEncodable {
-      state.encode(into: &encoder)
-    }
+    if Store.self == MemoryStorage.self { memory.encode(into: &encoder) }
   }
 }
 

@@ -12,9 +12,14 @@ public enum StorageError: Error, Sendable {
   case gap(last: LogIndex, first: LogIndex)
   /// A snapshot or compaction would go beyond the classic commit index of a fast-track log (rule R12).
   case beyondCommit(index: LogIndex, commit: LogIndex)
-  /// The underlying disk or file system failed. After a failed read, the node backs off and retries. The application decides how to handle
-  /// a failed write (<doc:StorageAndAtomicWrites>).
-  case failed(any Error)
+  #if hasFeature(Embedded)
+    /// The underlying disk or file system failed. Embedded Swift has no `any Error`, so the cause is given as text.
+    case failed(String)
+  #else
+    /// The underlying disk or file system failed. After a failed read, the node backs off and retries. The application decides how to
+    /// handle a failed write (<doc:StorageAndAtomicWrites>).
+    case failed(any Error)
+  #endif
 }
 
 extension StorageError: CustomStringConvertible {
@@ -36,6 +41,19 @@ extension StorageError: CustomStringConvertible {
     if case .failed = self { true } else { false }
   }
 }
+
+extension StorageError {
+  /// A placeholder for a failure that was restored from an archive, since errors are not archived.
+  static var earlierFailure: StorageError {
+    #if hasFeature(Embedded)
+      .failed("EarlierFailure()")
+    #else
+      .failed(EarlierFailure())
+    #endif
+  }
+}
+
+private struct EarlierFailure: Error {}
 
 extension StorageError: Hashable {
   /// Compares errors by description, since the underlying errors are not `Equatable`.

@@ -74,7 +74,7 @@ extension StateArchive {
     var number = UInt64(value.rawValue)
     serialize(&number)
     guard isReading else { return }
-    if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("invalid \(Value.self) \(number)") }
+    if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("invalid enumeration value \(number)") }
   }
 
   package mutating func serialize(_ text: inout String) {

@@ -3,7 +3,7 @@
 /// Recorders are classes, but the protocol is deliberately not class-bound. Storing an existential that is not class-bound makes the node
 /// an address-only type, so the compiler passes the node by reference to non-mutating methods. Otherwise each call would copy about a
 /// kilobyte and, in debug builds, retain every array in the node.
-package protocol InputRecorder: Sendable {
+package protocol InputRecorder: Storable {
   /// Starts a new recording from a copy of the node and its storage.
   func begin(with node: RawNode<MemoryStorage>)
   /// Records an input, and optionally the resulting state.

@@ -22,6 +22,14 @@ extension Replica {
       withhold(snapshot, from: position, &leadership)
       return false
     }
+    startSending(snapshot, to: position)
+    return true
+  }
+
+  /// Keep this out of line: as part of its caller, it crashes the optimizer of Swift 6.3 when compiling for WebAssembly.
+  @inline(never)
+  private mutating func startSending(_ snapshot: Snapshot, to position: Int) {
+    let to = tracker.progress.ids[position]
     note(
       .debug,
       "\(name) [firstindex: \(log.firstIndex), commit: \(log.committed)] sent snapshot[index: \(snapshot.index), term: \(snapshot.term)] to "
@@ -32,7 +40,6 @@ extension Replica {
     var message = Message(kind: .snapshot, to: to)
     message.snapshot = snapshot
     send(message)
-    return true
   }
 
   /// Halts the node because a follower needs entries that are neither in the log nor covered by a snapshot.

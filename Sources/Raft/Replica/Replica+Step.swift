@@ -75,9 +75,7 @@ extension Replica {
     case .heartbeat where config.checkQuorum || config.preVote, .append where config.checkQuorum || config.preVote:
       // The sender is a stale leader. Reply with the current term so that it steps down. Vote requests from this node would not have that
       // effect: with `checkQuorum`, nodes ignore vote requests during the leader's lease, and pre-vote requests never raise a node's term.
-      record(
-        .messageIgnored(
-          kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term), and it answers with its own"))
+      record(.ignored(message, .staleTerm(message.term, own: term, isAnswered: true)))
       send(Message(kind: .appendResponse, to: message.from))
     case .preVote:
       let last = log.lastPosition
@@ -105,7 +103,7 @@ extension Replica {
         .info,
         "\(name) [term: \(term)] ignored a \(message.kind) message with lower term from \(message.from.hexadecimalName) "
           + "[term: \(message.term)]")
-      record(.messageIgnored(kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term)"))
+      record(.ignored(message, .staleTerm(message.term, own: term, isAnswered: false)))
     }
   }
 

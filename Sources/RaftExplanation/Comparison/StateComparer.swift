@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Lists the differences between two cluster states. The nodes come first, then the network. The simulated time comes last, because it

@@ -12,6 +12,18 @@ public struct EventLine: Hashable, Sendable {
   public var text: String
   public var kind: LineKind
   public var rule: Rule?
+  /// What the line is about, for the cases that an export treats differently from other lines of the same kind.
+  public var topic: Topic?
+
+  public enum Topic: Hashable, Sendable {
+    /// A client proposed a value.
+    case proposal
+    /// A node started an election, as opposed to a pre-vote.
+    case campaign
+    case newLeader
+    /// A fault or repair that affects one message, or one kind of message.
+    case messageFault
+  }
 
   /// The line's number in the event log, such as `41` or `41.2`.
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
@@ -48,4 +60,26 @@ public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case membership
   /// A safety property was violated.
   case violation
+}
+
+extension LineKind {
+  /// The name in exported JSON.
+  public var identifier: String {
+    switch self {
+    case .neutral: "neutral"
+    case .selfApproved: "selfApproved"
+    case .leaderApproved: "leaderApproved"
+    case .decision: "decision"
+    case .fastCommit: "fastCommit"
+    case .classicCommit: "classicCommit"
+    case .election: "election"
+    case .recovery: "recovery"
+    case .refused: "refused"
+    case .fault: "fault"
+    case .heal: "heal"
+    case .read: "read"
+    case .membership: "membership"
+    case .violation: "violation"
+    }
+  }
 }

@@ -1,10 +1,11 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Mutant {
   /// The rules that this mutant disables.
   var switchedOff: [Rule] {
-    let numbered = rule.split(separator: ", ").compactMap { Rule(name: String($0.prefix { $0 != "." })) }
+    let numbered = rule.split(atText: ", ").compactMap { Rule(name: String($0.prefix { $0 != "." })) }
     return numbered + rules.compactMap(Self.ofRaft)
   }
 

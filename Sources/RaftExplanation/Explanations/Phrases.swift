@@ -16,7 +16,9 @@ func subject(_ nodes: [NodeID], _ singular: String, _ plural: String) -> String 
 }
 
 /// Formats the result of comparing two numbers, such as `3 ≥ 2` or `1 < 2`.
-func comparison<Number: Comparable>(_ one: Number, _ other: Number) -> String { "\(one) \(one >= other ? "≥" : "<") \(other)" }
+func comparison<Number: Comparable & CustomStringConvertible>(_ one: Number, _ other: Number) -> String {
+  "\(one) \(one >= other ? "≥" : "<") \(other)"
+}
 
 /// Formats a log position as `index 5 (term 2)`, or as `the start of the log` for index 0.
 func logPosition(_ position: EntryPosition) -> String {

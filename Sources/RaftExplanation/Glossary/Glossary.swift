@@ -1,4 +1,6 @@
+import Raft
 import RaftSession
+import TextFormats
 
 /// Short definitions of the terms that the program uses.
 public struct Glossary: Hashable, Sendable {
@@ -49,8 +51,8 @@ public struct Glossary: Hashable, Sendable {
   public static func suggestions(for typed: String) -> [String] {
     let wanted = folded(typed)
     let beginning = entries.filter { folded($0.word).hasPrefix(wanted) }
-    let containing = entries.filter { !folded($0.word).hasPrefix(wanted) && folded($0.word).contains(wanted) }
-    let rules = Rule.allCases.filter { $0.isOfRaft && folded($0.name).contains(wanted) }.map { $0.name }
+    let containing = entries.filter { !folded($0.word).hasPrefix(wanted) && folded($0.word).contains(text: wanted) }
+    let rules = Rule.allCases.filter { $0.isOfRaft && folded($0.name).contains(text: wanted) }.map { $0.name }
     let words = (beginning + containing).map { $0.word }
     return words + rules.filter { !words.contains($0) }
   }

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Maps simulated time to a vertical position in pixels.
 ///
 /// The scale is uniform except at breaks, which shorten a long pause or make room for a burst of labels.
@@ -31,7 +33,7 @@ public struct TimeAxis: Hashable, Sendable {
   ///   - delay: The latency of a typical message.
   ///   - origin: The time that is labelled 0 ms.
   init(times: Set<UInt64>, labelTimes: [[UInt64]], delay: UInt64, origin: UInt64) {
-    let labelCounts: [[UInt64: Int]] = labelTimes.map { Dictionary($0.map { ($0, 1) }, uniquingKeysWith: +) }
+    let labelCounts: [[UInt64: Int]] = labelTimes.map { $0.counts() }
     var labelBottoms: [Int] = labelTimes.map { _ in 0 }
     var anchor: Point?
     var lastLabelled: Int = -100

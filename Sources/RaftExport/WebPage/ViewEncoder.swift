@@ -67,7 +67,7 @@ struct ViewEncoder {
     // Discard the cached rows if the number of nodes changed, because that affects how a row names its senders and receivers.
     let known: [SequenceRow: String] = view.nodes.count == previous?.nodes.count ? recentRows : [:]
     let references: [String] = view.sequence.map { known[$0] ?? part(json(of: $0, in: view)) }
-    recentRows = Dictionary(zip(view.sequence, references)) { first, _ in first }
+    recentRows = Dictionary(keepingFirst: zip(view.sequence, references))
     return JSONText.array(references)
   }
 

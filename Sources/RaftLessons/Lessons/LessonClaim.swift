@@ -24,9 +24,8 @@ enum LessonClaim {
   static func nodes(in text: String, acceptingNumbers: Bool = false) -> Set<NodeID>? {
     let words: [String] = Keyword.folded(text).unicodeScalars.split { $0 == "," || SourceText.isSpace($0) }.map { String($0) }
     let nodes: [NodeID?] = words.filter { $0 != "and" && $0 != "&" }.flatMap { (word: String) -> [NodeID?] in
-      if let (_, first, last) = word.wholeMatch(of: /s([1-9])-s([1-9])/)?.output, let low = UInt64(first), let high = UInt64(last),
-        low < high
-      {
+      let ends: [UInt64?] = word.split(atText: "-s", omittingEmptySubsequences: false).map { UInt64($0.suffix(1)) }
+      if ends.count == 2, let low = ends[0], let high = ends[1], word == "s\(low)-s\(high)", 0 < low, low < high {
         return (low...high).map { NodeID($0) }
       }
       return [word.hasPrefix("s") ? NodeID(word.dropFirst()) : acceptingNumbers ? NodeID(word) : nil]

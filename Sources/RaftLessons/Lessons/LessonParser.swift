@@ -67,7 +67,7 @@ struct LessonParser {
     if lesson.title.isEmpty, let title: String = Scenario.comment(in: line) { lesson.title = plainText(title) }
     let steps: [Scenario.Step]
     do throws(CommandSyntaxError) { steps = try commands.read(line, number: lineNumber) } catch {
-      guard error.problem.hasPrefix("unknown command") else { throw error }
+      guard error.isUnknownCommand else { throw error }
       throw CommandSyntaxError(
         error.problem, expected: "a command, or | before text",
         suggestion: Keyword.suggestion(for: keyword, in: Self.directives.keys.sorted() + [error.suggestion].compactMap { $0 }))

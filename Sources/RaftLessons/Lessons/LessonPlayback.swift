@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// A lesson that has been run and checked, with the stops at which the reader pauses.
 ///
@@ -170,7 +171,7 @@ extension LessonPlayback {
       guard !nodes.isEmpty && nodes.isSubset(of: sets.nodes) else {
         throw failure(line, "the group \"\(group.name)\" is empty or names a node that does not exist")
       }
-      let track: CommitTrack? = group.name.contains("fast quorum") ? .fast : group.name.contains("majority") ? .classic : nil
+      let track: CommitTrack? = group.name.contains(text: "fast quorum") ? .fast : group.name.contains(text: "majority") ? .classic : nil
       guard let track else { continue }
       let needed = try answer(.quorum(track, voters: nil), line: line)
       if nodes.count < Int(needed) ?? 0 {

@@ -82,7 +82,7 @@ extension Race {
   ///
   /// - Throws: ``CommandFailure``, in which case the command has no effect.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
-    if Command.settle.arguments(of: command) != nil {
+    if case .settle = command.request {
       settle()
     } else if let count = stepCount(of: command) {
       for _ in 0..<count { playForward() }
@@ -101,9 +101,10 @@ extension Race {
 
   /// Returns the number of events that a step or play command asks for, or nil for other commands.
   private func stepCount(of command: Command) -> Int? {
-    if let (count, claim) = Command.play.arguments(of: command), claim == nil { return count }
-    guard let (count, node) = Command.step.arguments(of: command), node == nil else { return nil }
-    return count
+    switch command.request {
+    case .play(let count, until: nil), .step(let count, at: nil): count
+    default: nil
+    }
   }
 }
 

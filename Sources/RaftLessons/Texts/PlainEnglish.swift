@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Mechanical checks for text that is hard to read.
 public enum PlainEnglish {
   /// Roundabout phrases and their replacements.
@@ -24,12 +26,12 @@ public enum PlainEnglish {
     var problems: [String] = []
     let folded = " " + text.lowercased().map { $0.isLetter || $0 == "'" ? String($0) : " " }.joined() + " "
     let plain = folded.split(separator: " ").joined(separator: " ")
-    for (said, instead) in wordings where " \(plain) ".contains(" \(said) ") { problems.append("“\(said)”: \(instead)") }
+    for (said, instead) in wordings where " \(plain) ".contains(text: " \(said) ") { problems.append("“\(said)”: \(instead)") }
     if !isNote && text.contains(";") { problems.append("a semicolon joins two ideas: make two sentences") }
     for sentence in sentences(of: text) {
       let words = sentence.split(separator: " ")
       if words.count > wordsMax { problems.append("\(words.count) words in one sentence: \(sentence.prefix(60))…") }
-      for word in words where values.contains(word.trimmingPrefix("(").filter { !",.:?!)".contains($0) }) {
+      for word in words where values.contains(word.droppingPrefix("(").filter { !",.:?!)".contains($0) }) {
         problems.append("the value \(word) reads as a word: ‘\(word)’")
       }
     }

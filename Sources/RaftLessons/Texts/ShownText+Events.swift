@@ -1,3 +1,5 @@
+import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 

@@ -56,7 +56,7 @@ struct ProposalMeter: Sendable {
     lastSeen = cluster.network.sentCount
   }
 
-  private mutating func noteCommit(_ record: CommitRecord, at time: UInt64) -> (Int, CommitRecord)? {
+  private mutating func noteCommit(_ record: CommitRecord, at time: UInt64) -> (position: Int, record: CommitRecord)? {
     guard let position = proposals.firstIndex(where: { $0.request == record.request && !$0.result.isCommitted }) else { return nil }
     proposals[position].result.index = record.index
     proposals[position].result.track = record.track

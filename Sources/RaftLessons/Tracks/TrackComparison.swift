@@ -1,18 +1,6 @@
 import Raft
 import RaftSimulation
 
-/// The protocols that are compared.
-public enum TrackMode: String, Hashable, Sendable, CaseIterable {
-  /// Raft without the fast track.
-  case classic
-  /// Fast Raft as published: the leader waits for a classic quorum of votes before it appends.
-  case fast
-  /// Fast Raft with eager append (rule E1).
-  case eager
-  /// Fast Raft with all of the optional settings (rules E1 to E3, and merged messages).
-  case tuned
-}
-
 /// The results of each ``TrackMode`` with the same seeds, network, losses and proposals.
 public struct TrackComparison: Hashable, Sendable {
   public let plan: NetworkPlan

@@ -80,7 +80,13 @@ extension FaultCommand.Act {
   /// The command's verb and arguments, without the node argument.
   fileprivate var words: [String] {
     switch self {
-    case .crash, .restart, .pause, .resume, .fail, .campaign, .transfer: ["\(self)"]
+    case .crash: ["crash"]
+    case .restart: ["restart"]
+    case .pause: ["pause"]
+    case .resume: ["resume"]
+    case .fail: ["fail"]
+    case .campaign: ["campaign"]
+    case .transfer: ["transfer"]
     case .stall(let isStalled): ["stall", isStalled ? "on" : "off"]
     case .propose(let value): ["propose", value]
     case .put(let key, let value): ["put", key, value]

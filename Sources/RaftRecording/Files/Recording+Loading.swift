@@ -1,4 +1,13 @@
 extension Recording {
+  /// Loads a file and decodes its header.
+  ///
+  /// - Throws: ``RecordingError``.
+  package init(path: String) throws(RecordingError) {
+    let bytes: [UInt8]
+    do throws(FileCalls.Failure) { bytes = try FileCalls.read(path) } catch { throw .unreadable(error.reason) }
+    try self.init(bytes, name: path)
+  }
+
   /// Loads the recordings at the given paths, which may be files or directories.
   ///
   /// - Throws: ``RecordingLoadError`` with the file name and the cause.

@@ -37,15 +37,6 @@ package struct Recording: Sendable {
 
   package var byteCount: Int { bytes.count }
 
-  /// Loads a file and decodes its header.
-  ///
-  /// - Throws: ``RecordingError``.
-  package init(path: String) throws(RecordingError) {
-    let bytes: [UInt8]
-    do throws(FileCalls.Failure) { bytes = try FileCalls.read(path) } catch { throw .unreadable(error.reason) }
-    try self.init(bytes, name: path)
-  }
-
   /// Decodes the header of an in-memory recording.
   ///
   /// - Throws: ``RecordingError``.

@@ -66,6 +66,8 @@ package struct RecordingHeader: Sendable {
   }
 
   private static var placeholderNode: RawNode<MemoryStorage> {
-    do { return try RawNode(config: Config(id: 1), storage: MemoryStorage()) } catch { preconditionFailure("\(error)") }
+    do { return try RawNode(config: Config(id: 1), storage: MemoryStorage(), broken: [], checksItself: false) } catch {
+      preconditionFailure("\(error)")
+    }
   }
 }

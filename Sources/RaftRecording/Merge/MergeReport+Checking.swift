@@ -1,3 +1,5 @@
+import Raft
+
 extension MergeReport {
   /// Replays and verifies recordings. Compares each node with its recorded states, and checks that every received message was sent.
   ///

@@ -19,7 +19,7 @@ package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
   package func decode(_ record: inout InputReader) -> Value? { choices[record.codePosition].value }
 
   private func position(of value: Value) -> Int {
-    guard let position = choices.firstIndex(where: { $0.value == value }) else { preconditionFailure("no word for \(value)") }
+    guard let position = choices.firstIndex(where: { $0.value == value }) else { preconditionFailure("no word for this value") }
     return position
   }
 }

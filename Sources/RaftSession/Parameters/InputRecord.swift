@@ -4,7 +4,7 @@ import RaftSimulation
 /// Collects the encoded arguments of one input. In an encoded journal, the arguments follow the input's opcode.
 package struct InputRecord {
   var writer = ByteWriter()
-  /// Selects the opcode to write, as an index into the verb's ``RecordedVerb/codes``.
+  /// Selects the opcode to write, as an index into the verb's ``Verb/Recording/codes``.
   var codePosition = 0
   /// The state of the network before the input. Messages are encoded by their position in the network's delivery queue.
   let network: Network

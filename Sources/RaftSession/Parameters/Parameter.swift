@@ -3,7 +3,7 @@ import RaftSimulation
 /// A parameter of a command. It defines how its argument is parsed, printed and autocompleted.
 package protocol Parameter: Sendable {
   /// The type of the argument as parsed, before it is resolved against the cluster.
-  associatedtype Written: Hashable, Sendable
+  associatedtype Written: Sendable
   /// The parameter's syntax as shown in the help, such as `NODE`.
   var usage: String { get }
   /// The kind of autocompletion to offer for each token of the argument.

@@ -31,7 +31,7 @@ extension Run {
     }
   }
 
-  private func candidates(_ kind: WordKind, for verb: any Verb, _ describe: (Message) -> String) -> [Suggestion] {
+  private func candidates(_ kind: WordKind, for verb: Verb, _ describe: (Message) -> String) -> [Suggestion] {
     switch kind {
     case .node: return nodeCandidates()
     case .nodeOrAll: return nodeCandidates() + [Suggestion(text: "all", help: "every node")]

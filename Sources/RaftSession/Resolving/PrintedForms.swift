@@ -30,7 +30,7 @@ package enum PrintedForms {
 
   /// Describes the node's log in the same notation as `typed`, the text that the user entered.
   static func describeLog(of node: SimulatedNode, in cluster: Cluster, like typed: String) -> String {
-    let isCompact: Bool = ["[", "("].contains(typed.unicodeScalars.first) && !typed.contains(/\st\d/)
+    let isCompact: Bool = ["[", "("].contains(typed.unicodeScalars.first) && !hasSeparateTerm(typed)
     return "its log is \(quoted(isCompact ? cluster.logText(of: node) : blocks(of: node, in: cluster)))"
       + (typed.unicodeScalars.contains("…") ? "; write shortened values in full" : "")
   }
@@ -38,11 +38,39 @@ package enum PrintedForms {
   /// Converts a log from the compact notation, such as `[·1]= [x1] (y1)`, to the notation used on screen. If an entry's value contains
   /// digits, the value and the term cannot be told apart, so both are left as typed.
   package static func blocks(typed: String) -> String {
-    blocks(typed.replacing(/([\[(])([^\d\])]+)(\d+)([\])])/) { "\($0.1)\($0.2 == "·" ? "no-op" : $0.2) t\($0.3)\($0.4)" })
+    let spaced: String = ScalarScanner.replacing(in: typed) { scanner in
+      guard let opening = scanner.take(oneOf: "[(") else { return nil }
+      let value: String = scanner.take { !ScalarScanner.isDigit($0) && $0 != "]" && $0 != ")" }
+      guard !value.isEmpty, let term = scanner.takeDigits(), let closing = scanner.take(oneOf: "])") else { return nil }
+      return "\(opening)\(value == "·" ? "no-op" : value) t\(term)\(closing)"
+    }
+    return withoutSlotTerms(withCheckMarks(spaced))
   }
 
-  private static func blocks(_ log: String) -> String {
-    log.replacing(/\[([^\]]*)\][!=]( ?)/) { "\($0.1) ✓" + ($0.2.isEmpty ? "" : ", ") }.replacing(/\(([^)]*) t\d+\)/) { "(\($0.1))" }
+  /// Rewrites committed entries from `[x t1]=` or `[x t1]!` to `x t1 ✓`.
+  private static func withCheckMarks(_ log: String) -> String {
+    ScalarScanner.replacing(in: log) { scanner in
+      guard scanner.take("[") else { return nil }
+      let entry: String = scanner.take { $0 != "]" }
+      guard scanner.take("]"), scanner.take(oneOf: "!=") != nil else { return nil }
+      return "\(entry) ✓" + (scanner.take(" ") ? ", " : "")
+    }
+  }
+
+  /// Rewrites slots from `(x t1)` to `(x)`.
+  private static func withoutSlotTerms(_ log: String) -> String {
+    ScalarScanner.replacing(in: log) { scanner in
+      guard scanner.take("(") else { return nil }
+      var slot: ScalarScanner = ScalarScanner(scanner.take { $0 != ")" })
+      return scanner.take(")") && slot.takeLastNumber(after: " t") ? "(\(slot.rest))" : nil
+    }
+  }
+
+  /// Returns whether a term is written as a word of its own, as in `[x t1]`.
+  private static func hasSeparateTerm(_ log: String) -> Bool {
+    log.unicodeScalars.split { $0.properties.isWhitespace }.dropFirst().contains {
+      $0.first == "t" && $0.dropFirst().first.map(ScalarScanner.isDigit) == true
+    }
   }
 
   /// Normalizes a log for comparison by replacing subscripts with digits and removing the spaces between entries.

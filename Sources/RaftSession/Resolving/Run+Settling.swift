@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 extension Run {

@@ -28,7 +28,14 @@ struct ClaimedValues {
       // A value pasted from the screen may be followed by a term number and by `ok` (the ASCII replacement for a check mark), so also look
       // up the text without those suffixes.
       let letters: String = ClaimedValues.letters(of: typed)
-      let forms: [String] = [letters, letters.replacing(/\d+(ok)?$/, with: ""), letters.replacing(/(t\d+)?(ok)?$/, with: "")]
+      let forms: [String] =
+        [letters]
+        + ["", "t"].map { (termPrefix: String) -> String in
+          var scanner: ScalarScanner = ScalarScanner(letters)
+          scanner.takeLast("ok")
+          scanner.takeLastNumber(after: termPrefix)
+          return scanner.rest
+        }
       if let meant: String = forms.lazy.compactMap({ byLetters[$0] }).first { return "did you mean \(SourceText.excerpt(meant))?" }
       if typed == "." { return byLetters["noop"].map { "did you mean \"\($0)\"?" } }
       if typed.unicodeScalars.contains("…") || typed.hasSuffix("~") || typed.hasSuffix("...") { return "write shortened values in full" }
@@ -47,17 +54,17 @@ struct ClaimedValues {
   ///
   /// - Parameter checksClaim: Whether to check the values in the command's expectation, if it has one.
   mutating func add(_ command: Command, line: Int, checksClaim: Bool) {
-    if let claim: Expectation = command.claim ?? Command.play.arguments(of: command)?.1 {
+    switch command.request {
+    case .expect(let claim), .play(_, until: let claim?):
       if checksClaim && command.valueByteCount > 0 { add(claim, line: line) }
-    } else if command.verb.name == Command.put.name, let (_, key, value) = command.arguments as? (NodeSelector, String, String) {
+    case .put(let key, let value):
       keys.add(key)
       storedValues.add(value)
       entries.add("\(key)=\(value)")
       entries.addLookalike(value, of: "\(key)=\(value)")
-    } else if let (_, text) = command.arguments as? (NodeSelector, String) {
-      if command.verb.name == Command.propose.name { entries.add(text) } else { keys.add(text) }
-    } else if let contenders = command.arguments as? [Contender] {
-      for contender in contenders { entries.add(contender.value) }
+    case .read(let key): keys.add(key)
+    case .propose(let values): for value in values { entries.add(value) }
+    default: break
     }
   }
 
@@ -77,7 +84,7 @@ struct ClaimedValues {
 
   private func values(in claim: Expectation) -> [(String, Known)] {
     func entry(_ tag: String) -> [(String, Known)] {
-      PrintedForms.value(tag, is: EntryValue.noop.tag) || tag.wholeMatch(of: /([-+lu]S?\d,?)+/) != nil ? [] : [(tag, entries)]
+      PrintedForms.value(tag, is: EntryValue.noop.tag) || Self.isMembershipChange(tag) ? [] : [(tag, entries)]
     }
     return switch claim {
     case .not(let inner): values(in: inner)
@@ -87,6 +94,18 @@ struct ClaimedValues {
     case .unanswered(_, let key): [(key, keys)]
     default: []
     }
+  }
+
+  /// Returns whether `tag` is a membership change in its long or short form, such as `+S6,-S2` or `+6-2`.
+  private static func isMembershipChange(_ tag: String) -> Bool {
+    var scanner: ScalarScanner = ScalarScanner(tag)
+    repeat {
+      guard scanner.take(oneOf: "-+lu") != nil else { return false }
+      _ = scanner.take("S")
+      guard scanner.takeDigits()?.utf8.count == 1 else { return false }
+      _ = scanner.take(",")
+    } while !scanner.isAtEnd
+    return true
   }
 
   /// Returns only the letters and digits among the first 200 scalars of `text`, in lowercase.

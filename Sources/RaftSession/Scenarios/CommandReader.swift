@@ -111,8 +111,9 @@ package struct CommandReader {
 extension Command {
   /// A lower bound on the number of events that the command produces, computed without running the command.
   fileprivate var eventCountMin: Int {
-    if let ticks = arguments as? (Int, NodeSelector?), [Self.tick.name, Self.step.name].contains(verb.name) { return ticks.0 }
-    guard let played = Self.play.arguments(of: self) else { return 0 }
-    return played.1 == nil ? played.0 : 0
+    switch request {
+    case .tick(let count), .step(let count, _), .play(let count, until: nil): count
+    default: 0
+    }
   }
 }

@@ -27,6 +27,8 @@ public struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvert
   public var expected: String
   /// The keyword that the user probably meant. If set, the error message shows it instead of ``expected``.
   public var suggestion: String?
+  /// Whether the line does not start with a verb, so it may not have been meant as a command.
+  public internal(set) var isUnknownCommand: Bool = false
 
   public init(_ problem: String, expected: String, suggestion: String? = nil) {
     self.problem = problem

@@ -8,12 +8,28 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// The RPC names used in the Raft paper, such as `AppendEntries`, `RequestVote` and `InstallSnapshot`.
   case paper
 
-  /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
-  @TaskLocal public static var current: MessageNames = .etcd
+  #if hasFeature(Embedded)
+    /// Embedded Swift has no task-local values, and the browser runs the module on one thread.
+    public private(set) nonisolated(unsafe) static var current: MessageNames = .etcd
+
+    private func asCurrent<Value>(_ body: () -> Value) -> Value {
+      let previous: MessageNames = Self.current
+      Self.current = self
+      defer { Self.current = previous }
+      return body()
+    }
+  #else
+    /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
+    @TaskLocal public static var current: MessageNames = .etcd
+
+    private func asCurrent<Value>(_ body: () -> Value) -> Value { Self.$current.withValue(self, operation: body) }
+  #endif
 
   /// Runs `body` with ``current`` set to this scheme, so that `body` formats message kinds with this scheme's names. Text written by the
   /// user is not affected.
-  public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
+  public func render<Value, Failure: Error>(_ body: () throws(Failure) -> Value) throws(Failure) -> Value {
+    try asCurrent { Result(catching: body) }.get()
+  }
 
   public func name(of kind: MessageKind) -> String {
     guard self == .paper else { return "\(kind)" }
@@ -28,7 +44,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
     case .snapshot: "InstallSnapshot"
     case .propose: "Proposal"
     case .fastProposal: "FastProposal"
-    default: String("\(kind)".dropFirst(3)).replacing("Resp", with: "Reply")
+    default: String("\(kind)".dropFirst(3)).replacing(text: "Resp", with: "Reply")
     }
   }
 
@@ -38,7 +54,11 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// Replaces etcd/raft's message names in `text` with the names of this naming scheme. Use it for text produced by a lower layer. The text
   /// must not contain user-supplied values, because a value that looks like a message name would be replaced too.
   func translatingKinds(in text: String) -> String {
-    text.replacing(/Msg[A-Za-z]+/) { replacements[String($0.output)] ?? String($0.output) }
+    ScalarScanner.replacing(in: text) { scanner in
+      guard scanner.take("Msg") else { return nil }
+      let name: String = "Msg" + scanner.take { $0.isASCII && $0.properties.isAlphabetic }
+      return replacements[name] ?? name
+    }
   }
 
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
@@ -46,17 +66,21 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// The names that etcd/raft and the Raft paper use for the messages that are sent between nodes.
   static let networkKindNames: [String] = allCases.flatMap { MessageKind.networkKinds.map($0.name) }
 
-  private static let kindsByKey: [String: MessageKind] = Dictionary(
-    MessageKind.networkKinds.flatMap { (kind: MessageKind) -> [(String, MessageKind)] in
+  private static let kindsByKey: [String: MessageKind] = {
+    var kinds: [String: MessageKind] = [:]
+    func add(_ key: String, _ kind: MessageKind) { if kinds[key] == nil { kinds[key] = kind } }
+    for kind in MessageKind.networkKinds {
       let (code, rpc): (String, String) = (etcd.name(of: kind), paper.name(of: kind))
-      return [code, String(code.dropFirst(3)), rpc, rpc.replacing("Reply", with: "Response"), rpc.replacing("Reply", with: "Resp")].map {
-        (Keyword.key($0), kind)
-      }
-    } + [
-      ("append", .append), ("ack", .appendResponse), ("heartbeatack", .heartbeatResponse), ("forward", .propose),
-      ("propose", .fastProposal), ("snapshot", .snapshot),
+      let replies: [String] = ["Response", "Resp"].map { rpc.replacing(text: "Reply", with: $0) }
+      for name in [code, String(code.dropFirst(3)), rpc] + replies { add(Keyword.key(name), kind) }
+    }
+    let shortNames: KeyValuePairs<String, MessageKind> = [
+      "append": .append, "ack": .appendResponse, "heartbeatack": .heartbeatResponse, "forward": .propose, "propose": .fastProposal,
+      "snapshot": .snapshot,
     ]
-  ) { first, _ in first }
+    for (name, kind) in shortNames { add(name, kind) }
+    return kinds
+  }()
 
   /// Looks up a message kind by its name in either scheme, ignoring case and an optional `Msg` prefix. The short names shown on the screen,
   /// such as `append` and `ack`, are accepted too.

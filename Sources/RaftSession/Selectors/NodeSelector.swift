@@ -28,7 +28,7 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
 
   /// Parses a range of nodes, such as `s2-s5` or `2..5`. The text must already be normalized by `Keyword.folded`.
   static func range(keyword: Substring) -> [NodeSelector]? {
-    let ends: [NodeSelector?] = keyword.replacing("..", with: "-").split(separator: "-").map(NodeSelector.init(keyword:))
+    let ends: [NodeSelector?] = keyword.replacing(text: "..", with: "-").split(separator: "-").map(NodeSelector.init(keyword:))
     guard ends.count == 2, case .id(let first)? = ends[0], case .id(let last)? = ends[1], first < last else { return nil }
     return (first.value...last.value).map { .id(NodeID($0)) }
   }
@@ -74,9 +74,10 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
   /// Parses links with several senders or receivers, as the messages pane prints them: `s1>s2,s3`, `s4,s5>s3` or `s1>s2-s5`. The text must
   /// already be normalized by `Keyword.folded`.
   static func links(ofRoute keyword: String) -> [LinkSelector]? {
-    let sides: [[NodeSelector?]] = keyword.replacing("->", with: ">").split(separator: ">").map { (side: Substring) -> [NodeSelector?] in
+    let sides: [[NodeSelector?]] = keyword.replacing(text: "->", with: ">").split(separator: ">").map {
+      (side: Substring) -> [NodeSelector?] in
       // Each side is either a range or a list, never a mix, because `1>2,3-4` means the two links `1>2` and `3-4`.
-      NodeSelector.range(keyword: side) ?? side.split(separator: ",").map(NodeSelector.init(keyword:))
+      NodeSelector.range(keyword: side)?.map { $0 } ?? side.split(separator: ",").map(NodeSelector.init(keyword:))
     }
     guard sides.count == 2, sides.joined().count > 2, !sides.joined().contains(nil) else { return nil }
     return sides[0].compactMap { $0 }.flatMap { from in

@@ -135,13 +135,27 @@ extension TokenReader {
     else { return }
     for count in (2...words.count).reversed() {
       let block: String = words[..<count].joined(separator: " ")
-      guard
-        let (_, value, term) = block.wholeMatch(of: /[\[({] ?(\S+?)( t\d+)?(?: ?[✓≠])? ?[\])}]/)?.output
-          ?? block.wholeMatch(of: /(\S+)( t\d+)? ?✓/)?.output
-      else { continue }
-      if term != nil { warnings.append("only the value in \(SourceText.excerpt(block)) is checked; expect log checks terms too") }
-      return tokens.replaceSubrange(position..<position + count, with: [Token(String(value), isQuoted: true)])
+      guard let (value, hasTerm) = Self.logEntry(in: block) else { continue }
+      if hasTerm { warnings.append("only the value in \(SourceText.excerpt(block)) is checked; expect log checks terms too") }
+      return tokens.replaceSubrange(position..<position + count, with: [Token(value, isQuoted: true)])
     }
+  }
+
+  /// Parses a log entry as the screen draws it: a value and an optional term, either in brackets or followed by a check mark.
+  private static func logEntry(in block: String) -> (value: String, hasTerm: Bool)? {
+    var scanner: ScalarScanner = ScalarScanner(block)
+    if scanner.takeLast("✓") {
+      scanner.takeLast(" ")
+    } else {
+      guard scanner.take(oneOf: "[({") != nil, scanner.takeLast(oneOf: "])}") != nil else { return nil }
+      _ = scanner.take(" ")
+      scanner.takeLast(" ")
+      // A mark with nothing before it is the value itself.
+      if scanner.rest.unicodeScalars.count > 1, scanner.takeLast(oneOf: "✓≠") != nil { scanner.takeLast(" ") }
+    }
+    let hasTerm: Bool = scanner.takeLastNumber(after: " t")
+    let value: String = scanner.take { !$0.properties.isWhitespace }
+    return value.isEmpty || !scanner.isAtEnd ? nil : (value, hasTerm)
   }
 
   private mutating func warn(about token: Token, _ reason: String) {

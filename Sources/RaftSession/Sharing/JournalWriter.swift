@@ -41,9 +41,9 @@ struct JournalWriter {
   }
 
   private mutating func writeOut(_ input: Input, _ network: Network) {
-    let (code, bytes) = Verbs.find(for: input) { verb in
+    let (code, bytes) = Verbs.find { _, verb in
       var record = InputRecord(network: network)
-      return verb.encode(input, to: &record) ? (verb.codes[record.codePosition], record.writer.bytes) : nil
+      return verb.encode(input, &record) ? (verb.codes[record.codePosition], record.writer.bytes) : nil
     }
     writer.write(byte: code)
     for byte in bytes { writer.write(byte: byte) }

@@ -80,8 +80,9 @@ public struct ShareToken: Hashable, Sendable {
     let lowercased: [UInt8] = Array(Keyword.folded(String(decoding: letters, as: UTF8.self)).utf8)
     var error: ShareTokenError = .notAToken
     var attemptsLeft: Int = 16
-    for name in lowercased.ranges(of: Array("fastraft".utf8)) where attemptsLeft > 0 {
-      let version: ArraySlice<UInt8> = letters[name.upperBound...].prefix { (0x30...0x39).contains($0) }
+    let name: [UInt8] = Array("fastraft".utf8)
+    for start in lowercased.indices where attemptsLeft > 0 && lowercased[start...].starts(with: name) {
+      let version: ArraySlice<UInt8> = letters[(start + name.count)...].prefix { (0x30...0x39).contains($0) }
       guard !version.isEmpty, letters[version.endIndex...].first == UInt8(ascii: ".") else { continue }
       guard version.elementsEqual("\(formatVersion)".utf8) else {
         if error == .notAToken { error = .otherFormat }

@@ -2,22 +2,25 @@ import RaftSimulation
 
 /// The commands that make client requests.
 extension Command {
-  static let clients: [any Verb] = [propose, put, read, contend]
+  static let clients: [Verb] = [propose.verb, put.verb, read.verb, contend.verb]
 
-  package static let propose = InputVerb(
-    "propose", .node, .value, help: "proposes a value at the node", codes: 2, input: Input.propose
-  ) { if case .propose(let node, let value) = $0 { (node, value) } else { nil } }
+  package static let propose = TypedVerb(
+    "propose", Pair(.node, .value), help: "proposes a value at the node", codes: 2, request: { .propose(values: [$1]) },
+    input: Input.propose,
+    held: { if case .propose(let node, let value) = $0 { (node, value) } else { nil } })
 
-  package static let put = InputVerb(
-    "put", .node, .key, .value, help: "writes a value to a key, through the node", codes: 3, input: Input.put
-  ) { if case .put(let node, let key, let value) = $0 { (node, key, value) } else { nil } }
+  package static let put = TypedVerb(
+    "put", Pair(.node, Pair(.key, .value)), help: "writes a value to a key, through the node", codes: 3,
+    request: { .put(key: $1.0, value: $1.1) }, input: { .put(node: $0, key: $1.0, value: $1.1) },
+    held: { if case .put(let node, let key, let value) = $0 { (node, (key, value)) } else { nil } })
 
-  package static let read = InputVerb(
-    "read", .node, .key, help: "does a linearizable read of a key at the node", codes: 4, input: Input.read
-  ) { if case .read(let node, let key) = $0 { (node, key) } else { nil } }
+  package static let read = TypedVerb(
+    "read", Pair(.node, .key), help: "does a linearizable read of a key at the node", codes: 4, request: { .read(key: $1) },
+    input: Input.read,
+    held: { if case .read(let node, let key) = $0 { (node, key) } else { nil } })
 
-  package static let contend = RunVerb(
-    "contend", .contenders, help: "proposes values at several nodes at the same time",
+  package static let contend = TypedVerb(
+    "contend", .contenders, help: "proposes values at several nodes at the same time", request: { .propose(values: $0.map { $0.value }) },
     inputs: { run, contenders throws(CommandFailure) in
       var inputs: [Input] = []
       for contender in contenders { inputs.append(.propose(node: try run.running(contender.node), value: contender.value)) }

@@ -3,14 +3,14 @@ import RaftSimulation
 
 /// The commands that control leadership and advance time.
 extension Command {
-  static let control: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
+  static let control: [Verb] = [campaign.verb, transfer.verb, forgetLeader.verb, tick.verb, step.verb, play.verb, settle.verb, fast.verb]
 
-  package static let campaign = InputVerb(
+  package static let campaign = TypedVerb(
     "campaign", .node, help: "starts an election at the node", codes: 18, input: Input.campaign
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
-  package static let transfer = InputVerb(
-    "transfer", .node(.successor), .recipient("from"), help: "asks the current or a named leader to transfer leadership to the node",
+  package static let transfer = TypedVerb(
+    "transfer", Pair(.node(.successor), .recipient("from")), help: "asks the current or a named leader to transfer leadership to the node",
     codes: 19, 41,
     input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) },
     held: { input in
@@ -21,26 +21,30 @@ extension Command {
       }
     })
 
-  package static let forgetLeader = InputVerb(
+  package static let forgetLeader = TypedVerb(
     "forget-leader", .node, help: "makes the node forget its leader", codes: 20, input: Input.forgetLeader
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
-  package static let tick = InputVerb(
-    "tick", .count, .atNode, help: "advances every clock, or one node's, by a tick", codes: 12, isSpontaneous: true, input: { .tick($1) },
+  package static let tick = TypedVerb(
+    "tick", Pair(.count, .atNode), help: "advances every clock, or one node's, by a tick", codes: 12, isSpontaneous: true,
+    request: { count, _ in .tick(count: count) }, input: { .tick($1) },
     held: { if case .tick(let node) = $0 { ((), node) } else { nil } })
 
-  package static let step = RunVerb(
-    "step", .count, .atNode,
+  package static let step = TypedVerb(
+    "step", Pair(.count, .atNode),
     help: "delivers the oldest message, or the oldest one for the given node. If there is none, the clocks tick",
-    operation: { (run: inout Run, count: Int, node: NodeSelector?) throws(CommandFailure) in
-      try run.step(count, at: node)
+    request: { .step(count: $0, at: $1) },
+    operation: { (run: inout Run, arguments: (Int, NodeSelector?)) throws(CommandFailure) in
+      try run.step(arguments.0, at: arguments.1)
       return nil
     })
 
-  package static let play = RunVerb(
-    "play", .count, .until,
+  package static let play = TypedVerb(
+    "play", Pair(.count, .until),
     help: "runs events in order of simulated time, stopping after COUNT events or when the given condition is true",
-    operation: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
+    request: { .play(count: $0, until: $1) },
+    operation: { (run: inout Run, arguments: (Int, Expectation?)) throws(CommandFailure) in
+      let (count, claim) = arguments
       guard let claim else {
         for _ in 0..<count { run.playForward() }
         return nil
@@ -48,20 +52,20 @@ extension Command {
       return try run.play(until: claim, eventCountMax: count == 1 ? Run.eventsUntilMax : count)
     })
 
-  package static let settle = RunVerb(
-    "settle", help: "delivers messages and advances the clocks until the cluster is idle",
-    operation: { (run: inout Run) throws(CommandFailure) in try run.settle() })
+  package static let settle = TypedVerb(
+    "settle", NoParameters(), help: "delivers messages and advances the clocks until the cluster is idle",
+    request: { _ in .settle }, operation: { (run: inout Run, _: Void) throws(CommandFailure) in try run.settle() })
 
-  package static let fast = InputVerb(
+  package static let fast = TypedVerb(
     "fast", .onOff, help: "turns the fast track on or off for new proposals", codes: 21, 22, isForOneRun: true, input: Input.fastProposals
   ) { if case .fastProposals(let isOn) = $0 { isOn } else { nil } }
 }
 
 extension Command {
-  static let claims: [any Verb] = [expect]
+  static let claims: [Verb] = [expect.verb]
 
-  package static let expect = RunVerb(
-    "expect", .claim, help: "checks that the given condition is true now, and fails if it is not",
+  package static let expect = TypedVerb(
+    "expect", .claim, help: "checks that the given condition is true now, and fails if it is not", request: { .expect($0) },
     operation: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
       switch run.check(claim) {
       case .holds(let seen): return seen
@@ -71,9 +75,9 @@ extension Command {
 }
 
 extension Command {
-  static let recordings: [any Verb] = [recorded]
+  static let recordings: [Verb] = [recorded.verb]
 
-  package static let recorded = InputVerb(
+  package static let recorded = TypedVerb(
     "recorded", .step, help: "replays an event recorded on a real node. This command appears only in saved recordings", codes: 57,
     isForOneRun: true, isSpontaneous: true, input: Input.recorded
   ) { if case .recorded(let step) = $0 { step } else { nil } }

@@ -3,43 +3,47 @@ import RaftSimulation
 
 /// The commands that inject node and disk faults.
 extension Command {
-  static let faults: [any Verb] = [crash, restart, persist, stall, lie, backup, wipe, rollback, apply, clock, configure]
+  static let faults: [Verb] = [
+    crash.verb, restart.verb, persist.verb, stall.verb, lie.verb, backup.verb, wipe.verb, rollback.verb, apply.verb, clock.verb,
+    configure.verb,
+  ]
 
-  package static let crash = InputVerb(
-    "crash", .node(.upOrAll), .crashPoint, help: "crashes the node, which keeps only what is on its disk", codes: 13, input: Input.crash
+  package static let crash = TypedVerb(
+    "crash", Pair(.node(.upOrAll), .crashPoint), help: "crashes the node, which keeps only what is on its disk", codes: 13,
+    input: Input.crash
   ) { if case .crash(let node, let point) = $0 { (node, point) } else { nil } }
 
-  package static let restart = InputVerb(
+  package static let restart = TypedVerb(
     "restart", .node(.downOrAll), help: "restarts the node from its disk", codes: 14, input: Input.restart
   ) { if case .restart(let node) = $0 { node } else { nil } }
 
-  package static let persist = InputVerb(
+  package static let persist = TypedVerb(
     "persist", .node(.writing), help: "completes the node's oldest pending write", codes: 31, input: Input.persist
   ) { if case .persist(let node) = $0 { node } else { nil } }
 
-  package static let stall = InputVerb(
-    "stall", .node, .onOff, help: "stalls or resumes the node's slow disk", codes: 47, 48,
+  package static let stall = TypedVerb(
+    "stall", Pair(.node, .onOff), help: "stalls or resumes the node's slow disk", codes: 47, 48,
     input: Input.stallDisk,
-    condition: { run, _, _ throws(CommandFailure) in
+    condition: { run, _ throws(CommandFailure) in
       if !run.settings.hasSlowDisks { throw CommandFailure(.impossible, "stall needs slow-disks in the cluster line") }
       return true
     },
     held: { if case .stallDisk(let node, let isStalled) = $0 { (node, isStalled) } else { nil } })
 
-  package static let lie = InputVerb(
+  package static let lie = TypedVerb(
     "lie", .node, help: "makes the node's disk acknowledge writes without storing them, so the next crash loses them", codes: 49,
     input: Input.lyingDisk
   ) { if case .lyingDisk(let node) = $0 { node } else { nil } }
 
-  package static let backup = InputVerb(
+  package static let backup = TypedVerb(
     "backup", .node, help: "copies the node's disk for a later rollback", codes: 50, input: Input.copyDisk
   ) { if case .copyDisk(let node) = $0 { node } else { nil } }
 
-  package static let wipe = InputVerb(
+  package static let wipe = TypedVerb(
     "wipe", .node(.down), help: "erases the disk of a crashed node", codes: 51, input: Input.wipeDisk
   ) { if case .wipeDisk(let node) = $0 { node } else { nil } }
 
-  package static let rollback = InputVerb(
+  package static let rollback = TypedVerb(
     "rollback", .node(.down), help: "restores the disk of a crashed node from its backup", codes: 52,
     input: Input.oldDisk,
     condition: { run, node throws(CommandFailure) in
@@ -50,24 +54,26 @@ extension Command {
     },
     held: { if case .oldDisk(let node) = $0 { node } else { nil } })
 
-  package static let clock = InputVerb(
-    "clock", .node(.known), .percent(1000), help: "sets the node's clock speed in percent: 200 is twice as fast", codes: 55,
+  package static let clock = TypedVerb(
+    "clock", Pair(.node(.known), .percent(1000)), help: "sets the node's clock speed in percent: 200 is twice as fast", codes: 55,
     input: Input.setClock
   ) { if case .setClock(let node, let percent) = $0 { (node, percent) } else { nil } }
 
-  package static let configure = InputVerb(
-    "configure", .node(.known), .setting, help: "changes one setting of the node. The change takes effect at its next restart", codes: 56,
+  package static let configure = TypedVerb(
+    "configure", Pair(.node(.known), .setting), help: "changes one setting of the node. The change takes effect at its next restart",
+    codes: 56,
     input: Input.configure,
-    condition: { run, _, setting throws(CommandFailure) in
-      if let validationError = run.cluster.validationError(to: setting) { throw CommandFailure(.impossible, validationError) }
+    condition: { run, arguments throws(CommandFailure) in
+      if let validationError = run.cluster.validationError(to: arguments.1) { throw CommandFailure(.impossible, validationError) }
       return true
     },
     held: { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } })
 
-  package static let apply = InputVerb(
-    "apply", .node, .onOff, help: "pauses or resumes applying committed entries at the node (slow disks must be enabled)",
+  package static let apply = TypedVerb(
+    "apply", Pair(.node, .onOff), help: "pauses or resumes applying committed entries at the node (slow disks must be enabled)",
     codes: 33, 32, input: { .holdApplication($0, !$1) },
-    condition: { run, node, isOn throws(CommandFailure) in
+    condition: { run, arguments throws(CommandFailure) in
+      let (node, isOn) = arguments
       try run.requireApplication(at: node, isHeld: isOn)
       return true
     },

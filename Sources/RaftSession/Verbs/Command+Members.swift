@@ -3,23 +3,23 @@ import RaftSimulation
 
 /// The commands for snapshots and membership changes.
 extension Command {
-  static let members: [any Verb] = [snapshot, compact, add, remove, learner, joint, leave]
+  static let members: [Verb] = [snapshot.verb, compact.verb, add.verb, remove.verb, learner.verb, joint.verb, leave.verb]
 
-  package static let snapshot = InputVerb(
+  package static let snapshot = TypedVerb(
     "snapshot", .node, help: "takes a snapshot of the node's state machine", codes: 23, input: Input.snapshot
   ) { if case .snapshot(let node) = $0 { node } else { nil } }
 
-  package static let compact = InputVerb(
-    "compact", .node, .toIndex, help: "compacts the node's log", codes: 24, input: Input.compact
+  package static let compact = TypedVerb(
+    "compact", Pair(.node, .toIndex), help: "compacts the node's log", codes: 24, input: Input.compact
   ) { if case .compact(let node, let index) = $0 { (node, index) } else { nil } }
 
   package static let add = member(.add, help: "asks the leader to add the node as a voter")
   package static let remove = member(.remove, help: "asks the leader to remove the node")
   package static let learner = member(.learner, help: "asks the leader to make the node a learner")
 
-  private static func member(_ kind: MemberChange.Kind, help: String) -> InputVerb<MemberParameter, RecipientParameter> {
-    InputVerb(
-      kind.rawValue, .member(kind), .recipient("at"), help: help, codes: kind.journalCode, kind.journalCodeWithRecipient,
+  private static func member(_ kind: MemberChange.Kind, help: String) -> TypedVerb<(MemberParameter.Written, RecipientParameter.Written)> {
+    TypedVerb(
+      kind.rawValue, Pair(.member(kind), .recipient("at")), help: help, codes: kind.journalCode, kind.journalCodeWithRecipient,
       input: { node, leader in
         let change = MemberChange(kind: kind, node: node)
         return leader.map { Input.memberAt($0, change) } ?? Input.member(change)
@@ -33,16 +33,16 @@ extension Command {
       })
   }
 
-  package static let joint = InputVerb(
+  package static let joint = TypedVerb(
     "joint", .changes,
     help: "asks the leader to change several members at once. With \"explicit\", the joint configuration lasts until the leave command",
     codes: 28,
     input: Input.joint
   ) { if case .joint(let change) = $0 { change } else { nil } }
 
-  package static let leave = InputVerb(
-    "leave", help: "asks the leader to leave the joint configuration", codes: 29, input: { .leaveJoint },
-    condition: { run throws(CommandFailure) in
+  package static let leave = TypedVerb(
+    "leave", NoParameters(), help: "asks the leader to leave the joint configuration", codes: 29, input: { _ in .leaveJoint },
+    condition: { run, _ throws(CommandFailure) in
       try run.requireJointConfiguration()
       return true
     },

@@ -13,25 +13,44 @@ public struct Command: Sendable {
     case operation(@Sendable (inout Run) throws(CommandFailure) -> String?)
   }
 
-  package let verb: any Verb
-  /// A tuple of the parsed arguments.
-  let arguments: any Sendable
+  /// The arguments that other code inspects without running the command.
+  package enum Request: Sendable {
+    case propose(values: [String])
+    case put(key: String, value: String)
+    case read(key: String)
+    case tick(count: Int)
+    case step(count: Int, at: NodeSelector?)
+    case play(count: Int, until: Expectation?)
+    case settle
+    case expect(Expectation)
+  }
+
+  /// What a verb makes of its arguments.
+  struct Meaning: Sendable {
+    /// The arguments in canonical form.
+    let arguments: String
+    let behavior: Behavior
+    let request: Request?
+  }
+
+  package let verb: Verb
   package let behavior: Behavior
+  package let request: Request?
   /// Likely mistakes in the line that this command was parsed from.
   public private(set) var warnings: [String] = []
   /// The total size in bytes of the keys and values in the line that this command was parsed from.
   private(set) var valueByteCount: Int = 0
   private let text: String
 
-  init(verb: any Verb, arguments: any Sendable, text: String, behavior: Behavior) {
+  init(_ verb: Verb, _ meaning: Meaning) {
     self.verb = verb
-    self.arguments = arguments
-    self.text = text
-    self.behavior = behavior
+    behavior = meaning.behavior
+    request = meaning.request
+    text = spaced(verb.name, meaning.arguments)
   }
 
   /// The expectation to check if this is an `expect` command, and nil otherwise.
-  public var claim: Expectation? { Self.expect.arguments(of: self) }
+  public var claim: Expectation? { if case .expect(let claim) = request { claim } else { nil } }
 }
 
 extension Command: CustomStringConvertible {
@@ -54,10 +73,12 @@ extension Command {
   /// as `#14` after the verb is a message number, because the screen prints message numbers in that form.
   static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     let words: [Token] = try Token.commandWords(of: line)
-    guard words.count == 1, let verb: any Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name }),
-      let rest: Substring = line.prefixMatch(of: /[^#]*#(\d[^`]*)/)?.1
+    guard words.count == 1, let verb: Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name })
     else { return words }
-    return words + (try Token.words(of: String(rest)))
+    var scanner: ScalarScanner = ScalarScanner(line)
+    _ = scanner.take { $0 != "#" }
+    guard scanner.take("#"), let digits: String = scanner.takeDigits() else { return words }
+    return words + (try Token.words(of: digits + scanner.take { $0 != "`" }))
   }
 
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> Command? {
@@ -74,9 +95,11 @@ extension Command {
     guard let first: Token = words.first else { return nil }
     guard let (verb, arguments) = resolveVerb(in: words) else {
       let typed: String = first.keyword ?? first.text
-      throw CommandSyntaxError(
+      var error: CommandSyntaxError = CommandSyntaxError(
         "unknown command \(SourceText.excerpt(first.text))", expected: "a command such as propose, crash or expect (see fastraft manual)",
         suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map { $0.name } + ["cluster", "repeat"].filter { $0 != typed }))
+      error.isUnknownCommand = true
+      throw error
     }
     var reader: TokenReader = TokenReader(arguments, usage: verb.usage)
     var command: Command = try verb.parse(&reader)
@@ -87,10 +110,10 @@ extension Command {
 
   /// Returns a line's verb and its argument tokens. For `cut`, `mend` and `heal`, the arguments can select a related verb. For example,
   /// `cut 1>3 MsgApp` means `block`.
-  private static func resolveVerb(in words: [Token]) -> (verb: any Verb, arguments: [Token])? {
+  private static func resolveVerb(in words: [Token]) -> (verb: Verb, arguments: [Token])? {
     guard let name: String = words[0].keyword else { return nil }
     let arguments: [Token] = Array(words.dropFirst())
-    guard let verb: any Verb = Verbs.named(name) else {
+    guard let verb: Verb = Verbs.named(name) else {
       return arguments.first?.keyword.flatMap { Verbs.named("\(name)-\($0)") }.map { ($0, Array(arguments.dropFirst())) }
     }
     if verb.name == put.name { return (verb, splittingAssignment(in: arguments)) }
@@ -101,10 +124,10 @@ extension Command {
       arguments.count > 1
       && (last.hasPrefix("msg") || MessageNames.kind(last) != nil || MessageNames.kind(lastTwo) != nil
         || Keyword.suggestion(for: last, in: MessageNames.networkKindNames) != nil)
-    if verb.name == cut.name { return isForOneKind ? (block, arguments) : (verb, arguments) }
-    if arguments.count == 1 && last == "all" { return (heal, []) }
-    if isForOneKind { return (unblock, arguments) }
-    return arguments.contains { $0.keyword != "" } ? (mend, arguments) : (verb, arguments)
+    if verb.name == cut.name { return isForOneKind ? (block.verb, arguments) : (verb, arguments) }
+    if arguments.count == 1 && last == "all" { return (heal.verb, []) }
+    if isForOneKind { return (unblock.verb, arguments) }
+    return arguments.contains { $0.keyword != "" } ? (mend.verb, arguments) : (verb, arguments)
   }
 
   /// Rewrites the arguments of `put` from `NODE KEY=VALUE` or `NODE KEY = VALUE` to `NODE KEY VALUE`. The screen prints a put with `=`.
@@ -127,7 +150,9 @@ extension Command {
 
   /// Creates the command that produces `input`. If `run` is given, the command identifies messages by pattern instead of by number. Pass
   /// the run as it was before `input` was applied.
-  init(for input: Input, stableIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, stableIn: run) } }
+  init(for input: Input, stableIn run: Run?) {
+    self = Verbs.find { verb, recording in recording.meaning(input, run).map { Command(verb, $0) } }
+  }
 }
 
 extension MessageNames {

@@ -4,7 +4,7 @@ import TextFormats
 /// The registry of all verbs in the command language.
 package enum Verbs {
   /// All verbs, in the order in which the help lists them.
-  package static let all =
+  package static let all: [Verb] =
     Command.clients + Command.messages + Command.faults + Command.links + Command.control + Command.members + Command.recordings
     + Command.claims
 
@@ -15,30 +15,31 @@ package enum Verbs {
     "partition": ["split", "partitioned"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
   ]
 
-  private static let byName: [String: any Verb] = Dictionary(
-    uniqueKeysWithValues: all.flatMap { (verb: any Verb) -> [(String, any Verb)] in
+  private static let byName: [String: Verb] = Dictionary(
+    uniqueKeysWithValues: all.flatMap { (verb: Verb) -> [(String, Verb)] in
       ([verb.name] + synonyms[verb.name, default: []]).map { (Keyword.key($0), verb) }
     })
-  private static let recorded = all.compactMap { $0 as? any RecordedVerb }
-  private static let byCode = Dictionary(uniqueKeysWithValues: recorded.flatMap { verb in verb.codes.map { ($0, verb) } })
+  private static let recorded: [(verb: Verb, recording: Verb.Recording)] = all.compactMap { verb in verb.recording.map { (verb, $0) } }
+  private static let byCode: [UInt8: Verb.Recording] = Dictionary(
+    uniqueKeysWithValues: recorded.flatMap { _, recording in recording.codes.map { ($0, recording) } })
 
   /// Looks up a verb by its name or a synonym, ignoring case.
-  package static func named(_ name: String) -> (any Verb)? { byName[Keyword.key(name)] }
+  package static func named(_ name: String) -> Verb? { byName[Keyword.key(name)] }
 
   /// Looks up a verb by its opcode in an encoded journal.
-  static func coded(_ code: UInt8) -> (any RecordedVerb)? { byCode[code] }
+  static func coded(_ code: UInt8) -> Verb.Recording? { byCode[code] }
 
   /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if every call returns nil. A test
   /// checks that every input has a verb, so this should not happen.
-  package static func find<Result>(for input: Input, _ result: (any RecordedVerb) -> Result?) -> Result {
-    for verb in recorded {
-      if let found = result(verb) { return found }
+  static func find<Result>(_ result: (Verb, Verb.Recording) -> Result?) -> Result {
+    for position in recorded.indices {
+      if let found = result(recorded[position].verb, recorded[position].recording) { return found }
     }
-    preconditionFailure("no verb produces the input \(input)")
+    preconditionFailure("no verb produces the input")
   }
 }
 
 extension Input {
   /// Whether this input occurs only as a user action. False for inputs that can also occur automatically, such as ticks and deliveries.
-  package var isIntervention: Bool { !Verbs.find(for: self) { $0.produces(self) ? $0.isSpontaneous : nil } }
+  package var isIntervention: Bool { !Verbs.find { $1.produces(self) ? $1.isSpontaneous : nil } }
 }

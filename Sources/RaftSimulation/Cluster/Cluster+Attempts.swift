@@ -2,7 +2,9 @@ import Raft
 
 extension Cluster {
   /// Records in the current event that its input could not be applied, and why.
-  mutating func noteImpossible(_ reason: String) { draft.add(.impossible(reason: reason)) }
+  mutating func noteImpossible(_ reason: String, isCompactionLimit: Bool = false) {
+    draft.add(.impossible(reason: reason, isCompactionLimit: isCompactionLimit))
+  }
 
   /// Returns the node's position in `nodes`. If the node does not exist, records that the input could not be applied and returns nil.
   mutating func knownPosition(of id: NodeID) -> Int? {

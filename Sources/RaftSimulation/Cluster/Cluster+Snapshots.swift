@@ -21,7 +21,7 @@ extension Cluster {
     let index = wanted ?? most
     if index > most {
       let limits = "its applied index is \(nodes[position].application.appliedIndex) and its commit index is \(raft.replica.log.committed)"
-      noteImpossible("\(nodeName(id)) can only compact its log up to index \(most): \(limits)")
+      noteImpossible("\(nodeName(id)) can only compact its log up to index \(most): \(limits)", isCompactionLimit: true)
       return
     }
     if index >= raft.storage.snapshot().index && nodes[position].application.appliedIndex <= most {
@@ -30,14 +30,14 @@ extension Cluster {
     }
     let reach = min(index, nodes[position].disk.snapshot().index)
     guard reach >= nodes[position].disk.firstIndex() else {
-      return noteImpossible("\(nodeName(id)) \(reasonNotToCompact(index, at: position))")
+      return noteNothingCompacted(index, at: position)
     }
     do throws(StorageError) {
       try nodes[position].raft?.storage.compact(to: reach)
       draft.add(.compacted(id, reach))
       draft.mark(.snapshot)
     } catch {
-      noteImpossible("\(nodeName(id)) cannot compact its log: \(error)")
+      noteImpossible("\(nodeName(id)) cannot compact its log: \(error)", isCompactionLimit: true)
     }
     pump(at: position)
   }
@@ -72,9 +72,13 @@ extension Cluster {
 
   /// Explains why nothing can be compacted. Either the log is already compacted up to `index`, or the required snapshot cannot be used yet
   /// because its index is above the commit index.
-  private func reasonNotToCompact(_ index: LogIndex, at position: Int) -> String {
+  private mutating func noteNothingCompacted(_ index: LogIndex, at position: Int) {
+    let name: String = nodeName(nodes[position].id)
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
-    guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to compact up to index \(index)" }
-    return "cannot compact its log yet: a snapshot at index \(applied) can only be used once the commit index, now \(commit), reaches it"
+    guard index >= nodes[position].disk.firstIndex(), applied > commit else {
+      return noteImpossible("\(name) has nothing to compact up to index \(index)")
+    }
+    let reason: String = "a snapshot at index \(applied) can only be used once the commit index, now \(commit), reaches it"
+    noteImpossible("\(name) cannot compact its log yet: \(reason)", isCompactionLimit: true)
   }
 }

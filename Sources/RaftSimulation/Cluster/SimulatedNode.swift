@@ -65,7 +65,7 @@ extension SimulatedNode {
   /// Creates the in-memory Raft state from the node's disk. `seed` randomizes the election timeouts and differs for each start.
   mutating func start(
     settings: ClusterSettings, seed: UInt64, fastProposalsSuspended: Bool, traceLogger: (any TraceLogger)?
-  ) throws {
+  ) throws(StartError) {
     startCount += 1
     crashPoint = nil
     if !settings.isApplicationDurable || application.appliedIndex < diskWhileDown.snapshot().index {

@@ -127,7 +127,7 @@ public enum Fact: Hashable, Sendable {
   /// A node's Raft core returned an error for an input.
   case refused(NodeID, reason: String)
   /// The input was not applicable, so nothing changed.
-  case impossible(reason: String)
+  case impossible(reason: String, isCompactionLimit: Bool = false)
   /// Something that happened on a real node, according to its recording.
   case recorded(NodeID, RecordedFact)
 }

@@ -43,7 +43,8 @@ extension MemberChange {
       case .learner: return "make \(nodeNames(nodes)) learners"
       }
     }
-    return parts.joined(separator: parts.contains { $0.contains(" and ") } ? ", and " : " and ")
+    let listsNodes: Bool = parts.count < changes.count
+    return parts.joined(separator: listsNodes ? ", and " : " and ")
   }
 }
 

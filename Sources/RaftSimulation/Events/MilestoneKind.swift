@@ -27,7 +27,23 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     case .commitFast: "fast commit"
     case .commitClassic: "classic commit"
     case .heal: "repair"
-    default: "\(self)"
+    default: identifier
+    }
+  }
+
+  /// The name in exported JSON.
+  public var identifier: String {
+    switch self {
+    case .election: "election"
+    case .decision: "decision"
+    case .recovery: "recovery"
+    case .commitFast: "commitFast"
+    case .commitClassic: "commitClassic"
+    case .fault: "fault"
+    case .heal: "heal"
+    case .snapshot: "snapshot"
+    case .membership: "membership"
+    case .violation: "violation"
     }
   }
 

@@ -51,7 +51,7 @@ public struct Mutant: Hashable, Sendable {
     self.number = number
     self.rule = rule
     self.rules = switches
-    fault = switches.map { "\($0)" }.joined(separator: "+")
+    fault = switches.map { $0.rawValue }.joined(separator: "+")
     nodeCountMin = nodes
     self.verdict = verdict
     self.title = title

@@ -195,7 +195,10 @@ extension Network {
   mutating func removeBlocked(dueBy time: UInt64) -> [InFlightMessage] {
     let positions = positionsOfBlocked(dueBy: time)
     let lost = positions.map { messages[$0] }
-    if !lost.isEmpty { messages.removeSubranges(RangeSet(positions, within: messages)) }
+    if let first = positions.first {
+      let removed: Set<Int> = Set(positions)
+      messages.replaceSubrange(first..., with: messages.indices[first...].filter { !removed.contains($0) }.map { messages[$0] })
+    }
     return lost
   }
 

@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// Formats a count with a regular plural: `3 votes`, `1 vote`.
 package func counted(_ count: Int, _ noun: String) -> String { counted(count, noun, noun + "s") }
@@ -7,7 +8,9 @@ package func counted(_ count: Int, _ noun: String) -> String { counted(count, no
 package func counted(_ count: Int, _ one: String, _ many: String) -> String { count == 1 ? "1 \(one)" : "\(count) \(many)" }
 
 /// Rewrites node IDs in a message from the Raft core as display names: `node 3` becomes `S3`.
-package func withNodeNames(_ reason: String) -> String { reason.replacing(/node (\d)/) { "S\($0.1)" } }
+package func withNodeNames(_ reason: String) -> String {
+  ScalarScanner.replacing(in: reason) { $0.take("node ") ? $0.takeDigits().map { "S\($0)" } : nil }
+}
 
 /// Formats a range of log indexes as `6–8`, or as `6` if it has only one index.
 package func indexes(_ first: LogIndex, _ last: LogIndex) -> String { first >= last ? "\(first)" : "\(first)–\(last)" }

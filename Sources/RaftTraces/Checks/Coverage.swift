@@ -1,3 +1,5 @@
+import Raft
+
 /// A check that could not run.
 public struct SkippedCheck: Hashable, Sendable {
   public let rule: TraceRule

@@ -1,3 +1,5 @@
+import Raft
+
 /// Checks that a follower commits only entries that are known to match its leader's.
 struct FollowerCommitCheck {
   /// Tracks how far a follower's log is known to match its leader's, based on the appends that it has received.

@@ -1,3 +1,5 @@
+import Raft
+
 /// Checks that terms never decrease, and looks for acknowledged entries that a restart has lost.
 struct TermCheck {
   let replay: Replay

@@ -9,6 +9,54 @@ enum Field: Int, CaseIterable {
   fileprivate static let table: WordTable<Field> = WordTable(allCases.map { ("\($0)", $0) })
 }
 
+extension Field: CustomStringConvertible {
+  var description: String {
+    switch self {
+    case .node: "node"
+    case .event: "event"
+    case .time: "time"
+    case .incarnation: "incarnation"
+    case .role: "role"
+    case .term: "term"
+    case .vote: "vote"
+    case .commit: "commit"
+    case .from: "from"
+    case .entries: "entries"
+    case .index: "index"
+    case .value: "value"
+    case .id: "id"
+    case .to: "to"
+    case .type: "type"
+    case .prevIndex: "prevIndex"
+    case .prevTerm: "prevTerm"
+    case .lastIndex: "lastIndex"
+    case .lastTerm: "lastTerm"
+    case .granted: "granted"
+    case .success: "success"
+    case .preVote: "preVote"
+    case .isPreVote: "isPreVote"
+    case .voters: "voters"
+    case .outgoing: "outgoing"
+    case .client: "client"
+    case .op: "op"
+    case .key: "key"
+    case .text: "text"
+    case .ok: "ok"
+    case .error: "error"
+    case .contentID: "contentID"
+    case .ts: "ts"
+    case .name: "name"
+    case .nid: "nid"
+    case .state: "state"
+    case .log: "log"
+    case .conf: "conf"
+    case .msg: "msg"
+    case .logTerm: "logTerm"
+    case .reject: "reject"
+    }
+  }
+}
+
 /// A table of keywords that is looked up by hash, without allocating a string. It ignores letter case, hyphens, underscores and spaces.
 struct WordTable<Value: Sendable>: Sendable {
   private let values: [UInt64: Value]

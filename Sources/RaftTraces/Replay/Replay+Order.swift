@@ -1,3 +1,5 @@
+import Raft
+
 extension Replay {
   /// Whether the node ever prints a `send` or `apply` event before the state change or `receive` event that caused it. If so, a `send`
   /// event does not prove that the node has finished handling its input.

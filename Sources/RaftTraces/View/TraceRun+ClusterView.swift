@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import TextFormats
 
 extension TraceRun {
   /// How many indexes past the end of the longest log to search for self-approved entries (fast-track proposals that a node has stored
@@ -156,7 +157,7 @@ extension TraceRun {
       let pairs: [(NodeID, VoteTally.Mark)] = voters.map { voter in
         (Self.id(voter), !isCounted(states[Int(voter)]) ? .missing : voter == owner ? .own : .counted)
       }
-      return Dictionary(pairs) { first, _ in first }
+      return Dictionary(keepingFirst: pairs)
     }
     var tallies: [VoteTally] = []
     if let leader = view.leader.map({ Node($0.value - 1) }), let index = states[Int(leader)].commit.map({ $0 + 1 }),

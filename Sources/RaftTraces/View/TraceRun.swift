@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 
 /// One run of a cluster read from a trace, with the results of checking it. Events are numbered from 1, and 0 is the initial state.
 public struct TraceRun: Sendable {

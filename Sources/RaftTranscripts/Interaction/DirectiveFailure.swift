@@ -9,13 +9,13 @@ enum DirectiveFailure: Error {
 }
 
 /// Runs `body`, converting an error from the Raft core or storage into `DirectiveFailure.refused`.
-func reportingErrors<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> Result {
-  do {
+func reportingErrors<Result, Failure: Error & CustomStringConvertible>(
+  _ body: () throws(Failure) -> Result
+) throws(DirectiveFailure) -> Result {
+  do throws(Failure) {
     return try body()
-  } catch let error as any (Error & CustomStringConvertible) {
-    throw .refused(error.description)
   } catch {
-    throw .refused(String(describing: error))
+    throw .refused(error.description)
   }
 }
 

@@ -19,7 +19,7 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
   public init() {}
 
   /// Starts a node that logs to `output`.
-  func start(_ config: Config, on storage: InteractionStorage) throws -> RawNode<InteractionStorage> {
+  func start(_ config: Config, on storage: InteractionStorage) throws(StartError) -> RawNode<InteractionStorage> {
     try RawNode(config: config, storage: storage, logger: output, broken: [], checksItself: checksNodes)
   }
 

@@ -24,14 +24,16 @@ public struct InteractionNode: Sendable {
     if write.isEmpty { return }
     if let state = write.hardState { raft.storage.memory.setHardState(state) }
     if write.snapshot != nil && !write.entries.isEmpty { throw .refused("can't apply snapshot and entries at the same time") }
-    try reportingErrors { try raft.storage.write(write) }
+    try reportingErrors { () throws(StorageError) in try raft.storage.write(write) }
   }
 
   /// Applies committed entries, including configuration changes.
   mutating func apply(_ entries: [Entry]) throws(DirectiveFailure) {
     for entry in entries {
-      let change = try reportingErrors { try entry.confChange() }
-      let confState = try reportingErrors { try change.map { try raft.applyConfChange($0) } }
+      let change = try reportingErrors { () throws(RaftError) in try entry.confChange() }
+      let confState = try change.map { change throws(DirectiveFailure) in
+        try reportingErrors { () throws(RaftError) in try raft.applyConfChange(change) }
+      }
       raft.storage.apply(entry, payload: change.map { $0.asV2.context } ?? entry.data, confState: confState)
     }
   }

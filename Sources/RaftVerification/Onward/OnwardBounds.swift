@@ -74,21 +74,31 @@ extension OnwardBounds {
 
   /// Accesses a bound by name.
   public subscript(_ setting: Setting) -> Int {
-    get { self[keyPath: Self.field(of: setting)] }
-    set { self[keyPath: Self.field(of: setting)] = newValue }
-  }
-
-  private static func field(of setting: Setting) -> WritableKeyPath<OnwardBounds, Int> {
-    switch setting {
-    case .steps: \.stepsMax
-    case .terms: \.termsMax
-    case .proposals: \.proposalsMax
-    case .crashes: \.crashesMax
-    case .restarts: \.restartsMax
-    case .heartbeats: \.heartbeatsMax
-    case .reads: \.readsMax
-    case .changes: \.changesMax
-    case .ticks: \.ticksMax
+    get {
+      switch setting {
+      case .steps: stepsMax
+      case .terms: termsMax
+      case .proposals: proposalsMax
+      case .crashes: crashesMax
+      case .restarts: restartsMax
+      case .heartbeats: heartbeatsMax
+      case .reads: readsMax
+      case .changes: changesMax
+      case .ticks: ticksMax
+      }
+    }
+    set {
+      switch setting {
+      case .steps: stepsMax = newValue
+      case .terms: termsMax = newValue
+      case .proposals: proposalsMax = newValue
+      case .crashes: crashesMax = newValue
+      case .restarts: restartsMax = newValue
+      case .heartbeats: heartbeatsMax = newValue
+      case .reads: readsMax = newValue
+      case .changes: changesMax = newValue
+      case .ticks: ticksMax = newValue
+      }
     }
   }
 }

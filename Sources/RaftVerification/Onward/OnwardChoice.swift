@@ -87,3 +87,20 @@ extension OnwardChoice {
     return known.isEmpty ? ["k"] : known
   }
 }
+
+extension OnwardChoice.Kind: CustomStringConvertible {
+  public var description: String {
+    switch self {
+    case .deliver: "deliver"
+    case .persist: "persist"
+    case .campaign: "campaign"
+    case .propose: "propose"
+    case .crash: "crash"
+    case .restart: "restart"
+    case .heartbeat: "heartbeat"
+    case .read: "read"
+    case .change: "change"
+    case .tick: "tick"
+    }
+  }
+}

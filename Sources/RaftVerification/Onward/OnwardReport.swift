@@ -1,7 +1,6 @@
 import RaftSimulation
 
 /// The progress and result of an ``OnwardSearch``.
-@dynamicMemberLookup
 public struct OnwardReport: Hashable, Sendable {
   /// A sequence of inputs that violates a safety property.
   public struct Counterexample: Hashable, Sendable {
@@ -29,8 +28,11 @@ public struct OnwardReport: Hashable, Sendable {
     counterexample = search.counterexample
   }
 
-  /// Forwards to the properties of ``progress``.
-  public subscript<Value>(dynamicMember path: KeyPath<SearchProgress, Value>) -> Value { progress[keyPath: path] }
+  public var states: Int { progress.states }
+  public var frontier: Int { progress.frontier }
+  public var depth: Int { progress.depth }
+  public var transitions: Int { progress.transitions }
+  public var isExhausted: Bool { progress.isExhausted }
 
   /// The step counts by kind, such as `deliver 812, campaign 40`.
   public var coverage: String {

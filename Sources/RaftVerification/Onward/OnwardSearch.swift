@@ -20,7 +20,7 @@ public struct OnwardSearch: Sendable {
   /// The limits of the search.
   public let bounds: OnwardBounds
 
-  private var search: Search<SimulationModel>
+  private(set) var search: Search<SimulationModel>
   /// The number of states that are expanded in one batch.
   private let roundCount: Int
 
@@ -39,14 +39,6 @@ public struct OnwardSearch: Sendable {
 
   /// The progress and result so far.
   public var report: OnwardReport { OnwardReport(search) }
-
-  /// Returns one shard of this search. The shard begins at the search's starting state.
-  public func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {
-    // A simulated cluster takes about ten times as long to expand as a model state, so expand fewer states between checkpoints.
-    var place = place
-    place.statesPerPiece = max(place.statesPerPiece / 10, 1)
-    return search.shard(place)
-  }
 
   /// Continues the search.
   ///

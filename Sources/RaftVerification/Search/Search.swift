@@ -1,5 +1,3 @@
-import Dispatch
-
 /// Explores every reachable state of a model until a step causes a violation. All in-memory searches use this loop. Sharded searches
 /// (``ModelShard``) keep their frontier in files instead, but share the code that expands a state.
 ///
@@ -134,7 +132,7 @@ extension Search {
     expanders.withUnsafeMutableBufferPointer { buffer in
       // Safe because each thread uses its own expander and `visited` is not mutated until all have finished.
       nonisolated(unsafe) let expanders = buffer
-      DispatchQueue.concurrentPerform(iterations: count) { expanders[$0].expand(visited) }
+      inParallel(count: count) { expanders[$0].expand(visited) }
     }
   }
 }

@@ -128,7 +128,7 @@ private struct StateTraceReplay {
       switch fact {
       case .delivered(let item), .dropped(let item), .duplicated(let item), .lost(let item, _):
         "\(item.message.kind) \(item.message.from) \(item.message.to) \(item.message.reject)"
-      case .impossible(let reason): reason
+      case .impossible(let reason, _): reason
       default: nil
       }
     }

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import TextFormats
 
 /// A message or a pending disk write that the user can select in the messages pane.
 enum SequenceItem: Hashable, Sendable {
@@ -77,7 +78,7 @@ struct SequenceLines {
     lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, hasWall: hasWall) }
 
     let start: Int = Self.firstRelevantRow(view.sequence)
-    let queue: [Int: Int] = Dictionary(view.messages.enumerated().map { ($1.number, $0) }) { first, _ in first }
+    let queue: [Int: Int] = Dictionary(keepingFirst: view.messages.enumerated().map { ($1.number, $0) })
     // Walk backwards from the current state to work out which nodes were down at each row.
     for (position, row) in view.sequence.enumerated().reversed() where mode != .queue {
       for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {

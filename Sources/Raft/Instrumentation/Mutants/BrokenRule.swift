@@ -3,7 +3,7 @@
 ///
 /// The mutant catalog describes the consequences of each mutant. Each one is implemented as a single conditional at the point where its
 /// rule is enforced.
-package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
+package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   /// Breaks R1: ⌈n/2⌉ counts as a classic quorum.
   case halfIsClassicQuorum
   /// Breaks R1: a classic quorum counts as a fast quorum.

@@ -23,8 +23,8 @@ package struct BrokenRules: Hashable, Sendable {
   @inline(__always)
   package func contains(_ rule: BrokenRule) -> Bool {
     guard Self.hooksAreCompiledIn else { return false }
-    let bit: UInt64 = 1 << UInt64(rule.rawValue & 63)
-    return switch rule.rawValue >> 6 {
+    let bit: UInt64 = 1 << UInt64(rule.position & 63)
+    return switch rule.position >> 6 {
     case 0: first & bit != 0
     case 1: second & bit != 0
     default: third & bit != 0
@@ -41,8 +41,8 @@ package struct BrokenRules: Hashable, Sendable {
 
   /// Disables `rule`.
   package mutating func insert(_ rule: BrokenRule) {
-    let bit: UInt64 = 1 << UInt64(rule.rawValue & 63)
-    switch rule.rawValue >> 6 {
+    let bit: UInt64 = 1 << UInt64(rule.position & 63)
+    switch rule.position >> 6 {
     case 0: first |= bit
     case 1: second |= bit
     default: third |= bit
@@ -77,7 +77,7 @@ extension BrokenRules {
   /// Parses a comma-separated list of rule names, such as `cutEntriesDropped,slotOverwritten`. Returns nil if a name is unknown.
   package init?(names: String) {
     for name in names.split(separator: ",") {
-      guard let rule = BrokenRule.allCases.first(where: { "\($0)" == name }) else { return nil }
+      guard let rule = BrokenRule(rawValue: String(name)) else { return nil }
       insert(rule)
     }
   }
@@ -117,4 +117,10 @@ extension BrokenRules {
 
   private static let middleBit: UInt64 = 32
   private static let tiedIndexMax: LogIndex = 23
+}
+
+extension BrokenRule {
+  /// The rule's position in `allCases`, which is how Swift stores an enum without payloads. Unlike a search, this costs nothing in a hook.
+  @inline(__always)
+  var position: UInt8 { unsafeBitCast(self, to: UInt8.self) }
 }

@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Groups the `Fact` values recorded during an event into event log lines. For each line, collects the claims (structured statements)
 /// that the line will make. ``EventWording`` turns the claims into text.
@@ -82,7 +83,7 @@ struct EventAnalysis {
       // In a single event, a node may send a retried proposal only to the leader and broadcast other proposals. To detect such a retry,
       // check whether one receiver is sent more proposals than any other.
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map { $0.link.to }
-      let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
+      let counts: [NodeID: Int] = receivers.counts()
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
       return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
     case .decision(let node, .fastVoteSent(let leader, _, _, _)) where leader != node && !run.settings.isRecorded:

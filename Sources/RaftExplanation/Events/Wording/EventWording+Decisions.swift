@@ -10,7 +10,7 @@ extension EventWording {
     case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader)
     case .campaignStarted(let term, let preVote, let last):
       let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
-      return line(node, text, .election, preVote ? .preVote : .r8)
+      return line(node, text, .election, preVote ? .preVote : .r8).about(preVote ? nil : .campaign)
         .because("\(causeOfElection(name)) Each voter compares the candidate's \(explainer.log) with its own.")
     case .voteGranted(let candidate, let term, let preVote, let last, let ownLast, let hints):
       return voteGranted(node, candidate, term, preVote, last, ownLast, hints)
@@ -184,8 +184,10 @@ extension EventWording {
         .because("Until then, a new leader may not know how far its predecessor had committed.")
         .comparing([comparison(commit, noop)])
     case .messageIgnored(let kind, let from, let reason):
-      return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, reason.contains("R17") ? .r17 : .terms)
-        .because(reason.contains("older") ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
+      let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
+      let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
+      return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : .terms)
+        .because(isStale ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
     case .readFailed(let what, let error, let ticks):
       return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
         .because("The error may be temporary.")

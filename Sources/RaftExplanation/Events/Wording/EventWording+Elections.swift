@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 extension EventWording {
@@ -17,7 +18,7 @@ extension EventWording {
     let name: String = nodeName(node)
     return switch role {
     case .leader:
-      line(node, "becomes the leader of term \(term)", .election, .r1)
+      line(node, "becomes the leader of term \(term)", .election, .r1).about(.newLeader)
         .inGeneral("A quorum voted for \(name) in term \(term), so no other node can win that term.")
     case .candidate:
       line(node, "becomes a candidate in term \(term)", .election, .oneVote)

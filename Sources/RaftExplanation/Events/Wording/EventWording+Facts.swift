@@ -7,6 +7,7 @@ extension EventWording {
       line(node, text, kind, rule).because("This is \(cause), not a step of the protocol.")
     }
     func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
+    func messageFault(_ text: String, _ kind: LineKind = .fault) -> Line { network(text, kind).about(.messageFault) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
     func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
       line(node, text, kind, rule).because("This simulates a fault or its repair, and is not a step of the protocol.")
@@ -20,7 +21,8 @@ extension EventWording {
 
     // MARK: Requests
 
-    case .requested(let request, let value): return external("a client's request", request.client, "is asked to propose \(value.phrase)")
+    case .requested(let request, let value):
+      return external("a client's request", request.client, "is asked to propose \(value.phrase)").about(.proposal)
     case .readAsked(let request): return external("a client's request", request.node, "is asked to read the key ‘\(request.key)’", .read)
     case .campaignAsked(let node): return admin(node, "is asked to start an election", .election)
     case .transferAsked(let node, let to): return admin(node, "is asked to transfer leadership to \(nodeName(to))", .election)
@@ -38,7 +40,8 @@ extension EventWording {
       let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
       return external("an operator's action", nil, "new proposals \(text)", .neutral, .r17)
     case .refused(let node, let reason): return line(node, "rejects the request: \(reason)", .refused)
-    case .impossible(let reason): return line(nil, "nothing happens: \(reason)", .refused, reason.contains(" its log") ? .r12 : nil)
+    case .impossible(let reason, let isCompactionLimit):
+      return line(nil, "nothing happens: \(reason)", .refused, isCompactionLimit ? .r12 : nil)
     case .denied(let node, let reason): return rejected(node, reason)
     case .unneeded(let node, let reason): return ignored(node, reason)
     case .forwarded(let node, let leader, let request):
@@ -62,16 +65,17 @@ extension EventWording {
       return lost(
         item, "\(name(item)) is lost on a blocked link", "The link is cut, or blocks this kind of message.")
     case .duplicated(let item):
-      return network("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
-    case .held(let item): return network("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
-    case .released(let item): return network("\(name(item)) is released", .heal)
-    case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
+      return messageFault("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
+    case .held(let item): return messageFault("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
+    case .released(let item): return messageFault("\(name(item)) is released", .heal)
+    case .reordered(let item, let place):
+      return messageFault("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
     case .delayed(let item, let time):
-      return network("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
+      return messageFault("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
     case .linksCut(let links): return network("\(noun(links)) cut: \(names(links))")
     case .linksHealed(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
-    case .kindBlocked(let links, let kind, true): return network("\(kind) is blocked on \(names(links))")
-    case .kindBlocked(let links, let kind, false): return network("\(kind) is unblocked on \(names(links))", .heal)
+    case .kindBlocked(let links, let kind, true): return messageFault("\(kind) is blocked on \(names(links))")
+    case .kindBlocked(let links, let kind, false): return messageFault("\(kind) is unblocked on \(names(links))", .heal)
     case .allKindsUnblocked: return network("all kinds of message are unblocked", .heal)
     case .lossSet(let links, 0): return network("messages are no longer lost on \(names(links))", .heal)
     case .lossSet(let links, let percent): return network("\(percent)% of messages are now lost on \(names(links))")
@@ -290,7 +294,7 @@ extension EventWording {
     case .continues: line(node, "continues its recording in another file")
     case .ends(let reason): line(node, "is in an unknown state from here on: \(reason)", .fault)
     case .founded(let members): line(node, "starts a new cluster with \(nodeNames(members))", .membership)
-    case .proposed(let values): line(node, "is asked to propose \(list(values.map { $0.phrase }))")
+    case .proposed(let values): line(node, "is asked to propose \(list(values.map { $0.phrase }))").about(.proposal)
     case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
     case .appliedChange(let value): line(node, "applies \(value.phrase)", .membership)
     case .readAsked: line(node, "receives a read request", .read)

@@ -82,7 +82,7 @@ extension EventWording {
       case .fastVote: "The voter may resend the vote. If too few votes arrive, the leader times out and chooses a value anyway."
       default: "Anything important is resent or superseded by a later message."
       }
-    return line(nil, text, .fault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
+    return line(nil, text, .fault).about(.messageFault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
   }
 
   func rejected(_ node: NodeID, _ reason: RejectionReason) -> Line {

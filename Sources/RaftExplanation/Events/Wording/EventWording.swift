@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Produces the English text of one event log line from the line's ``EventClaim`` values. This type never reads the cluster's state.
 struct EventWording {
@@ -10,6 +11,7 @@ struct EventWording {
     var text: String
     var kind: LineKind
     var rule: Rule?
+    var topic: EventLine.Topic?
     let isDetailed: Bool
     var why: String = ""
     var principle: String = ""
@@ -22,6 +24,12 @@ struct EventWording {
     /// Adds a general statement about Raft to the explanation. It is presented as true only if its ``Assumptions`` hold.
     func inGeneral(_ text: @autoclosure () -> String) -> Line { adding { $0.principle = text() } }
     func comparing(_ numbers: @autoclosure () -> [String]) -> Line { adding { $0.arithmetic = numbers() } }
+
+    func about(_ topic: EventLine.Topic?) -> Line {
+      var line: Line = self
+      line.topic = topic
+      return line
+    }
 
     private func adding(_ detail: (inout Line) -> Void) -> Line {
       var line: Line = self
@@ -167,7 +175,7 @@ struct EventWording {
   /// Describes a safety violation. The line cites a disabled rule if there is one, or else the first rule that the violated property
   /// depends on.
   private func line(for violation: Violation) -> Line {
-    let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
+    let rules: [Rule] = violation.rule.split(atText: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
     let off: [Rule] = settings.mutants.flatMap { $0.switchedOff }.compactMap(explainer.cited)
     let rule: Rule? = off.first(where: rules.contains) ?? off.first ?? rules.first
     let note: String =

@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Builds tallies of the entries that voters report in an election. A new leader uses these reports to recover values beyond the end of its
 /// log.
@@ -72,7 +73,7 @@ struct ReportTallyBuilder {
           known.first { $0.index == index && $0.content == content }.map { EntryValue($0) } ?? cluster.values.value(of: content)
         return value.map { values.label($0.displayText) } ?? "a value"
       }
-      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(marks) { first, _ in first })
+      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(keepingFirst: marks))
       option.hasLost = chosen != nil && content != chosen
       return option
     }

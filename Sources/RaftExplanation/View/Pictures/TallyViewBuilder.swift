@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Converts the quorum counts for elections, entries, reads and fast votes into the tallies that the Votes pane draws.
 struct TallyViewBuilder {
@@ -64,7 +65,7 @@ struct TallyViewBuilder {
         if isUnreachable(voter, from: leader) { return (voter, .unreachable) }
         return (voter, candidate.incoming.contains { $0.voter == voter } ? .inFlight : .missing)
       }
-      var option: VoteTally.Option = VoteTally.Option(label: values.label(candidate.tag), marks: Dictionary(marks) { first, _ in first })
+      var option: VoteTally.Option = VoteTally.Option(label: values.label(candidate.tag), marks: Dictionary(keepingFirst: marks))
       option.isRival = values.isRival(candidate.content, at: source.index)
       return option
     }
@@ -83,7 +84,7 @@ struct TallyViewBuilder {
   private func withoutVotes(_ tally: VoteTally, at index: LogIndex, voters: [NodeID]) -> VoteTally {
     var tally: VoteTally = tally
     let label: String = details.leader?.raft?.replica.slots.entry(at: index).map(values.label) ?? ""
-    tally.options = [VoteTally.Option(label: label, marks: Dictionary(voters.map { ($0, .missing) }) { first, _ in first })]
+    tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
     return tally
   }
 
@@ -112,7 +113,7 @@ struct TallyViewBuilder {
     let marks: [(NodeID, VoteTally.Mark)] = source.ballots.map {
       ($0.voter, mark(of: $0, counter: counter, isOpen: source.outcome == .open))
     }
-    tally.options = [VoteTally.Option(label: label, marks: Dictionary(marks) { first, _ in first })]
+    tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: marks))]
     tally.thresholds = Self.thresholds(source.count, rule.noun, rule.plural, effect: rule.effect)
     tally.note = source.note
     switch source.outcome {
@@ -131,7 +132,7 @@ struct TallyViewBuilder {
     let marks: [(NodeID, VoteTally.Mark)] = count.halves.flatMap { $0.voters }.map { voter in
       (voter, !agreeing.contains(voter) ? .missing : voter == commit.committedBy ? .own : .counted)
     }
-    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(marks) { first, _ in first })]
+    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(keepingFirst: marks))]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
       tally.thresholds = [VoteTally.Threshold("\(counted(classic, "vote")) to choose a value", isReached: true)]

@@ -27,7 +27,7 @@ extension InteractionEnvironment {
       // A log starts at index 1. As in etcd/raft's tests, the initial snapshot must have a higher index than that.
       if snapshot.index <= 1 { throw .refused("index must be specified as > 1 due to bootstrap") }
       storage.history[0].term = 1
-      try reportingErrors { try storage.memory.applySnapshot(storage.history[0]) }
+      try reportingErrors { () throws(StorageError) in try storage.memory.applySnapshot(storage.history[0]) }
     }
     let raft: RawNode<InteractionStorage>
     // etcd/raft panics on an invalid `Config` or membership, so treat the transcript as malformed.

@@ -31,7 +31,7 @@ extension InteractionEnvironment {
     let disk = nodes[position].raft.storage.memory
     let (first, last) = (disk.firstIndex(), disk.lastIndex())
     if last < first { return output.write("log is empty: first index=\(first), last index=\(last)") }
-    let entries = try reportingErrors { try disk.entries(from: first, to: last + 1, sizeInBytesMax: .max) }
+    let entries = try reportingErrors { () throws(StorageError) in try disk.entries(from: first, to: last + 1, sizeInBytesMax: .max) }
     output.write(entries.describe())
   }
 

@@ -10,15 +10,15 @@ extension InteractionEnvironment {
     for argument in directive.arguments.dropFirst() {
       for value in argument.values ?? [] {
         switch argument.key {
-        case "v1": usesVersion1 = try reportingErrors { try GoNumber.boolean(value) }
+        case "v1": usesVersion1 = try reportingErrors { () throws(GoNumber.Problem) in try GoNumber.boolean(value) }
         case "transition": transition = try self.transition(value)
         default: throw .refused("unknown command \(argument.key)")
         }
       }
     }
-    let changes = try reportingErrors { try ConfChangeSingle.list(parsing: directive.input) }
+    let changes = try reportingErrors { () throws(RaftError) in try ConfChangeSingle.list(parsing: directive.input) }
     let change = try usesVersion1 ? version1(changes, transition, directive) : .v2(ConfChangeV2(transition: transition, changes: changes))
-    _ = try reportingErrors { try nodes[position].raft.proposeConfChange(change) }
+    _ = try reportingErrors { () throws(RaftError) in try nodes[position].raft.proposeConfChange(change) }
   }
 
   private func transition(_ name: String) throws(DirectiveFailure) -> ConfChangeTransition {

@@ -7,7 +7,7 @@ extension InteractionEnvironment {
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {
       throw .malformed(directive.error("expected a node and a word to propose"))
     }
-    _ = try reportingErrors { try nodes[position].raft.propose(Array(directive.arguments[1].key.utf8)) }
+    _ = try reportingErrors { () throws(RaftError) in try nodes[position].raft.propose(Array(directive.arguments[1].key.utf8)) }
   }
 
   /// `report-unreachable 1 2`: reports to node 1 that node 2 is unreachable.
@@ -23,8 +23,8 @@ extension InteractionEnvironment {
   mutating func compact(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count >= 2 else { throw .malformed(directive.error("expected a node and an index")) }
-    let index = try reportingErrors { try GoNumber.unsigned(directive.arguments[1].key) }
-    try reportingErrors { try nodes[position].raft.storage.memory.compact(to: index) }
+    let index = try reportingErrors { () throws(GoNumber.Problem) in try GoNumber.unsigned(directive.arguments[1].key) }
+    try reportingErrors { () throws(StorageError) in try nodes[position].raft.storage.memory.compact(to: index) }
     try showLog(position)
   }
 
@@ -36,7 +36,7 @@ extension InteractionEnvironment {
     let to: Int = try parsing { () throws(TranscriptError) in try directive.number(words[1], of: "a node") }
     var message = Message(
       kind: .snapshot, to: NodeID(UInt64(bitPattern: Int64(to))), from: from.id, term: from.raft.basicStatus.hardState.term)
-    message.snapshot = try reportingErrors { try from.raft.storage.snapshot() }
+    message.snapshot = try reportingErrors { () throws(StorageError) in try from.raft.storage.snapshot() }
     messages.append(message)
     output.write(message.describe())
   }

@@ -17,12 +17,12 @@ extension InteractionEnvironment {
       if rounds > Self.roundsMax { throw .malformed(directive.error("expected the nodes to stabilize within \(Self.roundsMax) rounds")) }
       let readied = try handleReadies(positions)
       let received = try receiveMessages(positions)
-      let appended = try work(positions, "append", \.appendWork) { (environment, position) throws(DirectiveFailure) in
-        try environment.processAppendThread(at: position)
-      }
-      let applied = try work(positions, "apply", \.applyWork) { (environment, position) throws(DirectiveFailure) in
-        try environment.processApplyThread(at: position)
-      }
+      let appended = try work(
+        positions, "append", queue: { $0.appendWork },
+        process: { (environment, position) throws(DirectiveFailure) in try environment.processAppendThread(at: position) })
+      let applied = try work(
+        positions, "apply", queue: { $0.applyWork },
+        process: { (environment, position) throws(DirectiveFailure) in try environment.processApplyThread(at: position) })
       isDone = !readied && !received && !appended && !applied
     }
   }
@@ -56,14 +56,14 @@ extension InteractionEnvironment {
   }
 
   private mutating func work(
-    _ positions: [Int], _ thread: String, _ queue: KeyPath<InteractionNode, [Message]>,
-    _ process: (inout InteractionEnvironment, Int) throws(DirectiveFailure) -> Void
+    _ positions: [Int], _ thread: String, queue: (InteractionNode) -> [Message],
+    process: (inout InteractionEnvironment, Int) throws(DirectiveFailure) -> Void
   ) throws(DirectiveFailure) -> Bool {
     var anything = false
-    for position in positions where !nodes[position][keyPath: queue].isEmpty {
+    for position in positions where !queue(nodes[position]).isEmpty {
       anything = true
       output.write("> \(position + 1) processing \(thread) thread\n")
-      while !nodes[position][keyPath: queue].isEmpty {
+      while !queue(nodes[position]).isEmpty {
         try output.indented { () throws(DirectiveFailure) in try process(&self, position) }
       }
     }

@@ -1,3 +1,5 @@
+import Raft
+
 extension InteractionEnvironment {
   /// `fast-proposals 2 off`: suspends new fast proposals at the node. The rest of the fast track keeps running.
   mutating func fastProposals(_ directive: Directive) throws(DirectiveFailure) {

@@ -29,7 +29,7 @@ extension InteractionEnvironment {
     config.seed = config.id.value + 1000 * UInt64(nodes[position].startCount)
     let disk = nodes[position].raft.storage
     config.applied = max(disk.history.last?.index ?? 0, disk.memory.snapshot().index)
-    nodes[position].raft = try reportingErrors { try start(config, on: disk) }
+    nodes[position].raft = try reportingErrors { () throws(StartError) in try start(config, on: disk) }
     nodes[position].isDown = false
     nodes[position].isReadyUnfinished = false
   }
