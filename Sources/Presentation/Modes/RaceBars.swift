@@ -36,7 +36,7 @@ struct RaceBars {
       count += 1
     }
     let shown: ArraySlice<RaceRow> = rows.suffix(count)
-    let longest: Int = max(shown.map { max(length($0.fastProgress), length($0.classicProgress)) }.max() ?? 1, 1)
+    let longest: Int = scale(for: shown.flatMap { [$0.fastProgress, $0.classicProgress] })
     // Without a gap, the two bars of a proposal would merge with those of the next.
     let gap: [StyledText] = lineCount + count - 1 <= height ? [StyledText()] : []
     return shown.map { row in
@@ -46,6 +46,12 @@ struct RaceBars {
       let classic: StyledText = line("classic", row.classicProgress, .leaderApproved, longest, room)
       return (row == shown.first ? [] : gap) + [name + fast, origin + classic] + reasons(for: row, width: width)
     }
+  }
+
+  /// The length that fills a whole bar. A long wait is cut short, because it would shrink all other bars to nothing.
+  private func scale(for bars: [RaceProgress]) -> Int {
+    let usual: Int? = bars.filter { $0.isCommitted && $0.wait == nil }.map(length).filter { $0 > 0 }.min()
+    return max(bars.map(length).filter { length in usual.map { length <= 5 * $0 } ?? true }.max() ?? 1, 1)
   }
 
   private func length(_ progress: RaceProgress) -> Int { unit == .time ? Int(progress.microseconds) : progress.delays ?? 0 }
@@ -60,7 +66,12 @@ struct RaceBars {
   /// Formats a bar as one numbered block per message delay. The bar is hatched instead if its proposal is pending or had to wait for a
   /// timer.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
-    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(length(progress) * columns / longest, 1), columns)
+    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(min(length(progress), longest) * columns / longest, 1), columns)
+    if length(progress) > longest && columns > 6 {
+      let style = Style(progress.wait == nil ? role : .dim)
+      return StyledText(String(repeating: glyphs.barHalf, count: columns - 5), style) + StyledText(glyphs.show(" … "), .text, .bold)
+        + StyledText(String(repeating: glyphs.barHalf, count: 2), style)
+    }
     guard progress.isCommitted && progress.wait == nil else {
       return StyledText(String(repeating: glyphs.barHalf, count: width), progress.wait == nil ? role : .dim)
     }
@@ -73,7 +84,7 @@ struct RaceBars {
       let number: String = isDivided ? "\(block)" : ""
       let prefix: String = isDivided ? number + " " : ""
       let labels: [String] = (block == count ? [prefix + "committed", prefix + glyphs.tick] : []) + [number]
-      text.append((labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), role, [.bold, .reverse])
+      text.append((labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), block == count ? .committedFast : role, [.bold, .reverse])
       if block < count { text.append(" ") }
     }
     return text

@@ -12,14 +12,15 @@ struct GalleryItem: Hashable, Sendable {
 
   var kind: Kind
   var name: String
-  /// A one-line description.
+  /// A lesson's title. A scenario has only a summary.
+  var title: String?
   var summary: String
   /// A lesson's position in the course, starting at 1.
   var number: Int?
 
   /// Lessons first, then scenarios, each in the recommended order for a newcomer.
   static let all =
-    BuiltInLesson.all.enumerated().map { GalleryItem(kind: .lesson, name: $1.name, summary: $1.teaches, number: $0 + 1) }
+    BuiltInLesson.all.enumerated().map { GalleryItem(kind: .lesson, name: $1.name, title: $1.title, summary: $1.teaches, number: $0 + 1) }
     + BuiltInScenario.all.map { GalleryItem(kind: .scenario, name: $0.name, summary: $0.title) }
 }
 
@@ -43,7 +44,7 @@ struct GalleryOverlay: ListComponent {
   var isTyping: Bool { filter.isTyping }
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
-  private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.summary)") } }
+  private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.title ?? "") \($0.summary)") } }
 
   func count(_ context: RenderContext) -> Int { items.count }
 
@@ -77,16 +78,15 @@ struct GalleryOverlay: ListComponent {
     for (row, line) in detail.prefix(Self.detailRows).enumerated() { canvas.write(line, row: rows + 1 + row, in: room) }
   }
 
-  /// Formats rows such as `lesson 12  the-fast-track  ✓  how a proposal …`.
+  /// Formats rows such as `lesson 12  the-fast-track  ✓  The fast track`. A summary is too long for a row, so it is shown below the list.
   private static func lines(_ items: [GalleryItem], width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> [StyledText] {
     let columns = GalleryItem.all.map { $0.name.columns }.max() ?? 0
-    let room = max(width - columns - 20, 8)
     return items.map { item in
       let number = item.number.map { "\($0)" } ?? ""
       let kind = StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
       let name = StyledText(item.name.padded(toColumns: columns + 2), .text, .bold)
-      return kind + name + mark(progress[item.name], glyphs)
-        + StyledText(item.summary.cut(toColumns: room, ellipsis: glyphs.ellipsis), .dim)
+      let title: String = item.title.flatMap { columns + 21 + $0.columns <= width ? $0 : nil } ?? ""
+      return kind + name + mark(progress[item.name], glyphs) + StyledText(title, .dim)
     }
   }
 

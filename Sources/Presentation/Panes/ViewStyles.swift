@@ -13,7 +13,7 @@ extension NodeView.Role {
   var style: Style {
     switch self {
     case .leader: Style(.leader, .bold)
-    case .staleLeader: Style(.conflict, .bold)
+    case .staleLeader: Style(.leader)
     case .candidate, .preCandidate: Style(.candidate, .bold)
     case .follower: Style(.follower)
     case .unreported: Style(.dim)
@@ -24,9 +24,9 @@ extension NodeView.Role {
 }
 
 extension MessageView.Purpose {
-  func role(isRival: Bool = false) -> StyleRole {
+  func role(rivalRank: Int) -> StyleRole {
     switch self {
-    case .fastTrack: isRival ? .rival : .selfApproved
+    case .fastTrack: [.selfApproved, .rival, .rival2][rivalRank % 3]
     case .replication: .leaderApproved
     case .election: .candidate
     case .other: .message
@@ -35,7 +35,7 @@ extension MessageView.Purpose {
 }
 
 extension MessageView.Content {
-  var role: StyleRole { purpose.role(isRival: isRival) }
+  var role: StyleRole { purpose.role(rivalRank: rivalRank) }
 }
 
 extension MessageView.Status {
@@ -44,6 +44,7 @@ extension MessageView.Status {
     case .inFlight: "in flight"
     case .held: "held"
     case .blocked: "blocked"
+    case .waited: "waited"
     case .received: "received"
     case .lost: "lost"
     case .unknown: "arrival unknown"
@@ -71,12 +72,15 @@ extension Term {
 }
 
 extension NodeView {
-  /// The election timer as a bar that shrinks. Nil if the node has no timer.
+  /// The election timer as a bar that shrinks, and the number of ticks left. Nil if the node has no timer.
   func timerBar(width: Int, emptyRole: StyleRole = .border) -> StyledText? {
     guard let timer else { return nil }
-    let filled: Int = min(Int((timer * Double(width)).rounded(.up)), width)
-    return StyledText(String(repeating: "━", count: filled), timer <= 0.25 ? .candidate : .text)
-      + StyledText(String(repeating: "─", count: width - filled), emptyRole)
+    let number: String = " " + String(timer.ticksLeft).padded(toColumns: max(String(timer.scale).count, 2), .right)
+    let length: Int = max(width - number.count, 0)
+    let filled: Int = (timer.ticksLeft * length + timer.scale - 1) / timer.scale
+    let style: Style = 4 * timer.ticksLeft <= timer.scale ? Style(.candidate, .bold) : Style(.text)
+    return StyledText(String(repeating: "━", count: filled), style) + StyledText(String(repeating: "─", count: length - filled), emptyRole)
+      + StyledText(number, style)
   }
 }
 

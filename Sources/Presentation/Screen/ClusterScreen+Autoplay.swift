@@ -1,3 +1,5 @@
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 
@@ -48,6 +50,18 @@ extension ClusterScreen {
   /// Whether the user has left the current lesson page by switching branches or moving the cursor.
   var isAwayFromLesson: Bool { lesson.pane?.isAway(bookmark) ?? false }
 
+  /// Counts down the pause after a step.
+  ///
+  /// - Returns: Whether the screen needs to be redrawn.
+  mutating func advanceAutoplay(milliseconds: Int) -> Bool {
+    let seconds: Int? = playback.autoplay.secondsLeft
+    guard playback.autoplay.elapse(milliseconds: milliseconds) else { return presenter.isOn && playback.autoplay.secondsLeft != seconds }
+    // Leave the next event of a simulation to be played at its pace.
+    let isAtEnd: Bool = cursor >= lesson.pane.map { $0.nextStop?.event ?? 0 } ?? eventCount
+    if isReadOnly || isAtEnd { stepAutoplay() } else { playback.scene = nil }
+    return true
+  }
+
   /// Advances autoplay by one step and schedules the next step.
   mutating func stepAutoplay() {
     if lesson.pane != nil { stepLesson() } else { stepRun() }
@@ -64,7 +78,7 @@ extension ClusterScreen {
       playback.autoplay.isPaused = !replayOne()
       return
     }
-    let record = showing { $0.stepForward() }
+    let record = run.stepForward()
     notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
     if !record.violations.isEmpty {
       stopForViolation(record)
@@ -79,7 +93,7 @@ extension ClusterScreen {
       showStop()
     } else if let next = page.nextStop {
       if run.cursor < next.event {
-        let record = showing { $0.stepForward() }
+        let record = run.stepForward()
         notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
       }
       guard run.cursor >= next.event else { return }
@@ -97,7 +111,7 @@ extension ClusterScreen {
   }
 
   /// Schedules the next autoplay step, leaving enough time to read what is on the screen.
-  private mutating func waitForAutoplay() { playback.autoplay.wait(stay, eventsPerSecond: playback.play.eventsPerSecond) }
+  private mutating func waitForAutoplay() { playback.autoplay.wait(stay, speed: playback.play.speed) }
 
   private var stay: Autoplay.StepKind {
     if let stop = lesson.pane?.stop, !isAwayFromLesson, run.cursor == stop.event {
@@ -105,16 +119,6 @@ extension ClusterScreen {
       let words = texts.reduce(0) { $0 + $1.split(separator: " ").count }
       return .text(words: words, isQuestion: stop.question != nil)
     }
-    if source.milestone(before: cursor + 1) == cursor { return .milestone }
-    return isBrief ? .brief : .event
-  }
-
-  /// Whether autoplay should pause only briefly at the current event. This applies to dropped messages, to events with nothing worth
-  /// reading, to all events up to the first milestone (normally the initial election), and to the many small events of a trace.
-  private var isBrief: Bool {
-    if isReadOnly { return true }
-    guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
-    if case .drop? = run.input(of: run.cursor) { return true }
-    return (run.mainLine(of: run.cursor)?.kind.weight ?? 0) == 0
+    return !isReadOnly ? .paced : source.milestone(before: cursor + 1) == cursor ? .milestone : .event
   }
 }

@@ -1,5 +1,9 @@
+import ClusterView
 import Raft
 import RaftExplanation
+import RaftLessons
+import RaftRecording
+import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
@@ -31,6 +35,8 @@ extension ClusterScreen {
     context.ui.lessonProgress = lesson.progress
     context.ui.repeats = repeats
     context.ui.isPresented = presenter.isOn
+    context.ui.isAnimated = playback.isAnimated
+    context.playingHeadline = scene?.headline.shown
     return context
   }
 
@@ -70,7 +76,23 @@ extension ClusterScreen {
     for screenAction in screenActions { dispatch(screenAction) }
   }
 
+  /// Runs a dialog's command in the race that the dialog was opened from, if any.
+  private mutating func performInRace(_ screenAction: ScreenAction) -> Bool {
+    guard var race = stack.last?.unwrapped(as: RaceMode.self) else { return false }
+    let command: Command? =
+      switch screenAction {
+      case .apply(let input, _): Command(for: input)
+      case .perform(let command, _): command
+      default: nil
+      }
+    guard let command else { return false }
+    race.perform(command)
+    stack[stack.count - 1] = AnyComponent(race)
+    return true
+  }
+
   private mutating func dispatch(_ screenAction: ScreenAction) {
+    if performInRace(screenAction) { return }
     switch screenAction {
     case .apply where isReadOnly, .perform where isReadOnly: problem(source.traits.cannotAct)
     case .apply(let input, let times): apply(input, times: times)

@@ -35,7 +35,7 @@ extension ClusterScreen {
       showNewest()
     case .back: turn(toStop: page.position - 1)
     case .playOrPause where lesson.playhead != nil: return
-    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.defaultMilliseconds)
+    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: note(showing { $0.stepForward() })
     default: playToNextPage(to: page.nextStop)
     }
   }
@@ -49,24 +49,22 @@ extension ClusterScreen {
       turn(toStop: page.position + 1)
       return
     }
-    let playhead = LessonPlayhead(eventCount: next.event - run.cursor)
-    lesson.playhead = playhead
-    showNextEvent(milliseconds: playhead.interval * 7 / 10)
+    lesson.playhead = LessonPlayhead(eventCount: next.event - run.cursor)
   }
 
-  /// Plays the lesson's next event. If all events leading up to the next page have been played, turns to that page instead.
+  /// Plays the lesson's next event, and turns the page once all events leading up to it have been played.
   mutating func advancePlayhead() {
-    guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
+    guard let page = lesson.pane, let next = page.nextStop, !isAwayFromLesson else {
       lesson.playhead = nil
-      if let page = lesson.pane, !isAwayFromLesson { turn(toStop: page.position + 1) }
       return
     }
-    lesson.playhead?.wait()
-    showNextEvent(milliseconds: (lesson.playhead?.interval ?? 0) * 7 / 10)
+    if run.cursor < next.event { note(run.stepForward()) }
+    guard run.cursor >= next.event else { return }
+    lesson.playhead = nil
+    turn(toStop: page.position + 1)
   }
 
-  private mutating func showNextEvent(milliseconds: Int) {
-    let record = showing(milliseconds: milliseconds) { $0.stepForward() }
+  private mutating func note(_ record: EventRecord) {
     notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
     showNewest()
   }
@@ -80,7 +78,9 @@ extension ClusterScreen {
       return
     }
     do {
-      let playback = try LessonPlayback(try lesson.lesson(), file: name)
+      let parsed: Lesson
+      do { parsed = try lesson.lesson() } catch { return problem("\(error)") }
+      let playback = try LessonPlayback(parsed, file: name)
       let before = self
       if refuseIfLive() { return }
       self = ClusterScreen(

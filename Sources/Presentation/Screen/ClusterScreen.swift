@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -57,7 +58,7 @@ public struct ClusterScreen: Sendable {
 
   var keyMap: KeyMap { preferences.keyMap }
 
-  /// Whether message deliveries are animated.
+  /// Whether messages move between events.
   public var isAnimationEnabled: Bool {
     get { playback.isAnimated }
     set { playback.isAnimated = newValue }
@@ -73,72 +74,6 @@ public struct ClusterScreen: Sendable {
       lesson.hasNewProgress = false
     }
     return effects + (lesson.hasNewProgress ? [.saveProgress(lesson.progress.text)] : [])
-  }
-
-  /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
-  public var wakeAfterMilliseconds: Int? {
-    if let moving { return stack[moving].wakeAfterMilliseconds }
-    let next =
-      playback.autoplay.isRunning && stack.isEmpty
-      ? autoplayPause : lesson.playhead?.wakeAfterMilliseconds ?? (playback.play.isPlaying ? playback.play.wakeAfterMilliseconds : nil)
-    return playback.motion == nil ? next : min(next ?? .max, Motion.frameMilliseconds)
-  }
-
-  /// The stack index of the topmost overlay that either updates on a timer or covers the whole screen.
-  private var moving: Int? { stack.lastIndex { $0.isFullScreen || $0.wakeAfterMilliseconds != nil } }
-
-  /// Advances playback and animations.
-  ///
-  /// - Returns: Whether the screen needs to be redrawn.
-  public mutating func elapse(milliseconds: Int) -> Bool {
-    if let moving { return stack[moving].elapse(milliseconds: milliseconds) }
-    let hasMoved = advanceAnimation(milliseconds: milliseconds)
-    return advancePlayback(milliseconds: milliseconds) || hasMoved
-  }
-
-  /// The time until the next autoplay update, in milliseconds. In presenter mode there is an update every second, to redraw the countdown.
-  private var autoplayPause: Int { presenter.isOn ? playback.autoplay.countdownMilliseconds : playback.autoplay.wakeAfterMilliseconds }
-
-  private mutating func advancePlayback(milliseconds: Int) -> Bool {
-    if playback.autoplay.isRunning {
-      // Hold autoplay while an overlay is open, so that the user can read it.
-      let seconds = playback.autoplay.secondsLeft
-      guard stack.isEmpty, playback.autoplay.elapse(milliseconds: milliseconds) else {
-        return presenter.isOn && playback.autoplay.secondsLeft != seconds
-      }
-      stepAutoplay()
-      return true
-    }
-    if lesson.playhead != nil {
-      guard lesson.playhead?.elapse(milliseconds: milliseconds) == true else { return false }
-      advancePlayhead()
-      return true
-    }
-    let due = playback.play.elapse(milliseconds: milliseconds)
-    for _ in 0..<due where playback.play.isPlaying { playOne() }
-    return due > 0
-  }
-
-  /// Moves to the next event of a read-only source.
-  ///
-  /// - Returns: Whether playback should go on, which it doesn't at a violation.
-  mutating func replayOne() -> Bool {
-    seek(to: cursor + 1)
-    return source.headline(ClusterView())?.tone != .violation
-  }
-
-  private mutating func playOne() {
-    if isReadOnly {
-      playback.play.isPlaying = replayOne() && cursor < eventCount
-      return
-    }
-    if run.isAtLiveHead {
-      playback.play.isPlaying = false
-      return
-    }
-    let record = showing(milliseconds: playback.play.intervalMilliseconds * 7 / 10) { $0.playForward() }
-    if !record.violations.isEmpty { stopForViolation(record) }
-    settle()
   }
 
   /// Stops playback at a safety violation, so that the violation doesn't scroll out of view.

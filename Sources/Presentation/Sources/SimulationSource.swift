@@ -6,6 +6,7 @@ import RaftSession
 import RaftSimulation
 import RaftTraces
 import TerminalUI
+import TextFormats
 
 /// A simulation or a recording of real nodes, at its cursor.
 ///
@@ -16,7 +17,7 @@ final class SimulationSource: EventSource {
   private static let diagramEventCount: Int = 100
 
   private let simulation: Run
-  /// The recent messages of a live cluster, without the heartbeats that would crowd out all others.
+  /// The recent messages, if the screen already has them.
   private let history: MessageHistory?
 
   init(_ run: Run, history: MessageHistory? = nil) { (simulation, self.history) = (run, history) }
@@ -43,7 +44,7 @@ final class SimulationSource: EventSource {
     while !rest.isEmpty {
       let batch = isFirst ? rest.prefix(batchSize) : rest.suffix(batchSize)
       rest = isFirst ? batch.upperBound..<rest.upperBound : rest.lowerBound..<batch.lowerBound
-      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text) }
+      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text: text) }
       if let line = isFirst ? found.first : found.last { return line.event }
     }
     return nil

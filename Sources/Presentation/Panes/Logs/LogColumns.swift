@@ -2,8 +2,8 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into the available width. To save space, it first removes cell padding, then abbreviates long values, and then
-/// hides the terms of older entries. If that isn't enough, the oldest indexes scroll out of view.
+/// Fits the log columns into the available width. To save space, it first removes cell padding. It then abbreviates the values and hides
+/// the terms of older entries, and scrolls the oldest indexes out of view. The indexes under discussion are abbreviated last.
 struct LogColumns {
   struct Column {
     /// The index into `ClusterView.columns`.
@@ -20,35 +20,62 @@ struct LogColumns {
   private struct Density {
     var isPadded: Bool
     var valueLength: Int
+    var minimumWidth: Int
     var dropsOldTerms: Bool = false
-
-    var minimumWidth: Int { isPadded ? 11 : 7 }
   }
 
+  /// From the most generous to the most compact.
   private static let densities: [Density] = [
-    Density(isPadded: true, valueLength: 32), Density(isPadded: true, valueLength: 12), Density(isPadded: false, valueLength: 12),
-    Density(isPadded: false, valueLength: 6), Density(isPadded: false, valueLength: 6, dropsOldTerms: true),
+    Density(isPadded: true, valueLength: 32, minimumWidth: 17), Density(isPadded: true, valueLength: 32, minimumWidth: 11),
+    Density(isPadded: false, valueLength: 32, minimumWidth: 7), Density(isPadded: false, valueLength: 12, minimumWidth: 7),
+    Density(isPadded: false, valueLength: 12, minimumWidth: 7, dropsOldTerms: true),
+    Density(isPadded: false, valueLength: 6, minimumWidth: 7, dropsOldTerms: true),
   ]
-  /// The number of most recent log indexes whose terms are always shown.
+  /// The position in `densities` from which on columns are narrowed one by one.
+  private static let unpadded: Int = 2
+  /// The number of most recent log indexes that count as being under discussion. Their terms are always shown.
   private static let recentCount: Int = 2
 
-  init(_ view: ClusterView, width: Int, glyphs: GlyphSet) {
-    let roomy: [Density] = Self.densities.dropLast().filter { view.columns.count * ($0.minimumWidth + 1) <= width + 1 }
-    var (columns, density): ([Column], Density) = ([], Self.densities[0])
-    for candidate in roomy + Self.densities.suffix(1) {
-      (columns, density) = (Self.columns(view, candidate, glyphs), candidate)
-      if Self.width(of: columns) <= width { break }
+  /// - Parameter isLarge: Whether there is room for blocks that are several rows high.
+  init(_ view: ClusterView, width: Int, isLarge: Bool, glyphs: GlyphSet) {
+    var builder = Builder(view: view, glyphs: glyphs)
+    func excess(_ columns: [Column]) -> Int { columns.reduce(-1 - width) { $0 + $1.width + 1 } }
+    for level in (isLarge ? 0 : 1)..<Self.unpadded where view.columns.count * (Self.densities[level].minimumWidth + 1) <= width + 1 {
+      let columns: [Column] = view.columns.indices.map { builder.column($0, level: level) }
+      guard excess(columns) <= 0 else { continue }
+      (self.columns, emptyWidth) = (columns, Self.densities[level].minimumWidth)
+      return
     }
-    while columns.count > 1 && Self.width(of: columns) > width { columns.removeFirst() }
-    self.columns = columns
-    emptyWidth = density.minimumWidth
+    let last: Int = Self.densities.count - 1
+    let isCurrent: [Bool] = view.columns.indices.map { position in
+      position >= view.columns.count - Self.recentCount || view.nodes.contains { $0.cells[position].isNew }
+    }
+    // Start from the most compact form of all but the current columns, and keep as many columns as fit.
+    var columns: [Column] = view.columns.indices.map { builder.column($0, level: isCurrent[$0] ? Self.unpadded + 1 : last) }
+    while excess(columns) > 0 && columns.count > Self.recentCount { columns.removeFirst() }
+    if excess(columns) > 0 { columns = columns.map { builder.column($0.position, level: last) } }
+    while excess(columns) > 0 && columns.count > 1 { columns.removeFirst() }
+    // Give the space that is left back: first to the values, from the newest, and then to the terms.
+    for level in [last - 1, Self.unpadded + 1, Self.unpadded] {
+      for place in columns.indices.reversed() {
+        let wider: Column = builder.column(columns[place].position, level: level)
+        let growth: Int = wider.width - columns[place].width
+        if growth >= 0 && growth + excess(columns) <= 0 { columns[place] = wider }
+      }
+    }
+    (self.columns, emptyWidth) = (columns, Self.densities[last].minimumWidth)
   }
 
-  private static func width(of columns: [Column]) -> Int { columns.reduce(-1) { $0 + $1.width + 1 } }
+  private struct Builder {
+    let view: ClusterView
+    let glyphs: GlyphSet
+    /// The labels for each length, which are computed when first needed.
+    var labels: [Int: ValueLabels] = [:]
 
-  private static func columns(_ view: ClusterView, _ density: Density, _ glyphs: GlyphSet) -> [Column] {
-    let labels: ValueLabels = ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
-    return view.columns.indices.map { position in
+    mutating func column(_ position: Int, level: Int) -> Column {
+      let density: Density = densities[level]
+      let labels = self.labels[density.valueLength] ?? ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
+      self.labels[density.valueLength] = labels
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
       let blocks: [LogBlock] = view.nodes.map {
         let cell: LogCell = $0.cells[position]

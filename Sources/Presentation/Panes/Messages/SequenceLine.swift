@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import TextFormats
 
 /// A message or a pending disk write that the user can select in the messages pane.
 enum SequenceItem: Hashable, Sendable {
@@ -26,8 +27,8 @@ struct SequenceLine {
   var followsGap: Bool = false
   /// The nodes that were down at this point in the diagram.
   var downNodes: [NodeID] = []
-  /// Whether the current partition already existed at the time of this line.
-  var hasWall: Bool = false
+  /// The sides of the partition at the time of this line, if there was one.
+  var sides: [[NodeID]] = []
 
   var messages: [MessageView] {
     switch content {
@@ -39,7 +40,7 @@ struct SequenceLine {
 
   var items: [SequenceItem] {
     if case .write(let node, let position, _) = content { return [.write(node, position: position)] }
-    return messages.map { .message($0.number) }
+    return messages.filter { $0.status != .waited }.map { .message($0.number) }
   }
 
   func isHighlighted(by highlights: Set<Highlight>) -> Bool {
@@ -69,22 +70,32 @@ struct SequenceLines {
   /// - Parameter unfolding: A message whose group is expanded to one line per message.
   init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil) {
     var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map { $0.id }
-    var hasWall: Bool = !view.network.sides.isEmpty
+    var network: NetworkView = view.network
+    var sides: [[NodeID]] = network.sides.map { $0.nodes }
+    let rows: [SequenceRow] = SequenceRow.separatingLateArrivals(in: view.sequence)
     let writes: [SequenceLine.Content] = view.nodes.flatMap { node in
       node.pendingWrites.enumerated().map { .write(node.id, position: $0.offset, text: $0.element) }
     }
     let present: [SequenceLine.Content] = (mode == .queue ? view.messages.map { .message($0) } : []) + writes
-    lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, hasWall: hasWall) }
+    lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, sides: sides) }
 
-    let start: Int = Self.firstRelevantRow(view.sequence)
-    let queue: [Int: Int] = Dictionary(view.messages.enumerated().map { ($1.number, $0) }) { first, _ in first }
-    // Walk backwards from the current state to work out which nodes were down at each row.
-    for (position, row) in view.sequence.enumerated().reversed() where mode != .queue {
+    let start: Int = Self.firstRelevantRow(rows)
+    let queue: [Int: Int] = Dictionary(keepingFirst: view.messages.enumerated().map { ($1.number, $0) })
+    // Walk backwards from the current state to work out which nodes were down, and which links were cut, at each row.
+    for (position, row) in rows.enumerated().reversed() where mode != .queue {
       for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {
-        lines.append(SequenceLine(content: content, isOld: position < start && !row.isPending, downNodes: down, hasWall: hasWall))
+        lines.append(SequenceLine(content: content, isOld: position < start && !row.isPending, downNodes: down, sides: sides))
       }
       guard let note = row.note else { continue }
-      if note.kind == .cut || note.kind == .heal { hasWall = false }
+      if note.kind == .cut || note.kind == .heal {
+        let after: NetworkView = network
+        network = NetworkView(nodes: view.nodes.map { $0.id }) { from, to in
+          note.links.contains(NodeLink(from: from, to: to)) ? note.kind == .heal : !note.links.isEmpty && after.isCut(from: from, to: to)
+        } hasQuorum: { _ in
+          false
+        }
+        sides = network.sides.map { $0.nodes }
+      }
       if note.kind == .crash { down.removeAll { $0 == note.node } }
       if note.kind == .restart, let node = note.node { down.append(node) }
     }
@@ -142,7 +153,7 @@ struct SequenceLines {
     for line in lines {
       let next: Int? = line.messages.first?.delay
       if !line.isOld, let last = result.last, last.isOld || (next != nil && delay != nil && next != delay) {
-        result.append(SequenceLine(content: .spacer, downNodes: last.downNodes, hasWall: last.hasWall))
+        result.append(SequenceLine(content: .spacer, downNodes: last.downNodes, sides: last.sides))
       }
       delay = line.isOld ? nil : next ?? delay
       result.append(line)

@@ -20,6 +20,9 @@ struct VotesPane: Component, Hashable {
     if context.ui.isQuestionOpen {
       return StyledText("The votes are hidden until you answer the question.", .dim).wrapped(toColumns: size.width)
     }
+    if context.ui.layout?.kind == .stage && !context.ui.isFocused {
+      return VotesDrawing(view: context.cluster, glyphs: context.ui.glyphs).stageLines(width: size.width, height: size.height)
+    }
     var closing: [StyledText] = []
     if case .closed(let reason?) = context.cluster.fastTrack {
       closing = context.ui.glyphs.show(StyledText("The leader has closed the fast track: \(reason).", .dim)).wrapped(toColumns: size.width)

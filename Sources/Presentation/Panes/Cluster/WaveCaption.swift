@@ -1,0 +1,68 @@
+import ClusterView
+import Raft
+
+/// Says in a few words what the messages in flight are doing, such as `S2, S4 and S5 vote for x`.
+struct WaveCaption {
+  /// The messages with the same content, in the order in which the first of each will arrive.
+  private let waves: [[MessageView]]
+  private let view: ClusterView
+
+  init(_ view: ClusterView) {
+    var waves: [[MessageView]] = []
+    for message in view.messages.prefix(64) where message.status == .inFlight && !message.isRoutine {
+      let position: Int? = waves.firstIndex { $0[0].content.summary == message.content.summary && $0[0].hub == message.hub }
+      if let position { waves[position].append(message) } else { waves.append([message]) }
+    }
+    (self.waves, self.view) = (waves, view)
+  }
+
+  /// The message delay that the leading wave belongs to. Nil if nothing is in flight, or the source doesn't count delays.
+  var delay: Int? { view.isComplete ? waves.first?[0].delay : nil }
+
+  /// The captions of as many waves as fit in `width`. Nil if there is nothing to say.
+  func text(width: Int) -> String? {
+    guard !waves.isEmpty else { return vacancy }
+    var text: String = ""
+    for wave in waves {
+      let forms: [String] = [true, false].map { (text.isEmpty ? "" : text + "; ") + sentence(wave, namesAll: $0) }
+      guard let longer = forms.first(where: { $0.count <= width }) else { break }
+      text = longer
+    }
+    return text.isEmpty ? nil : text
+  }
+
+  private var vacancy: String? {
+    let timers: [(name: String, ticks: Int)] = view.nodes.compactMap { node in node.timer.map { (node.name, $0.ticksLeft) } }
+    guard view.leader == nil, let least = timers.map({ $0.ticks }).min() else { return nil }
+    let first: [String] = timers.filter { $0.ticks == least }.map { $0.name }
+    return first.count == 1 ? "no leader; \(first[0]) has the shortest timer" : "no leader"
+  }
+
+  private func sentence(_ wave: [MessageView], namesAll: Bool) -> String {
+    let content: MessageView.Content = wave[0].content
+    let senders: [String] = Set(wave.map { $0.from }).sorted().map(view.name)
+    let subject: String =
+      senders.count == 1
+      ? senders[0] : namesAll ? senders.dropLast().joined(separator: ", ") + " and " + senders[senders.count - 1] : "\(senders.count) nodes"
+    func says(_ verb: String, _ object: String) -> String { "\(subject) \(verb)\(senders.count == 1 ? "s" : "") \(object)" }
+    let receiver: String = view.name(of: wave[0].to)
+    if content.isForeign { return says("send", content.verb) }
+    return switch content.kind {
+    case .fastProposal: says("propose", content.value)
+    case .fastVote where !content.isRefusal: says("vote", "for \(content.value)")
+    case .propose: says("forward", content.value)
+    case .append: content.hasEntries ? says("replicate", content.value) : says("send", "its commit index")
+    case .appendResponse: says(content.isRefusal ? "reject" : "acknowledge", "the append")
+    case .vote: says("request", "votes")
+    case .preVote: says("request", "pre-votes")
+    case .voteResponse, .preVoteResponse: says("answer", "\(receiver): \(content.word)")
+    case .snapshot: says("send", "a snapshot")
+    default: says("send", "‘\(content.verb)’")
+    }
+  }
+}
+
+extension MessageView {
+  /// The sender of a request, or the receiver of a reply.
+  fileprivate var hub: NodeID { content.kind.isResponse ? to : from }
+}

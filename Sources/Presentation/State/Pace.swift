@@ -1,0 +1,80 @@
+import RaftSimulation
+
+/// Turns real time into simulated time while a simulation plays, at a pace that an audience can follow. It decides when an event is shown,
+/// never which event comes next. It has no clock: the caller passes in the elapsed time.
+struct Pace: Sendable {
+  /// The way from the time on the screen to the next event.
+  struct Stretch {
+    fileprivate let start: UInt64
+    fileprivate let end: UInt64
+    fileprivate let microsecondsPerMillisecond: Double
+    /// Whether any message is on its way.
+    fileprivate let hasMotion: Bool
+
+    init(from start: UInt64, to end: UInt64, messages: [InFlightMessage], tickMicroseconds: UInt64) {
+      var (rate, hasMotion): (Double, Bool) = (Double(tickMicroseconds) / Pace.tickMilliseconds, false)
+      for message in messages where !message.isHeld && message.dueAt > max(start, message.sentAt) {
+        rate = min(rate, Double(message.dueAt - message.sentAt) / (message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds))
+        hasMotion = true
+      }
+      (self.start, self.end, microsecondsPerMillisecond, self.hasMotion) = (start, max(start, end), rate, hasMotion)
+    }
+
+    fileprivate var milliseconds: Double { Double(end - start) / microsecondsPerMillisecond }
+  }
+
+  /// The time between two frames while something moves.
+  static let frameMilliseconds: Int = 40
+  /// The number of events in one frame is limited, so that a stall of the program doesn't cause a long burst.
+  static let eventCountMax: Int = 64
+  /// The real time that the quickest message in flight takes.
+  private static let delayMilliseconds: Double = 900
+  private static let heartbeatMilliseconds: Double = 280
+  /// The real time from one tick to the next while nothing is in flight.
+  private static let tickMilliseconds: Double = 300
+
+  /// The simulated time on the screen, in microseconds.
+  private(set) var time: UInt64
+  /// The real time for which the picture still stands still, in milliseconds.
+  private var hold: Double
+
+  init(at time: UInt64, holding hold: Double = 0) { (self.time, self.hold) = (time, hold) }
+
+  /// Uses up real time, but no more than it takes to reach the next event.
+  ///
+  /// - Returns: Whether the next event is due.
+  mutating func spend(_ milliseconds: inout Double, on stretch: Stretch) -> Bool {
+    let held: Double = min(hold, milliseconds)
+    (hold, milliseconds) = (hold - held, milliseconds - held)
+    guard hold <= 0 else { return false }
+    if milliseconds >= stretch.milliseconds {
+      (time, milliseconds) = (stretch.end, milliseconds - stretch.milliseconds)
+      return true
+    }
+    time = min(stretch.start + UInt64((milliseconds * stretch.microsecondsPerMillisecond).rounded(.up)), stretch.end)
+    milliseconds = 0
+    return false
+  }
+
+  /// The real time until the picture changes, in whole milliseconds.
+  func wakeAfterMilliseconds(on stretch: Stretch, speed: Double, isAnimated: Bool) -> Int {
+    if hold <= 0 && isAnimated && stretch.hasMotion { return Self.frameMilliseconds }
+    let wait: Double = hold + (isAnimated && stretch.hasMotion ? 0 : stretch.milliseconds)
+    return max(Int(min(wait / speed, 60_000).rounded(.up)), Self.frameMilliseconds / 2)
+  }
+
+  /// How long the picture stands still after an event, in milliseconds. Events that take no simulated time need this to be seen at all.
+  static func hold(after record: EventRecord) -> Double {
+    if record.milestones.contains(where: [.election, .recovery, .commitFast, .commitClassic, .violation].contains) { return 2000 }
+    if record.milestones.contains(where: { $0 != .decision }) { return 1200 }
+    switch record.input {
+    case .deliver:
+      guard let message = record.delivered, message.dueAt < record.time || message.dueAt <= message.sentAt else { return 0 }
+      return message.isHeartbeat ? 60 : 250
+    case .tick(nil): return 0
+    case .tick, .drop: return 100
+    case .recorded: return record.isRoutine ? 20 : 200
+    default: return 400
+    }
+  }
+}
