@@ -1,3 +1,4 @@
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 

@@ -1,3 +1,4 @@
+import RaftExplanation
 import RaftSimulation
 
 /// Turns real time into simulated time while a simulation plays, at a pace that an audience can follow. It decides when an event is shown,
@@ -65,7 +66,8 @@ struct Pace: Sendable {
 
   /// How long the picture stands still after an event, in milliseconds. Events that take no simulated time need this to be seen at all.
   static func hold(after record: EventRecord) -> Double {
-    if record.milestones.contains(where: [.election, .recovery, .commitFast, .commitClassic, .violation].contains) { return 2000 }
+    let outcomes: [MilestoneKind] = [.election, .recovery, .commitFast, .commitClassic, .violation]
+    if record.milestones.contains(where: { outcomes.contains($0) }) { return 2000 }
     if record.milestones.contains(where: { $0 != .decision }) { return 1200 }
     switch record.input {
     case .deliver:

@@ -199,7 +199,7 @@ struct EventAnalysis {
 
 extension EventRecord {
   /// The message whose delivery started the event.
-  var delivered: InFlightMessage? { if case .delivered(let item)? = facts.first { item } else { nil } }
+  package var delivered: InFlightMessage? { if case .delivered(let item)? = facts.first { item } else { nil } }
 }
 
 extension Run {
