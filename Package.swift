@@ -152,9 +152,12 @@ let program: [Target] = [
   module("TerminalUI", [], settings: strict + optimized),
   module("TextFormats", []),
   module(
-    "UserFiles", ["Platform", "TerminalUI", "TextFormats"],
+    "Themes", ["TerminalUI", "TextFormats"],
     resources: ["colorblind", "dark", "high-contrast", "light", "mono"].map { .embedInCode("../../themes/\($0).toml") },
     settings: explicitImports),
+  module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"], settings: explicitImports),
+  module("WebModule", ["WebScreen"]),
+  module("WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
@@ -180,6 +183,7 @@ let tools: [Target] = [
     "fuzz-inputs", at: "Tools/Fuzzing",
     ["Platform", "RaftCoding", "RaftExport", "RaftLessons", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
     exclude: ["Corpus", "fuzz"]),
+  tool("native-page", at: "Tools/NativePage", ["Platform", "WebScreen"]),
   tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
   tool("terminal-probe", at: "Tools/TerminalProbe", ["NcursesTerminal", "TerminalUI", "UserFiles"]),
 ]
@@ -214,6 +218,7 @@ let testTargets: [Target] = [
   tests("TerminalUITests", ["TerminalUI"]),
   tests("TextFormatsTests", ["TextFormats"]),
   tests("UserFilesTests", ["UserFiles"]),
+  tests("WebScreenTests", ["WebScreen"]),
 ]
 
 /// `swift test --filter` still builds every test target. `FASTRAFT_TESTS=RaftTests,RaftStorageTests` builds only the named targets and

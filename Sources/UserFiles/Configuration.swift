@@ -1,5 +1,6 @@
 import Platform
 import TextFormats
+import Themes
 
 /// The user's settings and key bindings, from `$XDG_CONFIG_HOME/fastraft/config.toml`. A property is nil if the file does not set it.
 public struct Configuration: Hashable, Sendable {

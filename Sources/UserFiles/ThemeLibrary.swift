@@ -1,16 +1,17 @@
 import Platform
 import TerminalUI
 import TextFormats
+import Themes
 
 /// Loads themes, which can be built in, stored in the user's theme directory, or given by path.
 public struct ThemeLibrary: Sendable {
   /// The theme name that selects the dark or the light theme to match the terminal's background.
-  public static let automaticName = "auto"
+  public static let automaticName = BuiltInThemes.automaticName
   /// The theme to use when the terminal's background is dark or unknown.
-  public static let defaultName = "dark"
-  public static let lightName = "light"
+  public static let defaultName = BuiltInThemes.defaultName
+  public static let lightName = BuiltInThemes.lightName
   /// The names of the built-in themes, in alphabetical order.
-  public static let builtInNames = ["colorblind", "dark", "high-contrast", "light", "mono"]
+  public static let builtInNames = BuiltInThemes.names
   /// The directory that holds the user's `NAME.toml` themes, or nil if there is no home directory.
   public let userDirectory: String?
 
@@ -35,9 +36,7 @@ public struct ThemeLibrary: Sendable {
     if typed.utf8.contains(UInt8(ascii: "/")) || typed.lowercased().hasSuffix(".toml") { return try load(file: typed) }
     let name: String = Keyword.match(typed, in: names) ?? typed
     if let userDirectory, userNames.contains(name) { return try load(file: "\(userDirectory)/\(name).toml") }
-    if let text: String = Self.builtInText(name) { return try Self.load(text, file: "\(name).toml") }
-    let fallback: String = "expected one of \(names.joined(separator: ", "))" + (userDirectory.map { ", or a file in \($0)" } ?? "")
-    throw UserFileError(problem: "unknown theme \(SourceText.excerpt(name)); \(Keyword.hint(for: name, in: names, otherwise: fallback))")
+    return try BuiltInThemes.load(named: name, among: names, or: userDirectory.map { ", or a file in \($0)" } ?? "")
   }
 
   /// Loads a theme as ``load(named:)`` does, but discards the warnings about its file.
@@ -45,35 +44,10 @@ public struct ThemeLibrary: Sendable {
 
   package static func read(_ text: String, file: String) throws(UserFileError) -> Theme { try load(text, file: file).theme }
 
-  /// Parses a theme and merges it with the theme that it inherits from.
-  ///
-  /// - Parameter file: The file name to use in errors. Its base name is also the theme's default name.
-  package static func load(_ text: String, file: String) throws(UserFileError) -> LoadedTheme {
-    let own: ThemeDocument = try ThemeDocument(parsing: text, file: file, name: baseName(of: file))
-    let base: String = own.inherits ?? "mono"
-    return try own.resolved(over: try ThemeDocument(parsing: builtInText(base) ?? "", file: "\(base).toml", name: base))
-  }
+  package static func load(_ text: String, file: String) throws(UserFileError) -> LoadedTheme { try LoadedTheme(parsing: text, file: file) }
 
   private func load(file: String) throws(UserFileError) -> LoadedTheme {
     let path: String = UserPath.expanded(file) { $0 == "HOME" ? home : nil }
     return try Self.load(try UserFile.text(of: path, expected: "a theme in TOML", orIfMissing: ", or a theme's name"), file: file)
-  }
-
-  private static func baseName(of file: String) -> String {
-    let last = file.split(separator: "/").last.map(String.init) ?? file
-    return last.hasSuffix(".toml") ? String(last.dropLast(5)) : last
-  }
-
-  private static func builtInText(_ name: String) -> String? {
-    let bytes: [UInt8]? =
-      switch name {
-      case "colorblind": PackageResources.colorblind_toml
-      case "dark": PackageResources.dark_toml
-      case "high-contrast": PackageResources.high_contrast_toml
-      case "light": PackageResources.light_toml
-      case "mono": PackageResources.mono_toml
-      default: nil
-      }
-    return bytes.map { String(decoding: $0, as: UTF8.self) }
   }
 }

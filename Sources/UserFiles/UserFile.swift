@@ -1,18 +1,6 @@
 import Platform
 import TextFormats
-
-/// An error or a warning about a theme or the configuration.
-public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The file that has the problem, or nil if no file was read.
-  public var file: String?
-  /// The one-based line number, or nil if the problem is not on a particular line.
-  public var line: Int?
-  public var problem: String
-
-  public var description: String {
-    [file, line.map(String.init)].compactMap { $0 }.map { $0 + ":" }.joined() + (file == nil ? "" : " ") + problem
-  }
-}
+@_exported import Themes
 
 enum UserFile {
   /// Reads and decodes a text file.
@@ -28,11 +16,6 @@ enum UserFile {
     guard let bytes: [UInt8] = SystemFile.bytes(of: path, countMax: InputLimits.tomlBytes + 1) else {
       throw UserFileError(file: path, problem: "cannot be read; check its permissions")
     }
-    guard bytes.count <= InputLimits.tomlBytes else {
-      throw UserFileError(file: path, problem: "is larger than \(InputLimits.tomlBytes >> 20) MiB; expected \(expected)")
-    }
-    do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
-      throw UserFileError(file: path, line: error.line, problem: error.problem + (error.line == nil ? "; expected \(expected)" : ""))
-    }
+    return try TOMLFile.text(of: bytes, file: path, expected: expected)
   }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Presentation
 import RaftLessons
 import RaftSession
 import TextFormats
@@ -40,15 +41,16 @@ struct Subcommands: ParsableCommand {
     position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names"].contains(arguments[position - 1])
   }
 
-  /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token, a lesson name without
-  /// the `lesson` subcommand, and a capitalized subcommand.
+  /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token or link, a lesson name
+  /// without the `lesson` subcommand, and a capitalized subcommand.
   ///
   /// - Throws: ``Failure`` with a suggestion, if the first argument is probably a typo.
   private static func interpreting(_ typed: [String]) throws -> [String] {
     // Leave requests from shell completion unchanged, because they contain half-typed arguments.
     if typed.first?.hasPrefix("---") == true || typed.first?.hasPrefix("--generate-completion-script") == true { return typed }
     var arguments: [String] = []
-    for argument in typed {
+    for given in typed {
+      let argument: String = try given.hasPrefix("--") || TextFile.exists(given) ? given : PageLink(address: given)?.argument() ?? given
       let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
       // Sharing a run copies `fastraft TOKEN` to the clipboard. If the user types `fastraft` and then pastes, drop the extra `fastraft`.
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }

@@ -45,6 +45,11 @@ public struct KeyMap: Sendable {
     rebound.insert(bindings[position].action)
   }
 
+  /// Replaces an action's sentence in the help.
+  mutating func describe(_ action: Action, as help: String) {
+    for position in bindings.indices where bindings[position].action == action { bindings[position].help = help }
+  }
+
   /// Resolves a conflict between two actions that share a key, by removing the key from the action that the user didn't rebind. This way a
   /// newly added default binding never breaks an existing configuration.
   ///

@@ -4,26 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A built-in scenario or lesson in the gallery.
-struct GalleryItem: Hashable, Sendable {
-  enum Kind: String, Hashable, Sendable {
-    case lesson, scenario
-  }
-
-  var kind: Kind
-  var name: String
-  /// A one-line description.
-  var summary: String
-  /// A lesson's position in the course, starting at 1.
-  var number: Int?
-
-  /// Lessons first, then scenarios, each in the recommended order for a newcomer.
-  static let all =
-    BuiltInLesson.all.enumerated().map { GalleryItem(kind: .lesson, name: $1.name, summary: $1.teaches, number: $0 + 1) }
-    + BuiltInScenario.all.map { GalleryItem(kind: .scenario, name: $0.name, summary: $0.title) }
-}
-
-/// Lists the built-in scenarios and lessons, with the selected one's full description below.
+/// Lists the course's lessons and scenarios, with the selected one's full description below.
 struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allKeyHints =
@@ -36,6 +17,7 @@ struct GalleryOverlay: ListComponent {
 
   /// The number of rows reserved for the selected item's description.
   private static let detailRows = 3
+  private static let nameColumnsMax: Int = 48
 
   var cursor = ListCursor()
   private var filter = ListFilter()
@@ -43,11 +25,14 @@ struct GalleryOverlay: ListComponent {
   var isTyping: Bool { filter.isTyping }
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
-  private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.summary)") } }
+  private func items(_ context: RenderContext) -> [Course.Item] {
+    context.course.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.summary)") }
+  }
 
-  func count(_ context: RenderContext) -> Int { items.count }
+  func count(_ context: RenderContext) -> Int { items(context).count }
 
   func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
+    let items = items(context)
     guard items.indices.contains(row) else { return [.problem("Nothing in the gallery matches “\(filter.text ?? "")”.")] }
     let item = items[row]
     return [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
@@ -66,11 +51,11 @@ struct GalleryOverlay: ListComponent {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let rows = min(GalleryItem.all.count, max(rect.height - Self.detailRows - 5, 1))
+    let rows = min(context.course.all.count, max(rect.height - Self.detailRows - 5, 1))
     let room = canvas.box("Gallery" + filter.title, keyHints, width: min(110, rect.width), height: rows + Self.detailRows + 3)
     let list = room.rows(0, count: rows)
-    let items = items
-    canvas.list(Self.lines(items, width: list.width, context.ui.lessonProgress, canvas.glyphs), cursor, in: list)
+    let items = items(context)
+    canvas.list(Self.lines(items, width: list.width, context, canvas.glyphs), cursor, in: list)
     canvas.write(StyledText(String(repeating: canvas.glyphs.timelineLine, count: room.width), .border), row: rows, in: room)
     guard items.indices.contains(cursor.selected) else { return }
     let detail = canvas.glyphs.show(StyledText(items[cursor.selected].summary, .text)).wrapped(toColumns: max(room.width, 1))
@@ -78,14 +63,14 @@ struct GalleryOverlay: ListComponent {
   }
 
   /// Formats rows such as `lesson 12  the-fast-track  ✓  how a proposal …`.
-  private static func lines(_ items: [GalleryItem], width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> [StyledText] {
-    let columns = GalleryItem.all.map { $0.name.columns }.max() ?? 0
+  private static func lines(_ items: [Course.Item], width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
+    let columns = min(context.course.all.map { $0.name.columns }.max() ?? 0, nameColumnsMax)
     let room = max(width - columns - 20, 8)
     return items.map { item in
-      let number = item.number.map { "\($0)" } ?? ""
+      let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
       let kind = StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
-      let name = StyledText(item.name.padded(toColumns: columns + 2), .text, .bold)
-      return kind + name + mark(progress[item.name], glyphs)
+      let name = StyledText(item.name.cut(toColumns: columns, ellipsis: glyphs.ellipsis).padded(toColumns: columns + 2), .text, .bold)
+      return kind + name + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
         + StyledText(item.summary.cut(toColumns: room, ellipsis: glyphs.ellipsis), .dim)
     }
   }

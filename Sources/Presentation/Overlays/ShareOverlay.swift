@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Shows a command that reproduces the current state in another terminal. The dialog spans the full width of the screen, so that the user
+/// Shows a command or a link that reproduces the current state. The dialog spans the full width of the screen, so that the user
 /// can select the command with the mouse without also selecting border characters.
 struct ShareOverlay: Component {
   static let place = "the share dialog"
@@ -9,8 +9,12 @@ struct ShareOverlay: Component {
   private static let help =
     "This command opens the same state in another terminal. The command is now on the clipboard, if your terminal allows that. "
     + "It will also be printed on one line when you quit."
+  private static let linkHelp: String =
+    "This link opens the same state, and is now on the clipboard. "
+    + "You can also paste it into any other copy of this page, or give it to the terminal program: fastraft 'LINK'"
 
   let line: String
+  let isLink: Bool
   var scrolling = Scrolling()
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
@@ -20,7 +24,7 @@ struct ShareOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let (width, bytes) = (max(rect.width, 1), Array(line.utf8))
     let token = stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self)) }
-    let lines = StyledText(Self.help, .explanation).wrapped(toColumns: width) + [StyledText()] + token
+    let lines = StyledText(isLink ? Self.linkHelp : Self.help, .explanation).wrapped(toColumns: width) + [StyledText()] + token
     let inside = canvas.box("Share", keyHints, width: rect.width, height: min(lines.count + 2, rect.height - 2))
     let room = Rect(x: rect.x, y: inside.y, width: rect.width, height: inside.height)
     canvas.buffer.fill(room)

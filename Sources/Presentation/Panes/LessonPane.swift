@@ -18,6 +18,8 @@ struct LessonPane: Component, Hashable {
 
   let title: String
   let stops: [LessonStop]
+  /// The next lesson of the course. Nil after the last one, and for a lesson that is not in the course.
+  let nextLesson: Course.Item?
   /// The index of the current lesson page in `stops`.
   private(set) var position = 0
   /// The option that the user chose for each question, keyed by page index.
@@ -28,7 +30,8 @@ struct LessonPane: Component, Hashable {
   /// Whether the cursor was outside the current page's range of events when the last frame was drawn.
   var isAway = false
 
-  init(_ playback: LessonPlayback) {
+  init(_ playback: LessonPlayback, next: Course.Item?) {
+    nextLesson = next
     title = playback.lesson.title
     stops = playback.stops
   }
@@ -39,11 +42,6 @@ struct LessonPane: Component, Hashable {
   private var scrolls: Bool { nextPage != nil || scrolling.line > 0 }
 
   var nextStop: LessonStop? { stops.indices.contains(position + 1) ? stops[position + 1] : nil }
-
-  /// The next built-in lesson. Nil after the last one, and for lessons from a file.
-  var nextLesson: BuiltInLesson? {
-    BuiltInLesson.number(ofTitle: title).flatMap { BuiltInLesson.all.indices.contains($0) ? BuiltInLesson.all[$0] : nil }
-  }
 
   /// The previous page's question and the option that the user chose. Nil unless the current page reveals the answer to that question.
   var revealed: (question: LessonQuestion, chosen: Int?)? {

@@ -39,7 +39,8 @@ extension ClusterScreen {
     let line = "\(verb) \(node)"
     if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
     if !sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: line) }) {
-      problem(":\(verb) needs a live cluster; run fastraft serve --nodes 3 --allow-faults")
+      let program: String = pageAddress == nil ? "" : " and the terminal program"
+      problem(":\(verb) needs a live cluster\(program); run fastraft serve --nodes 3 --allow-faults")
     }
     return true
   }
@@ -56,11 +57,12 @@ extension ClusterScreen {
   }
 
   mutating func openScenario(_ name: String) {
-    guard let builtIn = BuiltInScenario.named(name) else {
+    guard let item = course.item(.scenario, named: name) else {
       effects.append(.open(path: Self.path(name)))
       return
     }
-    do { try load(scenario: builtIn.text, from: builtIn.name) } catch { problem("\(error)") }
+    do { try load(scenario: item.text, from: item.file) } catch { return problem(error.description) }
+    if live == nil { origin = .scenario(name) }
   }
 
   /// Records that the executable has applied a theme.

@@ -13,6 +13,7 @@ extension ClusterScreen {
     let source = source
     let cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
     var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
+    context.course = course
     context.ui.selectedMessage = panes.messages.selectedMessage
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
@@ -58,7 +59,7 @@ extension ClusterScreen {
   private mutating func push(_ component: AnyComponent) {
     var component = component
     if var prompt = component.unwrapped(as: PromptOverlay.self) {
-      prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames).completions)
+      prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames, course: course).completions)
       component = AnyComponent(prompt)
     }
     if component.isFullScreen { notice = nil }

@@ -9,9 +9,16 @@ extension ClusterScreen {
   /// Creates a screen that shows the first page of a lesson.
   public init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
     self.init(
-      run: playback.run, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap,
-      scenarioTitle: playback.lesson.title)
-    lesson.pane = LessonPane(playback)
+      lesson: playback, Course.builtInLessons.first { $0.title == playback.lesson.title },
+      Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn))
+  }
+
+  /// - Parameter item: The lesson's entry in the course, if it has one.
+  private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
+    self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
+    lesson.eventCount = playback.run.eventCount
+    origin = item.map { .lesson($0.name) }
+    lesson.pane = LessonPane(playback, next: item.flatMap { preferences.course.lesson(after: $0) })
     perform([.focus(.lesson)])
     showStop()
   }
@@ -71,24 +78,21 @@ extension ClusterScreen {
     showNewest()
   }
 
-  /// Replaces the run with a built-in lesson.
-  mutating func openLesson(_ name: String) {
-    guard let lesson = BuiltInLesson.named(name) else {
-      problem(
-        "unknown lesson \"\(name)\"; "
-          + Keyword.hint(for: name, in: BuiltInLesson.all.map { $0.name }, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
+  /// Replaces the run with a lesson of the course.
+  package mutating func openLesson(_ name: String) {
+    guard let item = course.item(.lesson, named: name) else {
+      let names: [String] = course.items(.lesson).map { $0.name }
+      problem("unknown lesson \"\(name)\"; " + Keyword.hint(for: name, in: names, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
       return
     }
-    do {
-      let playback = try LessonPlayback(try lesson.lesson(), file: name)
-      let before = self
-      if refuseIfLive() { return }
-      self = ClusterScreen(
-        lesson: playback, themeName: preferences.themeName, themeNames: preferences.themeNames, isMouseOn: preferences.isMouseOn,
-        keyMap: keyMap)
-      copySettings(of: before)
-      if before.playback.autoplay.isOn { autoplay(true) }
-    } catch { problem("\(error)") }
+    let (parsed, played): (Lesson, LessonPlayback)
+    do { parsed = try Lesson.parse(item.text, file: item.file) } catch { return problem(error.description) }
+    do { played = try LessonPlayback(parsed, file: item.file) } catch { return problem(error.description) }
+    let before = self
+    if refuseIfLive() { return }
+    self = ClusterScreen(lesson: played, item, preferences)
+    copySettings(of: before)
+    if before.playback.autoplay.isOn { autoplay(true) }
   }
 
   /// Plays the introductory tour.

@@ -29,10 +29,9 @@ extension ClusterScreen {
   /// Merges in lesson progress from this session or an earlier one.
   public mutating func remember(_ progress: LessonProgress) { lesson.progress.add(progress) }
 
-  /// Records the user's progress in a lesson. Progress is tracked only for built-in lessons.
+  /// Records the user's progress in a lesson. Progress is tracked only for the lessons of the course.
   mutating func saveProgress(in lesson: LessonPane) {
-    guard let number = BuiltInLesson.number(ofTitle: lesson.title) else { return }
-    let name = BuiltInLesson.all[number - 1].name
+    guard case .lesson(let name)? = origin else { return }
     if self.lesson.progress.reach(lesson.position + 1, of: lesson.stops.count, in: name) { self.lesson.hasNewProgress = true }
   }
 }

@@ -6,12 +6,12 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Shows a command line that reproduces the current state in another terminal.
+  /// Copies and shows a command line, or on the web page a link, that reproduces the current state.
   mutating func share() {
     do {
-      let line: String = "fastraft \(try ShareToken(run).text)"
+      let line: String = (pageAddress.map { $0 + "#" } ?? "fastraft ") + (try ShareToken(run).text)
       effects.append(.copy(line))
-      open(ShareOverlay(line: line))
+      open(ShareOverlay(line: line, isLink: pageAddress != nil))
     } catch { problem("\(error)") }
   }
 

@@ -11,6 +11,8 @@ public struct ClusterScreen: Sendable {
   /// The side effects that the executable has not yet collected, oldest first.
   public internal(set) var effects: [ScreenEffect] = []
   var scenarioTitle: String?
+  /// The lesson or scenario of the course that is open, if any.
+  package internal(set) var origin: RunSource?
   /// The state of the live cluster, or nil if the run isn't following one.
   var live: LiveState?
   var panes = Panes()

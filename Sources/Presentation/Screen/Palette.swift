@@ -3,12 +3,13 @@ import RaftSession
 /// Provides completions for the command palette.
 struct Palette: Sendable {
   var themeNames: [String] = []
+  var course: Course = Course()
 
   /// The completions of a partial line, best first.
   func completions(of text: String, in source: any EventSource) -> [Completion] {
     let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     if words.count > 1, let verb = ScreenVerb.named(words[0]), verb.isAvailable(source) {
-      let typing = ScreenVerb.CompletionContext(words: Array(words.dropFirst()), run: source.run, themeNames: themeNames)
+      let typing = ScreenVerb.CompletionContext(words: Array(words.dropFirst()), run: source.run, themeNames: themeNames, course: course)
       return verb.completions(typing).map { ("\(verb.name) \($0.text)", $0.help) }
     }
     let screen =

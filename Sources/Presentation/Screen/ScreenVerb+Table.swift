@@ -26,7 +26,7 @@ extension ScreenVerb {
     performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
     performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
     naming("lesson NAME", help: "Open a built-in lesson.") { $0.replaceRun(from: .lesson($1)) }
-      .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) },
+      .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
     numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
       if let event = screen.trace?.event(atLine: line) { screen.seek(to: event) }
     }.inTraces,
@@ -40,7 +40,7 @@ extension ScreenVerb {
       return true
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) }.inSimulations,
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
-      .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
+      .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) },
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
     switching("present", help: "Turn presenter mode on or off. It shows the keys you press and a banner for each event.") {
       $0.present($1 ?? !$0.presenter.isOn)

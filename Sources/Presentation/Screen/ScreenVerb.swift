@@ -8,6 +8,7 @@ package struct ScreenVerb: Sendable {
     let words: [String]
     let run: Run?
     let themeNames: [String]
+    let course: Course
 
     /// Completes the last argument with each matching choice.
     func finished(by choices: [Completion]) -> [Completion] {

@@ -1,7 +1,7 @@
 /// Where to load a run from.
-enum RunSource: Sendable {
-  /// The name of a built-in lesson.
+package enum RunSource: Hashable, Sendable {
+  /// The name of a lesson in the course.
   case lesson(String)
-  /// The name of a built-in scenario, or the path of a scenario file.
+  /// The name of a scenario in the course, or the path of a scenario file.
   case scenario(String)
 }

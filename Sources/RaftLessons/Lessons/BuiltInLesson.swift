@@ -49,10 +49,5 @@ public struct BuiltInLesson: Hashable, Sendable {
     BuiltInLesson("tour", PackageResources.tour_lesson),
   ]
 
-  private static let titles = all.map { $0.title }
-
-  /// The lesson's position in the course, counted from 1.
-  public static func number(ofTitle title: String) -> Int? { titles.firstIndex(of: title).map { $0 + 1 } }
-
   public static func named(_ name: String) -> BuiltInLesson? { all.first { $0.name == name } }
 }

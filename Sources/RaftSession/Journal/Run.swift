@@ -58,15 +58,20 @@ extension Run {
   public mutating func apply(_ input: Input) -> EventRecord {
     if !isAtHead || isAtLiveHead {
       if journal.input(of: cursor + 1, on: branch) == input, let record = redo() { return record }
-      keepLiveHead()
-      branch = journal.fork(from: branch, at: cursor)
-      window.cut(after: cursor)
+      fork()
     }
     let record = cluster.apply(input)
     journal.append(input, milestones: record.milestones, to: branch)
     window.append(record)
     checkpoints.offer(box, on: branch)
     return record
+  }
+
+  /// Starts an empty branch at the cursor.
+  mutating func fork() {
+    keepLiveHead()
+    branch = journal.fork(from: branch, at: cursor)
+    window.cut(after: cursor)
   }
 
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it completes a pending write, or

@@ -40,7 +40,7 @@ struct JournalWriter {
     self.pending = nil
   }
 
-  private mutating func writeOut(_ input: Input, _ network: Network) {
+  mutating func writeOut(_ input: Input, _ network: Network) {
     let (code, bytes) = Verbs.find(for: input) { verb in
       var record = InputRecord(network: network)
       return verb.encode(input, to: &record) ? (verb.codes[record.codePosition], record.writer.bytes) : nil

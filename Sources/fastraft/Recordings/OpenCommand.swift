@@ -93,7 +93,6 @@ struct OpenCommand: ParsableCommand {
 extension Start {
   /// Opens a recorded run at its last event.
   init(_ recorded: RecordedSession, title: String) {
-    run = recorded.run
-    self.title = title
+    self.init(run: recorded.run, title: title)
   }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Presentation
 import RaftExplanation
 import RaftExport
 import RaftLessons

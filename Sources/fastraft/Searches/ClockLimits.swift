@@ -1,4 +1,5 @@
 import ArgumentParser
+import Presentation
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -1,4 +1,5 @@
 import Platform
+import Presentation
 import TextFormats
 import UserFiles
 
@@ -19,14 +20,7 @@ enum TextFile {
     guard let bytes = SystemFile.bytes(of: path, countMax: bytesMax + 1) else {
       throw Failure.unusable("\(name): cannot be read; expected \(expected)")
     }
-    if bytes.count > bytesMax {
-      // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
-      let problem: String = bytes.prefix(1024).contains([0, 0, 0]) ? "not a text file" : "is larger than \(bytesMax >> 20) MiB"
-      throw Failure.unusable("\(name): \(problem); expected \(expected)")
-    }
-    do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
-      throw Failure.unusable(error.line.map { "\(name):\($0): \(error.problem)" } ?? "\(name): \(error.problem); expected \(expected)")
-    }
+    do { return try InputFile.text(of: bytes, name: name, expected: expected) } catch { throw Failure.unusable(error.description) }
   }
 
   /// Whether there is a file, a directory or a device with this name.

@@ -11,7 +11,7 @@ extension ThemeDocument {
     ])
     self.init(file: file, name: try fields["name"]?.string() ?? name)
     summary = try fields["summary"]?.string() ?? ""
-    inherits = try fields["inherits"]?.word(among: ThemeLibrary.builtInNames)
+    inherits = try fields["inherits"]?.word(among: BuiltInThemes.names)
     for (key, field) in try fields["colors"]?.members() ?? [] { colors[key] = (try field.color(), field.value.line) }
     let entries: [String: TOMLField] = try fields["roles"]?.members(among: StyleRole.allCases.map { $0.rawValue }, noun: "role") ?? [:]
     for role in StyleRole.allCases { roles[role] = try entries[role.rawValue]?.roleEntry() }

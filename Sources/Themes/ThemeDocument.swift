@@ -19,7 +19,10 @@ struct ThemeDocument {
 
   /// Builds the final theme. Each colour and role in this document overrides the one with the same name in `base`.
   func resolved(over base: ThemeDocument) throws(UserFileError) -> LoadedTheme {
-    let palette: [String: ThemeColor] = base.colors.merging(colors) { $1 }.mapValues { $0.color }
+    var palette: [String: ThemeColor] = base.colors.mapValues { $0.color }
+    for (name, own) in colors.sorted(by: { ($0.value.line, $0.key) < ($1.value.line, $1.key) }) {
+      palette[base.colorName(matching: name) ?? name] = own.color
+    }
     var used: Set<String> = []
     func color(_ field: TOMLField?) throws(UserFileError) -> ThemeColor {
       guard let field else { return .terminalDefault }
@@ -38,8 +41,11 @@ struct ThemeDocument {
         foreground: try color(entry.color), background: try color(entry.background), attributes: entry.attributes,
         monochromeAttributes: entry.monochromeAttributes)
     }
-    return LoadedTheme(theme: theme, warnings: warnings(usedColors: used, base: base))
+    return LoadedTheme(theme: theme, base: base.name, warnings: warnings(usedColors: used, base: base))
   }
+
+  /// The name of this document's colour that `typed` refers to, whatever its case.
+  private func colorName(matching typed: String) -> String? { Keyword.match(typed, in: colors.keys.sorted()) }
 
   private func warnings(usedColors: Set<String>, base: ThemeDocument) -> [UserFileError] {
     var warnings: [UserFileError] = []
@@ -50,7 +56,7 @@ struct ThemeDocument {
       if usedColors.isEmpty { return warnings }
     }
     let unused: [(key: String, value: (color: ThemeColor, line: Int))] = colors.filter {
-      !usedColors.contains($0.key) && base.colors[$0.key] == nil
+      !usedColors.contains($0.key) && base.colorName(matching: $0.key) == nil
     }.sorted { ($0.value.line, $0.key) < ($1.value.line, $1.key) }
     return warnings
       + unused.map {
@@ -58,10 +64,4 @@ struct ThemeDocument {
         return UserFileError(file: file, line: $0.value.line, problem: "no role uses the colour \(SourceText.excerpt($0.key)); \(hint)")
       }
   }
-}
-
-/// A theme, together with warnings about likely mistakes in its file.
-public struct LoadedTheme: Sendable {
-  public let theme: Theme
-  public let warnings: [UserFileError]
 }

@@ -1,0 +1,21 @@
+import TextFormats
+
+/// Decodes the bytes of a scenario, a lesson or another text file that the user opens.
+public enum InputFile {
+  public struct Problem: Error, Hashable, Sendable, CustomStringConvertible {
+    public let description: String
+  }
+
+  /// - Parameter expected: A description of the expected kind of file, used in error messages.
+  public static func text(of bytes: [UInt8], name: String, expected: String) throws(Problem) -> String {
+    if bytes.count > InputLimits.fileBytes {
+      // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
+      let isBinary: Bool = (0..<1022).contains { bytes[$0] | bytes[$0 + 1] | bytes[$0 + 2] == 0 }
+      let problem: String = isBinary ? "not a text file" : "is larger than \(InputLimits.fileBytes >> 20) MiB"
+      throw Problem(description: "\(name): \(problem); expected \(expected)")
+    }
+    do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
+      throw Problem(description: error.line.map { "\(name):\($0): \(error.problem)" } ?? "\(name): \(error.problem); expected \(expected)")
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// The run that the program starts with: a scenario, a run decoded from a share token, or a new cluster with a leader.
+public struct Start: Sendable {
+  public var run: Run
+  /// The scenario's title, if there is one.
+  public var title: String?
+  /// The output of running the whole scenario.
+  public var output: [String] = []
+  /// The error to show at startup, if any.
+  public var problem: String?
+
+  public init(run: Run, title: String?) {
+    self.run = run
+    self.title = title
+  }
+
+  /// Creates a cluster and elects a leader, so that the first screen shows a working cluster.
+  public init(newCluster settings: ClusterSettings) {
+    run = Run(settings: settings)
+    run.apply(.campaign(1))
+    _ = try? run.perform(.settle())
+  }
+
+  public init(shared opened: ShareToken.Opened) {
+    run = opened.run
+    title = "shared at event \(run.cursor) of \(run.eventCount)" + (opened.isOfOtherVersion ? " from another version" : "")
+    problem = opened.difference
+  }
+
+  /// Runs a scenario to its end, and then goes back to its start, or to the violation that it demonstrates.
+  public init(scenario: Scenario, file: String) {
+    var runner: ScenarioRunner = ScenarioRunner(scenario: scenario, file: file)
+    let outcome = runner.runToEnd()
+    run = runner.run
+    output = runner.output
+    title = scenario.title.isEmpty ? file : scenario.title
+    if case .failed(let failure) = outcome {
+      problem = failure.description
+    } else {
+      run.seek(to: run.cluster.violations.first?.event ?? 0)
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import RaftLessons
+import RaftSession
+
+/// The lessons and scenarios that can be opened by name: the user's own, followed by the built-in ones.
+public struct Course: Sendable {
+  public struct Item: Hashable, Sendable {
+    public enum Kind: String, Hashable, Sendable {
+      case lesson, scenario
+    }
+
+    public let kind: Kind
+    public let name: String
+    /// The name to use in errors.
+    public let file: String
+    public let text: String
+    let title: String
+    /// A one-line description.
+    public let summary: String
+
+    public init(_ lesson: Lesson, name: String, file: String, text: String) {
+      (kind, self.name, self.file, self.text) = (.lesson, name, file, text)
+      (title, summary) = (lesson.title, lesson.teaches.isEmpty ? lesson.title : lesson.teaches)
+    }
+
+    public init(scenarioTitled title: String, name: String, file: String, text: String) {
+      (kind, self.name, self.file, self.text) = (.scenario, name, file, text)
+      (self.title, summary) = (title, title)
+    }
+  }
+
+  static let builtInLessons: [Item] = BuiltInLesson.all.compactMap { builtIn in
+    (try? builtIn.lesson()).map { Item($0, name: builtIn.name, file: builtIn.name, text: builtIn.text) }
+  }
+  static let builtInScenarios: [Item] = BuiltInScenario.all.map {
+    Item(scenarioTitled: $0.title, name: $0.name, file: $0.name, text: $0.text)
+  }
+
+  /// The user's own lessons and scenarios. Each hides a built-in one of the same kind and name.
+  public private(set) var own: [Item] = []
+
+  public init() {}
+
+  /// Adds an item at the end of the user's own, or replaces the one with the same kind and name.
+  public mutating func add(_ item: Item) {
+    if let position: Int = own.firstIndex(where: { $0.kind == item.kind && $0.name == item.name }) {
+      own[position] = item
+    } else {
+      own.append(item)
+    }
+  }
+
+  /// Everything in the gallery's order: the user's own items, the built-in lessons and the built-in scenarios.
+  var all: [Item] { own + (Self.builtInLessons + Self.builtInScenarios).filter { !hides($0) } }
+
+  private func hides(_ builtIn: Item) -> Bool { own.contains { $0.kind == builtIn.kind && $0.name == builtIn.name } }
+
+  /// All items of one kind, in the gallery's order.
+  public func items(_ kind: Item.Kind) -> [Item] {
+    own.filter { $0.kind == kind } + (kind == .lesson ? Self.builtInLessons : Self.builtInScenarios).filter { !hides($0) }
+  }
+
+  public func item(_ kind: Item.Kind, named name: String) -> Item? { items(kind).first { $0.name == name } }
+
+  /// The lesson to read after `lesson`. The user's own lessons don't lead on to the built-in ones.
+  func lesson(after lesson: Item) -> Item? {
+    (own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons).drop { $0 != lesson }.dropFirst().first
+  }
+}

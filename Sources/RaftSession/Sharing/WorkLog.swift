@@ -1,0 +1,96 @@
+import RaftSimulation
+
+/// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.
+///
+/// The first line has the cluster's settings. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and `= BRANCH NAME`
+/// names one. Every other line is an input, encoded as in a share token.
+package struct WorkLog {
+  private struct Written {
+    var eventCount: Int
+    var name: String?
+  }
+
+  private let settings: ClusterSettings
+  private var written: [Written]
+  /// The branch that the last input extended.
+  private var current: Branch.ID?
+
+  /// - Parameter known: How many events of the main branch to leave out, because a lesson supplies them.
+  package init(settings: ClusterSettings, known: Int) {
+    self.settings = settings
+    written = [Written(eventCount: known)]
+  }
+
+  package var firstLine: String { settings.line + "\n" }
+
+  /// Whether `run` can have grown from the run that was written so far.
+  package func canContinue(with run: Run) -> Bool {
+    run.settings == settings && run.branches.count >= written.count
+      && zip(run.branches, written).allSatisfy { $0.eventCount >= $1.eventCount }
+  }
+
+  /// Returns the lines for everything that has been added to the run since the last call.
+  package mutating func newLines(of run: Run) -> String {
+    var text: String = ""
+    for branch in run.branches {
+      if branch.id == written.count {
+        written.append(Written(eventCount: branch.forkEvent))
+        text += "+ \(branch.parent ?? 0) \(branch.forkEvent)\n"
+        current = branch.id
+      }
+      let count: Int = written[branch.id].eventCount
+      if count < branch.eventCount {
+        if current != branch.id { text += "@ \(branch.id)\n" }
+        current = branch.id
+        for input in branch.inputs.dropFirst(count - branch.forkEvent) { text += Self.line(for: input) }
+      }
+      if written[branch.id].name != branch.name { text += "= \(branch.id) \(Base64URL.text(of: Array(branch.name.utf8)))\n" }
+      written[branch.id] = Written(eventCount: branch.eventCount, name: branch.name)
+    }
+    return text
+  }
+
+  /// With an empty network, messages are written by number, so a line does not depend on the state before its input.
+  private static let emptyNetwork: Network = Network(
+    latency: Latency(randomness: Randomness(seed: 0), baseMicroseconds: 0, jitterMicroseconds: 0))
+
+  private static func line(for input: Input) -> String {
+    var writer: JournalWriter = JournalWriter()
+    writer.writeOut(input, emptyNetwork)
+    return Base64URL.text(of: writer.bytes) + "\n"
+  }
+
+  /// Rebuilds a run. Returns nil if the text is damaged.
+  ///
+  /// - Parameter lesson: The run of the lesson that was open, if any.
+  package static func run(from text: String, lesson: Run?) -> Run? {
+    let lines: [ArraySlice<UInt8>] = Array(text.utf8).split(separator: UInt8(ascii: "\n"))
+    guard let first = lines.first, let settings = try? ScenarioSettings.parse(String(decoding: first, as: UTF8.self)) else { return nil }
+    var run: Run = lesson ?? Run(settings: settings)
+    for line in lines.dropFirst() {
+      guard replay(line.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }, on: &run) else { return nil }
+    }
+    return run
+  }
+
+  private static func replay(_ words: [String], on run: inout Run) -> Bool {
+    if words.count == 1 {
+      var reader: JournalReader = JournalReader(Base64URL.bytes(of: words[0]) ?? [])
+      guard let input: Input = reader.next(run)?.input else { return false }
+      run.apply(input)
+      return true
+    }
+    guard words.count > 1, let branch = Int(words[1]), run.branches.indices.contains(branch) else { return false }
+    let last: String = words.count > 2 ? words[2] : ""
+    switch words[0] {
+    case "+":
+      guard let event = Int(last) else { return false }
+      run.checkout(branch, at: event)
+      run.fork()
+    case "@": run.checkout(branch)
+    case "=": run.rename(branch, to: String(decoding: Base64URL.bytes(of: last) ?? [], as: UTF8.self))
+    default: return false
+    }
+    return true
+  }
+}

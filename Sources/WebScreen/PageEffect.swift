@@ -1,0 +1,40 @@
+import TextFormats
+
+/// Something that the page must do or remember.
+enum PageEffect {
+  case download(name: String, text: String)
+  case copy(String)
+  /// Ask the user for a file.
+  case chooseFile
+  /// Show an error or a warning in full. The screen's own notice has only one line.
+  case problem(String)
+  case saveProgress(String)
+  /// Remember the chosen theme, with the text of the user's own theme if there is one.
+  case saveTheme(name: String, text: String)
+  /// A lesson or scenario has joined the course.
+  case added(kind: String, name: String, file: String, summary: String, text: String)
+  /// A trace is now on the screen. It was read from the files with these names.
+  case openedTrace(files: [String])
+  /// Start a new ``WorkLog`` with this text.
+  case newWork(String)
+  /// Append to the ``WorkLog``.
+  case moreWork(String)
+
+  /// A JSON array of strings: the effect's name, followed by its values.
+  var json: String {
+    let fields: [String] =
+      switch self {
+      case .download(let name, let text): ["download", name, text]
+      case .copy(let text): ["copy", text]
+      case .chooseFile: ["chooseFile"]
+      case .problem(let text): ["problem", text]
+      case .saveProgress(let text): ["saveProgress", text]
+      case .saveTheme(let name, let text): ["saveTheme", name, text]
+      case .added(let kind, let name, let file, let summary, let text): ["added", kind, name, file, summary, text]
+      case .openedTrace(let files): ["openedTrace"] + files
+      case .newWork(let text): ["newWork", text]
+      case .moreWork(let text): ["moreWork", text]
+      }
+    return JSONText.array(fields.map { JSONText.string($0) })
+  }
+}

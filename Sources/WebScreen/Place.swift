@@ -1,0 +1,49 @@
+import Presentation
+import RaftSession
+import TextFormats
+
+/// What is on the screen, and where the user is in it. Together with a ``WorkLog``, it restores the screen after a reload.
+struct Place {
+  enum Kind: String {
+    case welcome, run, scenario, lesson, trace
+  }
+
+  var kind: Kind
+  /// The name of the scenario or lesson.
+  var name: String = ""
+  var title: String
+  /// The branch, or the number of a trace's run.
+  var branch: Int
+  var event: Int
+  var lessonStop: Int
+  var unsavedCount: Int
+
+  init(of screen: ClusterScreen) {
+    switch screen.origin {
+    case .lesson(let name)?: (kind, self.name) = (.lesson, name)
+    case .scenario(let name)?: (kind, self.name) = (.scenario, name)
+    case nil: kind = screen.isReadOnly ? .trace : screen.showsWelcome ? .welcome : .run
+    }
+    title = screen.title ?? ""
+    (branch, event) = screen.position
+    lessonStop = screen.lessonStop ?? 0
+    unsavedCount = screen.unsavedCount
+  }
+
+  /// Reads the arguments of a `restore` request, which has the fields in the order of ``json``.
+  init(_ request: Request) {
+    let counts: ClosedRange<Int> = 0...1_000_000_000
+    kind = Kind(rawValue: request.text(1)) ?? .run
+    name = request.text(2)
+    title = request.text(3)
+    branch = request.number(4, in: counts)
+    event = request.number(5, in: counts)
+    lessonStop = request.number(6, in: counts)
+    unsavedCount = request.number(7, in: counts)
+  }
+
+  var json: String {
+    JSONText.array(
+      [kind.rawValue, name, title].map { JSONText.string($0) } + [branch, event, lessonStop, unsavedCount].map { String($0) })
+  }
+}

@@ -1,0 +1,62 @@
+import Presentation
+import TerminalUI
+import TextFormats
+import Themes
+
+extension WebScreen {
+  mutating func performEffects() {
+    // Opening something can produce more effects, such as a lesson's progress.
+    while case let taken = screen.takeEffects(), !taken.isEmpty {
+      for effect in taken { perform(effect) }
+    }
+  }
+
+  private mutating func perform(_ effect: ScreenEffect) {
+    switch effect {
+    case .quit: show(.welcome)
+    case .theme(let name):
+      do { try use(theme: name) } catch { screen.report(problem: error.description) }
+    case .mouse(let isOn): isMouseOn = isOn
+    case .save(let path, let text), .replace(let path, let text): download(path, text)
+    case .picture(let path, let format, let part):
+      let size: Size = size ?? Size(width: 80, height: 24)
+      if let text = screen.picture(format, of: part, size: size, glyphs: .unicode, theme: appearance.theme) { download(path, text) }
+    case .saveProgress(let text): effects.append(.saveProgress(text))
+    case .copy(let text): effects.append(.copy(text))
+    case .fault: screen.report(problem: "Real nodes need the terminal program.")
+    case .open(let path):
+      if let pending, pending.name == path {
+        show(pending.opening)
+      } else {
+        screen.report("A page cannot read \(SourceText.excerpt(path)) by its name. Choose the file, or drop it here.")
+        effects.append(.chooseFile)
+      }
+    }
+  }
+
+  /// Downloads a file. The browser chooses the folder.
+  private mutating func download(_ path: String, _ text: String) {
+    guard let last = Array(path.utf8).split(whereSeparator: { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }).last else {
+      return screen.report(problem: "expected a file name")
+    }
+    let name: String = String(decoding: last, as: UTF8.self)
+    effects.append(.download(name: name, text: text))
+    screen.report("Downloaded \(name)")
+  }
+
+  mutating func use(theme name: String) throws(UserFileError) {
+    try appearance.choose(name)
+    encoder = FrameEncoder()
+    screen.themeNames = appearance.names
+    screen.adopted(theme: appearance.name)
+    effects.append(.saveTheme(name: appearance.name, text: appearance.own?.text ?? ""))
+  }
+
+  /// Returns to the theme of an earlier visit. If it is no longer valid, the current one stays.
+  mutating func restoreTheme(named name: String, own text: String) {
+    if !text.isEmpty, let loaded = try? LoadedTheme(parsing: text, file: BuiltInThemes.names.contains(name) ? "own" : name) {
+      appearance.add(loaded, text: text)
+    }
+    try? use(theme: name)
+  }
+}

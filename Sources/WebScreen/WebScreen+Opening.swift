@@ -1,0 +1,166 @@
+import Presentation
+import RaftLessons
+import RaftSession
+import RaftTraces
+import TextFormats
+import Themes
+
+/// Something that replaces what is on the screen.
+enum Opening {
+  case welcome
+  case run(Start, origin: RunSource?)
+  case lesson(name: String)
+  case trace([TraceRun], title: String, files: [String])
+}
+
+extension WebScreen {
+  /// The most bytes that the files of one trace may have together. The module has far less memory than the terminal program.
+  static let traceBytesMax: Int = 32 << 20
+  private static let warningCountMax: Int = 5
+
+  mutating func show(_ opening: Opening) {
+    pending = nil
+    work = nil
+    switch opening {
+    case .welcome:
+      screen.replace(with: ClusterScreen(run: Self.newCluster), origin: nil)
+      screen.welcome()
+    case .run(let start, let origin):
+      screen.replace(with: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
+      if let problem = start.problem { effects.append(.problem(problem)) }
+    case .lesson(let name): screen.openLesson(name)
+    case .trace(let runs, let title, let files):
+      screen.replace(with: ClusterScreen(trace: runs, title: title), origin: nil)
+      effects.append(.openedTrace(files: files))
+    }
+  }
+
+  /// Opens something, after asking the user if that would lose unsaved changes.
+  private mutating func offer(_ opening: Opening, named name: String) {
+    pending = (name, opening)
+    screen.askBeforeLeaving(for: .open(path: name))
+  }
+
+  mutating func follow(_ link: PageLink?) throws(PageProblem) {
+    switch link {
+    case nil: offer(.welcome, named: "#")
+    case .token(let token)?:
+      do { offer(.run(Start(shared: try ShareToken.open(token)), origin: nil), named: token) } catch {
+        throw PageProblem(error.description)
+      }
+    case .lesson(let name)?: offer(.lesson(name: try item(.lesson, named: name).name), named: name)
+    case .scenario(let name)?:
+      let lessons: [String] = screen.course.items(.lesson).map { $0.name }
+      if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(name)) }
+      let item: Course.Item = try item(.scenario, named: name)
+      do { offer(try Scenario.parse(item.text, file: item.file), item) } catch { throw PageProblem(error.description) }
+    }
+  }
+
+  private mutating func offer(_ scenario: Scenario, _ item: Course.Item) {
+    offer(.run(Start(scenario: scenario, file: item.file), origin: .scenario(item.name)), named: item.file)
+  }
+
+  private func item(_ kind: Course.Item.Kind, named name: String) throws(PageProblem) -> Course.Item {
+    let names: [String] = screen.course.items(kind).map { $0.name }
+    if let item = screen.course.item(kind, named: Keyword.match(name, in: names) ?? name) { return item }
+    let hint: String = Keyword.hint(for: name, in: names, otherwise: "the gallery lists them all")
+    throw PageProblem("unknown \(kind.rawValue) \(SourceText.excerpt(name)) in the link; \(hint)")
+  }
+
+  /// Opens a pasted link or token, unless the user is typing into a prompt.
+  mutating func paste(_ text: String) throws(PageProblem) {
+    guard screen.inputMode != .typing, let link = ShareToken.find(in: text).map({ PageLink.token($0) }) ?? PageLink(address: text) else {
+      return screen.handle(.paste(text))
+    }
+    try follow(link)
+  }
+
+  /// Adds the lessons and scenarios to the course, applies a theme, and opens the first lesson or scenario. Trace files are read together
+  /// as one trace, which is opened instead.
+  mutating func open(_ files: [UserUpload]) throws(PageProblem) {
+    var traces: [UserUpload] = []
+    var first: UserUpload.Contents?
+    for file in files {
+      guard let contents: UserUpload.Contents = checkedContents(of: file) else { continue }
+      switch contents {
+      case .trace: traces.append(file)
+      case .theme(let loaded, let text):
+        warn(loaded.warnings.map { $0.description })
+        appearance.add(loaded, text: text)
+        try? use(theme: loaded.theme.name)
+        screen.report("Opened the theme \(loaded.theme.name)")
+      case .lesson(_, let item), .scenario(_, let item):
+        join(item)
+        first = first ?? contents
+      }
+    }
+    if !traces.isEmpty { return try openTrace(traces) }
+    if case .lesson(_, let item)? = first { offer(.lesson(name: item.name), named: item.file) }
+    if case .scenario(let scenario, let item)? = first { offer(scenario, item) }
+  }
+
+  mutating func add(_ files: [UserUpload]) {
+    for file in files {
+      switch checkedContents(of: file) {
+      case .lesson(_, let item)?: join(item)
+      case .scenario(let scenario, let item)?:
+        if let problem = Start(scenario: scenario, file: item.file).problem { effects.append(.problem(problem)) } else { join(item) }
+      case .theme?, .trace?: effects.append(.problem("\(file.name): cannot be part of a course; expected a lesson or a scenario"))
+      case nil: break
+      }
+    }
+  }
+
+  mutating func replaceCourse(with files: [UserUpload]) {
+    screen.course = Course()
+    for file in files {
+      do throws(PageProblem) {
+        switch try file.contents() {
+        case .lesson(_, let item), .scenario(_, let item): screen.course.add(item)
+        case .theme, .trace: break
+        }
+      } catch { effects.append(.problem(error.text)) }
+    }
+  }
+
+  private mutating func join(_ item: Course.Item) {
+    screen.course.add(item)
+    effects.append(.added(kind: item.kind.rawValue, name: item.name, file: item.file, summary: item.summary, text: item.text))
+  }
+
+  /// Parses a file, checks a lesson's claims, and reports any problems. Returns nil if the file is unusable.
+  private mutating func checkedContents(of file: UserUpload) -> UserUpload.Contents? {
+    do throws(PageProblem) {
+      let contents: UserUpload.Contents = try file.contents()
+      if case .scenario(let scenario, _) = contents { warn(scenario.warnings.map { "\(file.name):\($0.line): \($0.message)" }) }
+      if case .lesson(let lesson, _) = contents {
+        warn(lesson.warnings.map { "\(file.name):\($0.line): \($0.message)" })
+        do throws(ScenarioFailure) { _ = try LessonPlayback(lesson, file: file.name) } catch { throw PageProblem(error.description) }
+      }
+      return contents
+    } catch {
+      effects.append(.problem(error.text))
+      return nil
+    }
+  }
+
+  private mutating func openTrace(_ files: [UserUpload]) throws(PageProblem) {
+    var reader: TraceReader = TraceReader(files: files.map { $0.name })
+    guard files.reduce(0, { $0 + $1.bytes.count }) <= Self.traceBytesMax else {
+      throw PageProblem("\(reader.title): is larger than \(Self.traceBytesMax >> 20) MiB, so it needs the terminal program: fastraft open")
+    }
+    do throws(TraceError) {
+      for (number, file) in files.enumerated() { try reader.read(file.bytes, file: number) }
+      let (runs, warnings): ([TraceRun], [String]) = try reader.checked(isComplete: true)
+      if runs.isEmpty { throw reader.noEvents }
+      warn(warnings)
+      offer(.trace(runs, title: reader.title, files: files.map { $0.name }), named: reader.title)
+    } catch { throw PageProblem(error.description) }
+  }
+
+  private mutating func warn(_ warnings: [String]) {
+    effects += warnings.prefix(Self.warningCountMax).map { .problem("warning: \($0)") }
+    if warnings.count > Self.warningCountMax { effects.append(.problem("\(warnings.count - Self.warningCountMax) more warnings")) }
+  }
+}

@@ -1,0 +1,44 @@
+import Presentation
+import RaftSession
+
+extension WebScreen {
+  /// Tells the page what has been added to the run, so that a reload or a trap loses nothing.
+  mutating func recordWork() {
+    if screen.isReadOnly { return }
+    if var log = work?.log, work?.origin == screen.origin, log.canContinue(with: screen.run) {
+      let lines: String = log.newLines(of: screen.run)
+      work?.log = log
+      if !lines.isEmpty { effects.append(.moreWork(lines)) }
+    } else {
+      var log: WorkLog = WorkLog(settings: screen.run.settings, known: screen.lessonEventCount)
+      effects.append(.newWork(log.firstLine + log.newLines(of: screen.run)))
+      work = (log, screen.origin)
+    }
+  }
+
+  /// Returns to a place. For a trace, the page opens the trace's files first.
+  mutating func restore(_ place: Place, work text: String) throws(PageProblem) {
+    switch place.kind {
+    case .welcome: show(.welcome)
+    case .trace:
+      guard screen.isReadOnly else { throw PageProblem("\(place.title): the page could not keep this trace; open it again") }
+      screen.position = (place.branch, place.event)
+    case .lesson:
+      guard screen.course.item(.lesson, named: place.name) != nil else {
+        throw PageProblem("\(place.name): the page could not keep this lesson; open its file again")
+      }
+      show(.lesson(name: place.name))
+      screen.resume(try run(of: text, at: place, lesson: screen.run), lessonStop: place.lessonStop, unsavedCount: 0)
+    case .run, .scenario:
+      let run: Run = try run(of: text, at: place, lesson: nil)
+      show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))
+      screen.resume(run, lessonStop: 0, unsavedCount: place.unsavedCount)
+    }
+  }
+
+  private func run(of text: String, at place: Place, lesson: Run?) throws(PageProblem) -> Run {
+    guard var run: Run = WorkLog.run(from: text, lesson: lesson) else { throw PageProblem("the stored session is damaged") }
+    run.checkout(place.branch, at: place.event)
+    return run
+  }
+}

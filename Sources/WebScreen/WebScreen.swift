@@ -1,0 +1,87 @@
+import Presentation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TextFormats
+
+/// Connects the screen to the web page, as the event loop connects it to a terminal. It takes a ``Request`` and returns JSON: the changed
+/// rows, the effects for the page to perform, and when to call again. It reads no clock and performs no I/O.
+public struct WebScreen {
+  var screen: ClusterScreen
+  var appearance: Appearance = Appearance()
+  var encoder: FrameEncoder = FrameEncoder()
+  var size: Size?
+  var effects: [PageEffect] = []
+  var isMouseOn: Bool = true
+  /// What to open once the user has agreed to leave their unsaved changes.
+  var pending: (name: String, opening: Opening)?
+  /// The record of the current run, and where that run came from. Nil until the page has been told about the run.
+  var work: (log: WorkLog, origin: RunSource?)?
+
+  public init() {
+    screen = ClusterScreen(
+      run: Self.newCluster, themeName: appearance.name, themeNames: appearance.names, isMouseOn: true, keyMap: .page)
+    screen.pageAddress = "fastraft.html"
+    screen.welcome()
+  }
+
+  static var newCluster: Run { Start(newCluster: ClusterSettings(nodeCount: 5, seed: 1, fastPath: true)).run }
+
+  /// Handles a request, and returns the response as UTF-8.
+  public mutating func respond(to bytes: [UInt8]) -> [UInt8] {
+    guard let request = Request(bytes) else { return Array(JSONText.object([("error", JSONText.string("malformed request"))]).utf8) }
+    let hasMoved: Bool = screen.elapse(milliseconds: request.milliseconds)
+    do { try perform(request) } catch { effects.append(.problem(error.text)) }
+    performEffects()
+    recordWork()
+    var members: [(String, String)] = hasMoved || request.verb != .wait ? frame() : []
+    members.append(("effects", JSONText.array(effects.map { $0.json })))
+    members.append(("wake", screen.wakeAfterMilliseconds.map { String($0) } ?? "null"))
+    effects = []
+    return Array(JSONText.object(members).utf8)
+  }
+
+  private mutating func perform(_ request: Request) throws(PageProblem) {
+    switch request.verb {
+    case .key: if let key = request.key { screen.handle(key) }
+    case .control: screen.press(controlNamed: request.text(0))
+    case .type: for key in request.typedKeys { screen.handle(key) }
+    case .paste: try paste(request.pasted)
+    case .mouse: if isMouseOn, let event = request.mouse { screen.handle(.mouse(event)) }
+    case .resize: size = request.size
+    case .wait: break
+    case .action: screen.interrupt(withActionNamed: request.text(0))
+    case .command: screen.interrupt(withCommand: request.text(0))
+    case .address: screen.pageAddress = request.text(0)
+    case .system:
+      appearance.follow(isSystemLight: request.text(0) == "light")
+      encoder = FrameEncoder()
+      screen.isAnimationEnabled = request.text(1) != "still"
+    case .theme: restoreTheme(named: request.text(0), own: request.text(1))
+    case .progress: screen.remember(LessonProgress(text: request.text(0)))
+    case .link: try follow(PageLink(fragment: request.text(0)))
+    case .open: try open(request.files)
+    case .add: add(request.files)
+    case .course: replaceCourse(with: request.files)
+    case .restore: try restore(Place(request), work: request.text(0))
+    }
+  }
+
+  private mutating func frame() -> [(String, String)] {
+    guard let size else { return [] }
+    if appearance.theme.name.isEmpty { appearance.follow(isSystemLight: false) }
+    let buffer: CellBuffer = screen.frame(size: size, glyphs: .unicode)
+    let controls: [String] = screen.controls.map { "[\(JSONText.string($0.name)),\(JSONText.string($0.label)),\($0.isPrimary ? 1 : 0)]" }
+    return [
+      ("size", "[\(size.width),\(size.height)]"),
+      ("ground", "[\(appearance.ground.foreground.value),\(appearance.ground.background.value)]"),
+      ("rows", encoder.changedRows(of: buffer, appearance)),
+      ("cursor", buffer.cursor.map { "[\($0.x),\($0.y)]" } ?? "null"),
+      ("areas", encoder.changedAreas(isMouseOn ? screen.pointerAreas : [])),
+      ("mode", JSONText.string(screen.inputMode.rawValue)),
+      ("controls", JSONText.array(controls)),
+      ("spoken", JSONText.string(screen.spokenText(of: buffer))),
+      ("place", Place(of: screen).json),
+    ]
+  }
+}

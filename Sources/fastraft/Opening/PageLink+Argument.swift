@@ -1,0 +1,18 @@
+import Presentation
+import RaftLessons
+import RaftSession
+import TextFormats
+
+extension PageLink {
+  /// Returns the argument that opens the same thing as this link: a share token, or the name of a built-in lesson or scenario.
+  func argument() throws -> String {
+    switch self {
+    case .token(let token): return token
+    case .lesson(let name), .scenario(let name):
+      let names: [String] = BuiltInScenario.all.map(\.name) + BuiltInLesson.all.map(\.name)
+      if let match: String = Keyword.match(name, in: names) { return match }
+      let hint: String = Keyword.hint(for: name, in: names, otherwise: "if it is part of a course, open its file instead")
+      throw Failure.unusable("the link opens \(SourceText.excerpt(name)), which is not a built-in lesson or scenario; \(hint)")
+    }
+  }
+}

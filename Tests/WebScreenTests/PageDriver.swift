@@ -1,0 +1,62 @@
+import Foundation
+import Testing
+import WebScreen
+
+/// Plays the part of the web page: sends requests, and keeps what the responses say.
+final class PageDriver {
+  private var screen = WebScreen()
+  private var rows: [String] = []
+  private(set) var response: [String: Any] = [:]
+  private(set) var work = ""
+
+  init(columns: Int = 120, rows: Int = 36) throws { try send("resize", "\(columns)", "\(rows)") }
+
+  var text: String { rows.joined(separator: "\n") }
+  var spoken: String { response["spoken"] as? String ?? "" }
+  var place: [String] { (response["place"] as? [Any] ?? []).map { "\($0)" } }
+  var problems: [String] { effects("problem").map { $0[0] } }
+  var labels: [String] { controls.map { $0[1] } }
+  private var controls: [[String]] { (response["controls"] as? [[Any]] ?? []).map { $0.map { "\($0)" } } }
+
+  /// The values of the last response's effects with this name.
+  func effects(_ name: String) -> [[String]] {
+    (response["effects"] as? [[String]] ?? []).filter { $0[0] == name }.map { Array($0.dropFirst()) }
+  }
+
+  func send(_ verb: String, _ values: String...) throws { try send(verb, values) }
+
+  func send(_ verb: String, _ values: [String]) throws {
+    let fields = ([verb, "0"] + values).map { Array($0.utf8) }
+    let request = fields.flatMap { field in (0..<4).map { UInt8(truncatingIfNeeded: field.count >> ($0 * 8)) } + field }
+    response = try #require(try JSONSerialization.jsonObject(with: Data(screen.respond(to: request))) as? [String: Any])
+    if let size = response["size"] as? [Int], size[1] != rows.count { rows = Array(repeating: "", count: size[1]) }
+    for row in response["rows"] as? [[Any]] ?? [] {
+      rows[try #require(row[0] as? Int)] = try #require(row[1] as? [[Any]]).map { run in
+        let (text, columns) = (run[0] as? String ?? "", run[1] as? Int ?? 0)
+        return text.allSatisfy(\.isASCII) || (run[4] as? Int ?? 0) & 4 != 0 ? text : String(repeating: text, count: columns)
+      }.joined()
+    }
+    if let new = effects("newWork").last { work = new[0] }
+    work += effects("moreWork").map { $0[0] }.joined()
+  }
+
+  func press(_ keys: String...) throws { for key in keys { try send("key", key) } }
+
+  func tap(_ labels: String...) throws {
+    for label in labels { try send("control", try #require(controls.first { $0[1] == label }, "no \(label) in \(self.labels)")[0]) }
+  }
+
+  /// The link that the screen copies.
+  func link() throws -> String {
+    try send("action", "share")
+    defer { try? press("Escape") }
+    return try #require(effects("copy").first)[0]
+  }
+
+  /// The same state in a new screen, as after a reload.
+  func reloaded() throws -> PageDriver {
+    let other = try PageDriver()
+    try other.send("restore", [work] + place)
+    return other
+  }
+}

@@ -1,0 +1,117 @@
+import Presentation
+import Testing
+import WebScreen
+
+@Suite("The screen behind the web page") struct WebScreenTests {
+  static let scenario = "# Three nodes\ncluster nodes=3 seed=1\ncampaign 1\nsettle\n"
+
+  @Test(arguments: [
+    ("lesson/reads", PageLink.lesson("reads")), ("/Lesson/reads/", .lesson("reads")), ("lesson%2Freads).", .lesson("reads")),
+    ("fast-commit", .scenario("fast-commit")), ("caf%C3%A9", .scenario("café")), ("100%", .scenario("100%")),
+    ("fastraft1.AbC", .token("fastraft1.AbC")), ("fastraft2.x", .token("fastraft2.x")), ("fastraft", .scenario("fastraft")),
+  ])
+  func fragmentsAreParsed(fragment: String, link: PageLink) {
+    #expect(PageLink(fragment: fragment) == link)
+    #expect(PageLink(address: "https://example.org/raft/#\(fragment)") == link)
+    #expect(PageLink(address: "notes#\(fragment)") == nil)
+  }
+
+  @Test func aLinkReproducesTheState() throws {
+    let (one, other) = (try PageDriver(), try PageDriver())
+    try one.send("address", "https://example.org/raft.html")
+    try one.press("p", "Enter", "l", "l", "K")
+    let link = try one.link()
+    #expect(link.hasPrefix("https://example.org/raft.html#fastraft1."))
+    try other.send("paste", link)
+    #expect(try other.link().split(separator: "#").last == link.split(separator: "#").last)
+  }
+
+  @Test(arguments: [
+    ("lesson/leader-electon", "unknown lesson \"leader-electon\" in the link; did you mean \"leader-election\"?"),
+    ("zzzzzz", "unknown scenario \"zzzzzz\" in the link; the gallery lists them all"),
+    ("fastraft1.AAAA", "the share token is incomplete or damaged; expected the whole token"),
+  ])
+  func aBadLinkGetsOneErrorAndChangesNothing(fragment: String, problem: String) throws {
+    let page = try PageDriver()
+    try page.send("link", "fast-commit")
+    let before = page.place
+    try page.send("link", fragment)
+    #expect(page.problems == [problem])
+    #expect(page.place == before)
+  }
+
+  @Test func aLinkAsksBeforeUnsavedChangesAreLost() throws {
+    let page = try PageDriver()
+    try page.press("K")
+    try page.send("link", "lesson/reads")
+    #expect(page.place[0] == "run" && page.spoken.contains("You have 1 unsaved change."))
+    try page.tap("Open")
+    #expect(page.place.prefix(2) == ["lesson", "reads"])
+  }
+
+  @Test("A reload restores every branch, also after inputs that had no effect", arguments: ["", "contention", "lesson/log-repair"])
+  func reload(fragment: String) throws {
+    let page = try PageDriver()
+    try page.send("link", fragment)
+    try page.press("Enter", "G", "x", "p", "Enter", "X", "K", "u", "t", "u", "K", "p")
+    try page.send("type", "a \"b\" # é")
+    try page.press("Enter", "l", "l", "h")
+    try page.send("command", "branch my own")
+    let other = try page.reloaded()
+    #expect(other.problems == [] && other.place == page.place)
+    #expect(try other.link() == page.link())
+    for driver in [page, other] { try driver.send("action", "branches") }
+    #expect(other.spoken == page.spoken && page.spoken.contains("my own"))
+  }
+
+  @Test func damagedWorkIsReported() throws {
+    let page = try PageDriver()
+    try page.press("K")
+    for text in ["", page.work + "@ 7\n", page.work + "!\n", page.work + "+ 0 x\n"] {
+      let other = try PageDriver()
+      try other.send("restore", [text] + page.place)
+      #expect(other.problems == ["the stored session is damaged"])
+    }
+  }
+
+  @Test func aCourseComesFirstAndHidesBuiltInNames() throws {
+    let page = try PageDriver()
+    try page.send("course", "Week 1.fastraft", Self.scenario, "partition.fastraft", Self.scenario)
+    try page.send("command", "gallery")
+    #expect(page.text.matches(of: /│ (?:lesson|scenario) \d* +(\S+)/).prefix(3).map(\.1) == ["Week-1", "partition", "what-is-a-log"])
+    try page.press("ArrowDown", "Enter")
+    #expect(page.place.prefix(3) == ["scenario", "partition", "Three nodes"])
+    try page.send("link", "week-1")
+    #expect(page.place[1] == "Week-1")
+  }
+
+  @Test func buttonsFollowTheScreen() throws {
+    let page = try PageDriver(columns: 80, rows: 24)
+    #expect(page.labels == ["Back", "Step", "Play", "Why", "Propose", "Crash leader", "Restart", "Partition", "Heal"])
+    try page.tap("Partition")
+    #expect(page.labels == ["Cancel", "Split", "1", "2", "3", "4", "5", "Next side"])
+    try page.tap("2", "4", "Split")
+    #expect(page.text.contains(":partition 2 4 | 1 3 5"))
+    try page.tap("Crash leader")
+    #expect(page.labels[5] == "Elect")
+  }
+
+  @Test func buttonsAloneFinishALesson() throws {
+    let page = try PageDriver(columns: 80, rows: 24)
+    try page.send("link", "lesson/leader-election")
+    var answerCount = 0
+    for _ in 0..<60 where !page.labels.contains("Next lesson") {
+      if page.labels.contains("b") { answerCount += 1 }
+      try page.tap(page.labels.contains("b") ? "b" : page.labels[1])
+    }
+    try page.tap("Next lesson")
+    #expect(answerCount > 0 && page.place[1] == "split-votes-and-timers")
+  }
+
+  @Test func malformedRequestsAreRefused() {
+    var screen = WebScreen()
+    for bytes in [[], [1], [255, 255, 255, 255, 0], [1, 0, 0, 0, 120, 1, 0, 0, 0, 48]] as [[UInt8]] {
+      #expect(String(decoding: screen.respond(to: bytes), as: UTF8.self) == #"{"error":"malformed request"}"#)
+    }
+  }
+}
