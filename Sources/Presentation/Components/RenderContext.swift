@@ -47,6 +47,7 @@ struct RenderContext: Sendable {
   let source: any EventSource
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
+  var course: Course = Course()
   @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
   /// The headline of an earlier event that is still being read.

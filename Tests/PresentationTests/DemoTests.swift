@@ -1,0 +1,123 @@
+import ClusterView
+import Presentation
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@Suite("The screen stays true and readable in a demo") struct DemoTests {
+  private func screen(_ scenario: String) throws -> ScreenDriver {
+    var runner = ScenarioRunner(scenario: try Scenario.parse(scenario, file: "demo"), file: "demo")
+    if case .failed(let failure) = runner.runToEnd() { Issue.record("\(failure)") }
+    return ScreenDriver(ClusterScreen(run: runner.run))
+  }
+
+  private func lines(_ driver: ScreenDriver, _ width: Int = 120, _ height: Int = 36) -> [String] {
+    driver.picture(width, height).split(separator: "\n").map(String.init)
+  }
+
+  @Test("a crash offers to drop the leader's messages, which leaves a value to recover") func recovery() {
+    let driver = ScreenDriver.opening()
+    driver.type("p\nLLK")
+    #expect(driver.shows("Press d to drop them."))
+    driver.type("dL")
+    #expect(driver.application.run.milestones.last?.kind == .recovery || driver.shows("it recovers ‘x’ at index 2"))
+  }
+
+  @Test("what is sent to a node while it is down arrives late, in a row of its own, unless the setting drops it", arguments: [false, true])
+  func lateArrival(drops: Bool) throws {
+    let setting = drops ? "drop-when-down" : ""
+    let driver = try screen("cluster nodes=3 classic \(setting)\ncampaign 1\nsettle\ncrash 3\npropose 1 x\nrestart 3")
+    let run = driver.application.run
+    #expect(run.cluster.network.messages.count { $0.message.to == 3 } == (drops ? 0 : 1))
+    #expect(try ShareToken.open(try ShareToken(run).text).run.settings.dropsWhenDown == drops)
+    guard !drops else { return }
+    driver.command("deliver 1>3")
+    driver.type("E")
+    let rows = lines(driver)
+    let order = ["S3 waited", "S3 restarts", "S1→S3 append x (late)"].compactMap { text in rows.firstIndex { $0.contains(text) } }
+    #expect(order.count == 3 && order == order.sorted())
+  }
+
+  @Test("a message from before the crash survives the setting") func earlierMessage() throws {
+    let driver = try screen("cluster nodes=3 classic drop-when-down\ncampaign 1\nsettle\npropose 1 x\ncrash 3\npropose 1 y\nrestart 3")
+    #expect(driver.application.run.cluster.network.messages.filter { $0.message.to == 3 }.map { $0.message.entries[0].index } == [2])
+  }
+
+  @Test("healing leaves the wall in the rows above it") func wall() throws {
+    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\npartition 1 | 2 3\npropose 1 x\nheal")
+    driver.type("E")
+    let rows = lines(driver)
+    let healed = try #require(rows.firstIndex { $0.contains("links are healed") })
+    #expect(rows[healed - 1].contains("┃") && rows[healed...].count { $0.contains("┃") } == 0)
+  }
+
+  @Test("timers show their ticks", arguments: [(80, 24), (120, 36)]) func timers(width: Int, height: Int) {
+    let driver = ScreenDriver.opening()
+    driver.type("K8.")
+    let ticks = driver.application.run.clusterView().nodes.compactMap { $0.timer?.ticksLeft }
+    let shown = driver.picture(width, height).matches(of: /━─* +(\d+)/).compactMap { Int($0.1) }
+    #expect(Set(ticks).count > 1 && shown.prefix(4).sorted() == ticks.sorted())
+  }
+
+  @Test("a split vote shows every candidate at 80x24") func splitVote() throws {
+    let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
+    let line = try #require(lines(driver, 80, 24).first { $0.contains("votes, term 1:") })
+    #expect(["S1 ◆", "S3 ··◆", "S5 ····◆", "needs 3 votes to win"].allSatisfy(line.contains))
+  }
+
+  @Test("three competing values have three colours") func colours() throws {
+    let driver = try screen("cluster nodes=5\ncampaign 1\nsettle\npropose 2 x\npropose 3 y\npropose 4 z")
+    let logs = ScreenReader(driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)).logs
+    #expect([2, 3, 4].map { logs[$0]?.blocks[2]?.style.role } == [.selfApproved, .rival, .rival2])
+  }
+
+  @Test("the logs mark hidden indexes, keep the newest value whole, and draw a snapshot as one block") func logs() throws {
+    let writes = (1...14).map { "propose 1 \"set x=\($0)\"\nsettle\n" }.joined()
+    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\n\(writes)compact 1 13")
+    #expect(driver.shows("←1-") && driver.shows("set x=14 t1 ✓") && driver.shows("snapshot up to index 13"))
+    driver.type("3<")
+    #expect(driver.shows("13-15→"))
+  }
+
+  @Test("the logs show the leader's next and match index during a repair") func repair() throws {
+    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\ncampaign 2\nplay until leader 2")
+    #expect(driver.shows("next match") && lines(driver).count { $0.hasSuffix("    2     0 │") } == 2)
+  }
+
+  @Test("clicking a node offers its actions") func menu() throws {
+    let driver = ScreenDriver.opening()
+    for text in ["LEADER", "Crash"] {
+      let rows = lines(driver)
+      let y = try #require(rows.firstIndex { $0.contains(text) })
+      let x = rows[y].distance(from: rows[y].startIndex, to: try #require(rows[y].firstRange(of: text)).lowerBound)
+      driver.press(.mouse(MouseEvent(.press(.left), at: Point(x: x, y: y))))
+    }
+    #expect(driver.application.run.cluster.node(1)?.isAlive == false)
+  }
+
+  @Test("a race opens before the run's first proposal, and can be stepped back, rewound and partitioned") func race() {
+    let driver = ScreenDriver.opening()
+    driver.type("p\nLLF")
+    let start = lines(driver).dropLast(2)
+    #expect(driver.shows("Press Space or l to start."))
+    driver.type("lll")
+    let third = lines(driver).dropLast(2)
+    driver.type("llhh")
+    #expect(lines(driver).dropLast(2) == third && third != start)
+    driver.type("L")
+    #expect(driver.shows("The fast track wins"))
+    driver.type("g")
+    #expect(lines(driver).dropLast(2) == start)
+    driver.type("|\n")
+    #expect(driver.picture(120, 36).ranges(of: "no quorum").count == 2 && driver.application.run.cluster.network.cutLinks.isEmpty)
+  }
+
+  @Test("one long wait leaves the race's other bars and its logs readable") func longWait() {
+    let driver = ScreenDriver.opening()
+    driver.type("Fp\nLLKp\nL")
+    #expect(driver.shows("3 committed") && driver.shows("waited") && driver.picture(120, 36).ranges(of: "x t1 ✓").count >= 8)
+  }
+}

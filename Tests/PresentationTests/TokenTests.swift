@@ -1,0 +1,87 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite("Messages are tokens on their links") struct TokenTests {
+  private static let actions = ["p\n", "p\n", "P", "jp\n", "kp\n", "t", "K", "X", "|\n", "C", "o\n"]
+
+  /// Where the last frame drew the boxes and the tokens.
+  private func places(_ screen: ClusterScreen) -> (boxes: [NodeID: Rect], tokens: [Int: Rect]) {
+    var (boxes, tokens): ([NodeID: Rect], [Int: Rect]) = ([:], [:])
+    for hit in screen.input.hits where hit.owner == .pane(.cluster) {
+      if case .node(let node) = hit.target { boxes[node] = hit.rect }
+      if case .message(let number) = hit.target { tokens[number] = hit.rect }
+    }
+    return (boxes, tokens)
+  }
+
+  @Test("each token moves toward its receiver, and covers no node and no other token", arguments: UInt64(1)...6)
+  func movement(seed: UInt64) {
+    let driver = ScreenDriver.opening(seed: seed, isFast: seed != 6)
+    let size = seed == 5 ? Size(width: 200, height: 50) : Size(width: 120, height: 36)
+    driver.application.isAnimationEnabled = true
+    driver.type(" ]")
+    var (random, moveCount) = (seed, 0)
+    for _ in 0..<9 {
+      random = random &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+      driver.type(Self.actions[Int(random >> 33) % Self.actions.count])
+      _ = driver.application.frame(size: size, glyphs: .unicode)
+      var before = places(driver.application).tokens
+      driver.wait(600 + Int(random >> 40) % 1500) { _ in
+        _ = driver.application.frame(size: size, glyphs: .unicode)
+        let (boxes, tokens) = places(driver.application)
+        let (run, rects) = (driver.application.run, Array(tokens.values))
+        #expect(rects.allSatisfy { rect in (rects + boxes.values).count { !$0.intersection(rect).isEmpty } == 1 })
+        let messages = run.cluster.network.messages
+        if messages.count <= 12 {
+          #expect(Set(messages.filter { tokens[$0.number] != nil }.map(\.link)) == Set(messages.map(\.link)), "event \(run.cursor)")
+        }
+        for message in messages {
+          guard let old = before[message.number], let new = tokens[message.number], old != new, let from = boxes[message.sender],
+            let to = boxes[message.message.to]
+          else { continue }
+          let progress = (2 * (new.x - old.x) + new.width - old.width) * (to.x - from.x) + 8 * (new.y - old.y) * (to.y - from.y)
+          #expect(progress >= 0, "message \(message.number) in event \(run.cursor)")
+          moveCount += 1
+        }
+        before = tokens
+      }
+    }
+    #expect(moveCount > 50)
+  }
+
+  @Test("a broadcast moves on all its links at once") func broadcast() {
+    let driver = ScreenDriver.opening()
+    driver.application.isAnimationEnabled = true
+    driver.type("p\n ")
+    #expect(driver.shows("Cluster: delay 1") && driver.shows("S2 proposes x"))
+    let (start, cursor) = (places(driver.application).tokens, driver.application.cursor)
+    driver.wait(800) { _ in _ = driver.picture(120, 36) }
+    let later = places(driver.application).tokens
+    #expect(driver.application.cursor == cursor && later.count == 4 && later.allSatisfy { start[$0.key] != $0.value })
+  }
+
+  @Test("a message stops at the wall of a partition, and a dropped one turns into a cross") func faults() throws {
+    let driver = ScreenDriver.opening()
+    driver.type("|\np\nl")
+    let buffer = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
+    let wall = try #require((0..<47).first { buffer[$0, 2].character == "┃" })
+    let blocked = driver.application.run.cluster.network.messages.filter { $0.message.to > 2 }
+    #expect(blocked.count == 3 && blocked.allSatisfy { places(driver.application).tokens[$0.number]?.maxX ?? .max <= wall })
+    driver.command("drop 1>2")
+    #expect(driver.picture(120, 36).split(separator: "\n")[2...15].contains { $0.prefix(47).contains("×") })
+  }
+
+  @Test("several messages on one link share a token") func merging() throws {
+    let driver = ScreenDriver.opening()
+    driver.type("p\np\np\n")
+    let tokens = driver.application.run.clusterView().tokens
+    #expect(tokens.map { $0.text(isWordy: false) } == Array(repeating: "x+2", count: 4))
+  }
+}
