@@ -230,7 +230,8 @@ extension ClusterScreen {
     let branching = wasLive ? liveBranching : "   started a new branch (\(keyName(of: .branches)) lists all branches)"
     notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
     if let node = crashedSender, focus.pane != .messages {
-      notice?.text += "   \(nodeName(node))'s last messages can still arrive. Press \(keyName(of: .drop)) to drop them."
+      let offer: String = "   \(nodeName(node))'s last messages can still arrive. Press \(keyName(of: .drop)) to drop them."
+      notice?.text += offer
     }
     if input.isIntervention { autosave.unsavedCount += 1 }
     bookmarks.undone = []

@@ -35,6 +35,9 @@ struct ClockLimits: ParsableArguments {
     settings.options = limits.fastTrack.options
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
-    return try Start(file: nil, settings: settings).run
+    var run = Run(settings: settings)
+    run.apply(.campaign(1))
+    _ = try? run.perform(.settle())
+    return run
   }
 }
