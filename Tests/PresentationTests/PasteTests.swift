@@ -27,11 +27,11 @@ import Testing
     driver.press(.paste("restart 4\r\n\ncrash 9\ncrash 5\n"))
     #expect(driver.shows("Run 3 pasted lines?"))
     driver.press(.escape)
-    #expect(driver.application.run.view().rows[3].isAlive == false)
+    #expect(driver.application.run.cluster.nodes[3].isAlive == false)
     driver.type(":")
     driver.press(.paste("restart 4\ncrash 9\ncrash 5"))
     driver.type("y")
-    let rows = driver.application.run.view().rows
+    let rows = driver.application.run.cluster.nodes
     #expect(rows[3].isAlive && rows[4].isAlive)
     #expect(driver.shows("Stopped at line 2 of 3, skipping the rest"))
   }

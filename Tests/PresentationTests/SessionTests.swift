@@ -42,8 +42,8 @@ import Testing
     driver.type("t")
     driver.command("settle")
     #expect(driver.shows("term 3   leader S4"))
-    let held = driver.application.run.view().rows.filter(\.isAlive).map { $0.cells[1] }
-    for case .entry(let entry) in held { #expect(entry.tag == "x" && entry.isCommitted) }
+    let held = driver.application.run.clusterView().nodes.filter { $0.role != .crashed }.map { $0.cells[1] }
+    #expect(held.allSatisfy { $0.value == "x" && $0.state == .committed })
     #expect(held.count == 4 && driver.application.run.cluster.commits[2]?.track == .fast)
     driver.type("kX")
     driver.command("settle")
@@ -104,17 +104,17 @@ import Testing
     driver.type("p")
     driver.press(.enter)
     driver.press(.tab)
-    let count = driver.application.run.view().flow.count
+    let count = driver.application.run.messagesInFlight.count
     driver.type("D")
-    #expect(driver.application.run.view().flow.count == count + 1)
+    #expect(driver.application.run.messagesInFlight.count == count + 1)
     driver.type("d")
-    #expect(driver.application.run.view().flow.count == count)
+    #expect(driver.application.run.messagesInFlight.count == count)
     driver.type("s")
-    #expect(driver.application.run.view().flow.count { $0.status == .held } == 1)
+    #expect(driver.application.run.messagesInFlight.count(where: \.isHeld) == 1)
     driver.type("s")
-    #expect(driver.application.run.view().flow.allSatisfy { $0.status != .held })
+    #expect(driver.application.run.messagesInFlight.allSatisfy { !$0.isHeld })
     driver.press(.enter)
-    #expect(driver.application.run.view().flow.contains { $0.kind == .fastVote })
+    #expect(driver.application.run.messagesInFlight.contains { $0.message.kind == .fastVote })
   }
 
   @Test("every key's command does the same when it is typed")
@@ -147,7 +147,7 @@ import Testing
     driver.type("P5lW")
     #expect(driver.shows("If you take one step from each line"))
     driver.press(.enter)
-    #expect(driver.application.run.view().rows.contains { max($0.commit, $0.fast) >= 2 })
+    #expect(driver.application.run.cluster.commits.lastIndex >= 2)
   }
 
   @Test("R shows every election, slot by slot")

@@ -113,13 +113,13 @@ import Testing
     driver.type("jS")
     #expect(driver.shows(":step at 3"))
     #expect(driver.application.run.input(of: driver.application.run.cursor).map { "\($0)".hasPrefix("deliver") } == true)
-    #expect(driver.application.run.view().rows[2].cells.count == 2)
-    let before = driver.application.run.view().flow[0]
+    #expect(driver.application.run.clusterView().nodes[2].cells.count == 2)
+    let before = driver.application.run.messagesInFlight[0]
     driver.press(.tab)
     driver.type("5+")
     #expect(driver.shows(":delay \(before.number) by 50"))
-    let after = try #require(driver.application.run.view().flow.first { $0.number == before.number })
-    #expect(after.item.dueAt == before.item.dueAt + 50_000)
+    let after = try #require(driver.application.run.messagesInFlight.first { $0.number == before.number })
+    #expect(after.dueAt == before.dueAt + 50_000)
   }
 
   @Test("the link matrix counts the messages of each link and holds, releases, delivers or drops them all")
@@ -139,7 +139,7 @@ import Testing
     driver.type("ll")
     driver.type("d")
     #expect(driver.shows(":drop all from 2 to 3"))
-    #expect(driver.application.run.view().flow.allSatisfy { $0.from != 2 || $0.to != 1 && $0.to != 3 })
+    #expect(driver.application.run.messagesInFlight.allSatisfy { $0.sender != 2 || ![1, 3].contains($0.message.to) })
   }
 
   @Test("A joint configuration shows both halves and the command that leaves it")

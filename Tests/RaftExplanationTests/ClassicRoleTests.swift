@@ -103,9 +103,9 @@ import Testing
 
   @Test("Committed membership changes are shown while there is no leader") func members() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nadd 4\nsettle\nadd 5\nsettle\nremove 2\nsettle\ncrash 1")
-    let view = story.run.view()
-    #expect(view.leader == nil && view.members.voters == [1, 3, 4, 5])
-    #expect(view.rows.map(\.standing) == [.voter, .none, .voter, .voter, .voter])
+    let members = story.run.membership
+    #expect(story.run.leaderID == nil && members.voters == [1, 3, 4, 5])
+    #expect(story.run.nodeIDs.map(members.standing) == [.voter, .none, .voter, .voter, .voter])
   }
 
   // MARK: - Terminology and rule citations

@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftSession
 import RaftSimulation
@@ -15,7 +16,7 @@ import Testing
       var witness = CountWitness()
       for _ in 0..<100 {
         witness.see(run.apply(inputs.next(run.cluster)))
-        if let problem = witness.objection(to: run.viewBuilder, run.cluster, &seen) {
+        if let problem = witness.objection(to: run.tallies, run.cluster, &seen) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return
         }
@@ -33,9 +34,9 @@ import Testing
     try run.perform(line: "joint add 4 add 5 remove 2 explicit")
     try run.perform(line: "settle")
     try run.perform(line: "propose 1 x")
-    let halves = try #require(run.viewBuilder.counts.open.first).count.halves
-    #expect(
-      halves.map(\.voters) == [[1, 3, 4, 5], [1, 2, 3]] && halves.map(\.needed) == [3, 2] && halves.map(\.agreeing) == [[1], [1]])
+    let joint = try #require(run.tallies.first)
+    #expect(joint.thresholds.map(\.needed) == [3, 2] && joint.thresholds.map(\.count) == [1, 1])
+    #expect(joint.options[0].marks.keys.sorted() == [1, 2, 3, 4, 5])
 
     var settings = ClusterSettings(nodeCount: 3, seed: 1, fastPath: false)
     settings.hasSlowDisks = true
@@ -43,11 +44,10 @@ import Testing
     for line in ["campaign 1", "settle", "propose 1 a", "persist 1", "deliver 1>2 MsgApp", "deliver 1>3 MsgApp"] {
       try run.perform(line: line)
     }
-    let view = run.view()
-    #expect(run.viewBuilder.counts.open.first?.ballots.map(\.state) == [.agrees, .noReply, .noReply])
-    #expect(view.rows.map(\.waitingWrites.count) == [0, 1, 1] && view.rows[1].waitingWrites[0].text.contains("a at 2"))
-    let durable = view.rows.map { row in row.cells.last.map { if case .entry(let entry) = $0 { entry.isDurable } else { false } } }
-    #expect(durable == [true, false, false])
+    let nodes = run.clusterView().nodes
+    #expect(run.tallies.first?.options[0].marks == [1: .own, 2: .missing, 3: .missing])
+    #expect(nodes.map(\.pendingWrites.count) == [0, 1, 1] && nodes[1].pendingWrites[0].contains("a at 2"))
+    #expect(nodes.map(\.cells.last?.isDurable) == [true, false, false])
   }
 }
 
@@ -83,24 +83,24 @@ private struct CountWitness {
 
   private var running: [NodeID: Term] = [:]
 
-  func objection(to view: ViewBuilder, _ cluster: Cluster, _ seen: inout Counts) -> String? {
+  func objection(to tallies: [VoteTally], _ cluster: Cluster, _ seen: inout Counts) -> String? {
     if let commit = cluster.commits.records.last, let agreeing = commit.count?.agreeing {
       seen.commits += 1
       if Set(agreeing) != deciders[commit.index] { return "\(commit.index) was committed by others than \(agreeing)" }
     }
-    for count in view.counts.open + view.counts.finished {
-      let agreeing = Set(count.count.agreeing)
-      switch count.subject {
-      case .election(let node, let term):
+    for tally in tallies {
+      let agreeing = tally.options.first?.voters(.own, .counted) ?? []
+      switch tally.purpose {
+      case .election where tally.title.hasPrefix("term"):
         seen.elections += 1
-        if agreeing != grants[Campaign(candidate: node, term: term)] ?? [] { return "\(count.subject) is shown with \(agreeing.sorted())" }
-      case .entries(let indexes):
+        let campaign = Campaign(candidate: NodeID(tally.options[0].label.dropFirst()) ?? 0, term: Term(tally.number))
+        if agreeing != grants[campaign] ?? [] { return "\(campaign) is shown with \(agreeing.sorted())" }
+      case .replication where tally.outcome == .open:
         seen.entries += 1
-        guard let leader = view.leader?.id else { return "entries are counted without a leader" }
-        let term = view.leader?.raft?.term ?? 0
-        let known = matches[Campaign(candidate: leader, term: term)] ?? [:]
-        let expected = Set(known.filter { $0.value >= indexes.upperBound && $0.key != leader }.keys)
-        if agreeing.subtracting([leader]) != expected { return "\(indexes) with \(agreeing.sorted()), not \(expected.sorted())" }
+        guard let leader = cluster.leaderNode?.raft?.replica else { return "entries are counted without a leader" }
+        let known = matches[Campaign(candidate: leader.id, term: leader.term)] ?? [:]
+        let expected = Set(known.filter { $0.value >= tally.number && $0.key != leader.id }.keys)
+        if agreeing.subtracting([leader.id]) != expected { return "\(tally.title) with \(agreeing.sorted()), not \(expected.sorted())" }
       default: break
       }
     }

@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftSession
 import RaftSimulation
@@ -16,13 +17,13 @@ import Testing
       var witness = VoteWitness()
       for _ in 0..<100 {
         witness.see(run.apply(inputs.next(run.cluster)))
-        let view = run.viewBuilder
-        if let problem = witness.objection(to: view, of: run.cluster) {
+        let tallies = run.tallies.filter { $0.purpose == .fastTrack && $0.outcome == .open }
+        if let problem = witness.objection(to: tallies, of: run.cluster) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return
         }
-        comparedCount += view.tallies.count { $0.voteCount > 0 }
-        decidedCount += view.tallies.count { $0.decidedTag != nil }
+        comparedCount += tallies.count { $0.thresholds[0].count > 0 }
+        decidedCount += tallies.count { $0.note != nil }
       }
     }
     // Make sure that the comparisons above were not vacuous.
@@ -46,40 +47,35 @@ private struct VoteWitness {
     }
   }
 
-  func objection(to view: ViewBuilder, of cluster: Cluster) -> String? {
-    guard let leader = view.leader?.id, let replica = cluster.node(leader)?.raft?.replica else {
-      return view.tallies.isEmpty ? nil : "there are tallies without a leader"
-    }
-    let known = (votes[leader] ?? [:]).filter { $0.key > replica.log.frontier }
-    for index in known.keys.sorted() where !view.tallies.contains(where: { $0.index == index }) { return "nothing is shown at \(index)" }
-    for tally in view.tallies {
-      if let problem = objection(to: tally, known[tally.index] ?? [:], leader, cluster) { return "index \(tally.index): \(problem)" }
+  func objection(to tallies: [VoteTally], of cluster: Cluster) -> String? {
+    guard let leader = cluster.leaderNode?.raft?.replica else { return tallies.isEmpty ? nil : "there are tallies without a leader" }
+    let known = (votes[leader.id] ?? [:]).filter { $0.key > leader.log.frontier && cluster.commits[$0.key] == nil }
+    for index in known.keys.sorted() where !tallies.contains(where: { $0.number == index }) { return "nothing is shown at \(index)" }
+    for tally in tallies {
+      if let problem = objection(to: tally, known[tally.number] ?? [:], leader.id, cluster) { return "\(tally.title): \(problem)" }
     }
     return nil
   }
 
-  private func objection(to tally: TallyView, _ known: [NodeID: ContentID], _ leader: NodeID, _ cluster: Cluster) -> String? {
+  private func objection(to tally: VoteTally, _ known: [NodeID: ContentID], _ leader: NodeID, _ cluster: Cluster) -> String? {
     let voters = cluster.settings.nodeCount
-    if tally.voterCount != voters || tally.classicQuorum != voters / 2 + 1 || tally.fastQuorum != (3 * voters + 3) / 4 {
-      return "the quorums are wrong"
+    if tally.thresholds.map(\.needed) != [voters / 2 + 1, (3 * voters + 3) / 4] { return "the quorums are wrong" }
+    // Once the leader has chosen, the tally lists it under the chosen value even if it did not vote for it.
+    let ignored: Set<NodeID> = tally.note == nil ? [] : [leader]
+    let counted = Dictionary(grouping: known.keys) { known[$0] }.values.map { Set($0).subtracting(ignored) }
+    let shown = tally.options.map { $0.voters(.own, .counted).subtracting(ignored) }
+    if Set(shown + [[]]) != Set(counted + [[]]) { return "\(shown) are shown, but \(counted) were counted" }
+    for option in tally.options {
+      if Set(option.marks.keys) != Set(1...NodeID(voters)) { return "of \(voters) voters \(option.marks.keys.sorted()) are shown" }
+      let contents = option.voters(.inFlight).map { voter in
+        cluster.network.messages.lazy.map(\.message)
+          .filter { $0.kind == .fastVote && $0.from == voter && $0.to == leader && !$0.reject && $0.term == cluster.leaderNode?.raft?.term }
+          .flatMap(\.entries).first { $0.index == tally.number }?.content
+      }
+      if contents.contains(nil) { return "a vote for \(option.label) is not in flight" }
+      if Set(contents + option.voters(.counted).map { known[$0] }).count > 1 { return "\(option.label) has votes for different values" }
+      if !option.voters(.inFlight).isDisjoint(with: known.keys) { return "a vote was counted, and is shown in flight" }
     }
-    for candidate in tally.candidates {
-      let own = known.filter { $0.value == candidate.content }.map(\.key).filter { $0 != leader }.sorted()
-      // Exclude the leader from the comparison. The tally lists the leader under the chosen value even if the leader did not vote for it.
-      if candidate.voters.filter({ $0 != leader }) != own {
-        return "\(candidate.tag) is shown with \(candidate.voters), counted were \(own)"
-      }
-      if tally.decidedTag == nil && candidate.voters.contains(leader) != (known[leader] == candidate.content) {
-        return "the leader's own vote is shown for \(candidate.tag)"
-      }
-      for vote in candidate.incoming {
-        guard let item = cluster.network.message(vote.message), item.message.kind == .fastVote, item.message.from == vote.voter,
-          item.message.to == leader, item.message.entries.contains(where: { $0.index == tally.index && $0.content == candidate.content })
-        else { return "message \(vote.message) does not carry \(vote.voter)'s vote" }
-        if known[vote.voter] != nil { return "\(vote.voter)'s vote was counted, and is shown in flight" }
-      }
-    }
-    let shown = Set(tally.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + tally.silent)
-    return shown == Set(1...NodeID(voters)) ? nil : "of \(voters) voters \(shown.sorted()) are shown"
+    return nil
   }
 }

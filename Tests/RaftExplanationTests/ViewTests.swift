@@ -7,7 +7,16 @@ import Testing
 @testable import RaftExplanation
 
 extension Run {
-  var viewBuilder: ViewBuilder { ViewBuilder(cluster: cluster, touched: [], window: nil) }
+  var tallies: [VoteTally] { clusterView(indexes: 1...1, history: MessageHistory()).tallies }
+}
+
+extension VoteTally {
+  /// The last number in the title: an index or a term.
+  var number: UInt64 { title.split { !$0.isNumber }.last.flatMap { UInt64($0) } ?? 0 }
+}
+
+extension VoteTally.Option {
+  func voters(_ wanted: VoteTally.Mark...) -> Set<NodeID> { Set(marks.filter { wanted.contains($0.value) }.keys) }
 }
 
 @Suite("The view model") struct ViewTests {
@@ -17,120 +26,90 @@ extension Run {
     return run
   }
 
-  private func entry(_ view: ClusterDetails, _ node: NodeID, _ index: LogIndex) throws -> EntryView {
-    let row = try #require(view.rows.first { $0.id == node })
-    let window = try #require(view.indexes)
-    guard case .entry(let entry) = row.cells[Int(index - window.lowerBound)] else {
-      throw CommandFailure(.expectation, "\(nodeName(node)) holds nothing at \(index)")
-    }
-    return entry
+  private func fields(_ run: Run, _ node: NodeID) -> [InspectorView.Row] {
+    run.inspectorView(node: node, message: nil, in: run.clusterView(), isBrief: false).sections[0].rows
   }
 
   @Test("An empty run has an empty view") func start() {
-    let view = Run(settings: ClusterSettings()).view()
-    #expect(view.indexes == nil)
-    #expect(view.rows.count == 5)
-    #expect(view.rows.allSatisfy { $0.cells.isEmpty && $0.isAlive && $0.role == .follower })
-    #expect(view.leader == nil)
-    #expect(view.fastTrack == .noLeader)
+    let view = Run(settings: ClusterSettings()).clusterView()
+    #expect(view.columns.isEmpty && view.nodes.count == 5)
+    #expect(view.nodes.allSatisfy { $0.cells.isEmpty && $0.role == .follower })
+    #expect(view.fastTrack == .closed(reason: nil))
   }
 
   @Test("Cells distinguish approval, commits and recent changes") func cells() throws {
     let run = try run([
       "campaign 1", "settle", "contend 2 a 3 b", "deliver 2>1 MsgFastProp", "deliver 3>5 MsgFastProp", "deliver 2>4 MsgFastProp",
     ])
-    let view = run.view()
-    let noop = try entry(view, 1, 1)
-    #expect(noop.tag == "·" && noop.approval == .leaderApproved && noop.isCommitted)
-    let own = try entry(view, 1, 2)
-    #expect(own.tag == "a" && own.approval == .selfApproved && !own.isCommitted)
-    #expect(try entry(view, 5, 2).tag == "b")
-    #expect(try entry(view, 4, 2).changedByEvent)
-    #expect(try entry(view, 5, 2).changedByEvent == false)
-    #expect(view.rows[0].fast <= view.rows[0].commit)
+    let nodes = run.clusterView().nodes
+    #expect(nodes[0].cells.map(\.value) == ["no-op", "a"] && nodes[0].cells.map(\.state) == [.committed, .selfApproved])
+    #expect(nodes[4].cells[1].value == "b")
+    #expect(nodes.map(\.cells[1].isNew) == [false, false, false, true, false])
+    #expect(fields(run, 4).contains(.field("entry 2", "‘a’, term 1, self-approved")))
   }
 
   @Test("After a fast commit, only the leader shows a fast commit index above its classic one") func twoFrontiers() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote"])
-    let view = run.view()
-    #expect(view.rows[0].commit == 1 && view.rows[0].fast == 2 && view.rows[0].applied == 2)
-    #expect(view.rows[1].commit == 1 && view.rows[1].fast <= 1)
-    #expect(try entry(view, 1, 2).isCommitted && !entry(view, 2, 2).isCommitted)
-    let columns = run.clusterView().columns
-    #expect(columns.map(\.track) == [.classic, .fast] && columns.last?.delays == 2)
+    #expect(fields(run, 1).contains(.field("commit index", "1 (fast track: 2)")) && fields(run, 1).contains(.field("applied", "2")))
+    let view = run.clusterView()
+    #expect(view.nodes.map { $0.cells[1].state == .committed } == [true, false, false, false, false])
+    #expect(view.columns.map(\.track) == [.classic, .fast] && view.columns.last?.delays == 2)
   }
 
   @Test("A tally shows votes, thresholds, votes in flight and silent nodes") func tally() throws {
     let run = try run([
       "campaign 1", "settle", "crash 4", "contend 2 e 3 f", "deliver 2>1 MsgFastProp", "deliver 3>5 MsgFastProp", "deliver 2>1 MsgFastVote",
     ])
-    let tally = try #require(run.viewBuilder.tallies.first { $0.index == 2 })
-    #expect(tally.classicQuorum == 3 && tally.fastQuorum == 4 && tally.voterCount == 5 && tally.voteCount == 2)
-    #expect(tally.candidates.map(\.tag) == ["e", "f"])
-    #expect(tally.candidates[0].voters == [1, 2])
-    #expect(tally.candidates[1].voters == [])
-    #expect(Set(tally.candidates[1].incoming.map(\.voter)) == [3, 5])
-    #expect(tally.silent == [4])
-    #expect(tally.classicQuorum - tally.voteCount == 1)
-    #expect(tally.votesShortToCommitFast == 2)
-    #expect(tally.votesShortToCommitFast <= tally.voterCount - tally.voteCount)
-    for vote in tally.candidates[1].incoming { #expect(run.cluster.network.message(vote.message)?.message.kind == .fastVote) }
+    let tally = try #require(run.tallies.first { $0.title == "index 2" })
+    #expect(tally.thresholds.map(\.count) == [2, 2] && tally.thresholds.map(\.needed) == [3, 4])
+    #expect(tally.options.map(\.label) == ["e", "f"])
+    #expect(tally.options[0].marks == [1: .own, 2: .counted, 3: .missing, 4: .unreachable, 5: .missing])
+    #expect(tally.options[1].marks == [1: .missing, 2: .missing, 3: .inFlight, 4: .unreachable, 5: .inFlight])
   }
 
   @Test("Tallies equal the leader's own records after every event of a contended run") func talliesEqualTheCores() throws {
     var run = try run(["campaign 1", "settle", "contend 2 a 3 b 4 c", "contend 5 d 1 e"])
+    var comparedCount = 0
     for _ in 0..<150 {
       run.stepForward()
-      let view = run.viewBuilder
-      guard let status = view.leader?.raft?.fastStatus else { continue }
-      // An index without counted votes is listed only if votes for it are in flight.
-      let counted = view.tallies.filter { $0.voteCount > 0 }
-      #expect(view.tallies.allSatisfy { $0.voteCount > 0 || $0.candidates.contains { !$0.incoming.isEmpty } })
-      #expect(counted.map(\.index) == status.tallies.filter { $0.voteCount > 0 }.map(\.index))
-      for (shown, own) in zip(counted, status.tallies.filter { $0.voteCount > 0 }) {
-        #expect(shown.candidates.filter { !$0.voters.isEmpty }.map(\.voters) == own.candidates.filter { !$0.voters.isEmpty }.map(\.voters))
-        #expect(shown.voteCount == own.voteCount)
-        #expect(shown.fastQuorum == own.fastQuorum && shown.classicQuorum == own.classicQuorum)
+      let tallies = run.tallies.filter { $0.purpose == .fastTrack && $0.outcome == .open }
+      for own in run.cluster.leaderNode?.raft?.fastStatus.tallies ?? [] where run.cluster.commits[own.index] == nil {
+        let shown = try #require(tallies.first { $0.number == own.index })
+        #expect(Set(shown.options.map { $0.voters(.own, .counted) } + [[]]) == Set(own.candidates.map { Set($0.voters) } + [[]]))
+        #expect(shown.thresholds[0].count == own.voteCount && shown.thresholds.map(\.needed) == [own.classicQuorum, own.fastQuorum])
+        comparedCount += 1
       }
     }
+    #expect(comparedCount > 10)
   }
 
-  @Test("Messages in flight are listed in delivery order, with their contents") func flow() throws {
-    var run = try run(["campaign 1", "settle", "propose 3 e", "crash 4"])
-    let view = run.view()
-    #expect(view.flow.first { $0.status == .inFlight }?.number == run.cluster.network.nextDeliverable?.number)
-    let lost = try #require(view.flow.first { $0.to == 4 })
+  @Test("A message in flight has its contents and its status") func flow() throws {
+    let run = try run(["campaign 1", "settle", "propose 3 e", "crash 4"])
+    let lost = try #require(run.messagesInFlight.first { $0.message.to == 4 }.flatMap { run.details(ofMessage: $0.number) })
     #expect(lost.statusText == "S4 is down")
     #expect(lost.delayText == "in message delay 1")
     #expect(lost.text == "‘e’ at index 2")
-    #expect(view.links.downNodes == [4])
-    run.apply(.tick(nil))
-    #expect(run.view().flow.contains { $0.isHeartbeat })
+    #expect(run.linkView.downNodes == [4])
   }
 
   @Test("A window of the matrix is clipped to the existing entries") func window() throws {
     var run = try run(["campaign 1", "settle"])
     for number in 0..<20 { try run.perform(line: "propose 1 v\(number)") }
     try run.perform(line: "settle")
-    let view = run.view(indexes: 10...100)
-    #expect(view.indexes == 10...21)
-    #expect(view.rows.allSatisfy { $0.cells.count == 12 })
-    #expect(view.indexLast == 21)
-    #expect(run.view(indexes: 50...60).indexes == 21...21)
-    #expect(run.clusterView(indexes: 10...100).columns.map(\.index) == Array(10...21))
+    let view = run.clusterView(indexes: 10...100)
+    #expect(view.columns.map(\.index) == Array(10...21) && view.lastIndex == 21)
+    #expect(view.nodes.allSatisfy { $0.cells.count == 12 })
+    #expect(run.clusterView(indexes: 50...60).columns.map(\.index) == [21])
   }
 
   @Test("The view shows a crashed node's disk, cut links, members and reads") func rest() throws {
     let run = try run(["campaign 1", "settle", "put 3 k v", "settle", "crash 5", "cut 3>4", "isolate 2", "read 1 k"])
-    let view = run.view()
-    let crashed = view.rows[4]
-    #expect(!crashed.isAlive && crashed.electionClock == nil && crashed.applied == 2)
-    #expect(try entry(view, 5, 2).tag == "k=v")
-    #expect(crashed.keyValues == [KeyValue(key: "k", value: "v")])
-    #expect(view.links.isCut(from: 3, to: 4) && !view.links.isCut(from: 4, to: 3))
-    #expect(view.links.cutLinks.count == 9)
-    #expect(view.members.voters == [1, 2, 3, 4, 5] && view.members.fastQuorum == 4 && view.members.classicQuorum == 3)
-    #expect(run.clusterView().tallies.contains { $0.title == "read" && $0.outcome == .open })
+    let (crashed, links, members) = (run.clusterView().nodes[4], run.linkView, run.membership)
+    #expect(crashed.role == .crashed && crashed.timer == nil && crashed.cells[1].value == "k=v")
+    #expect(fields(run, 5).contains(.field("applied", "2")) && fields(run, 5).contains(.field("state", "k=v")))
+    #expect(links.isCut(from: 3, to: 4) && !links.isCut(from: 4, to: 3) && links.cutLinks.count == 9)
+    #expect(members.voters == [1, 2, 3, 4, 5] && members.fastQuorum == 4 && members.classicQuorum == 3)
+    #expect(run.tallies.contains { $0.title == "read" && $0.outcome == .open })
   }
 
   @Test("Completion offers verbs, then their arguments") func suggestions() throws {

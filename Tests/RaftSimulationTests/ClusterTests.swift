@@ -84,7 +84,7 @@ import Testing
       expect applied 3 3
       """)
     #expect(run.milestones.contains { $0.kind == .snapshot })
-    #expect(run.view().rows[2].logFirst == 4)
+    #expect(run.cluster.nodes[2].disk.firstIndex() == 4)
   }
 
   @Test("A lost snapshot is resent once the loss is reported") func lostSnapshot() throws {
@@ -123,11 +123,11 @@ import Testing
       expect applied 1 2
       snapshot 1
       """)
-    #expect(run.view().rows[0].snapshotIndex == 0)
+    #expect(run.cluster.nodes[0].disk.snapshot().index == 0)
     #expect(run.record(of: run.cursor)?.facts.contains(.snapshotWaits(1, 2, commit: 1)) == true)
     var later = run
     try later.perform(line: "settle")
-    #expect(later.view().rows[0].snapshotIndex == 2)
+    #expect(later.cluster.nodes[0].disk.snapshot().index == 2)
     #expect(throws: CommandFailure.self) {
       var early = run
       try early.perform(line: "compact 1 to 2")
@@ -151,7 +151,7 @@ import Testing
         .impossible(
           reason: "S1 can only compact its log up to index 1: its applied index is 2 and its commit index is 1", isCompactionLimit: true)
       ])
-    #expect(run.view().rows[0].logFirst == 1)
+    #expect(run.cluster.nodes[0].disk.firstIndex() == 1)
   }
 
   @Test("Members are added, made learners and removed, one at a time") func members() throws {
@@ -178,10 +178,10 @@ import Testing
       expect committed any z at 5
       expect fast-track open
       """)
-    #expect(run.view().members.voters == [1, 2, 3])
-    #expect(run.view().members.learners == [5])
+    #expect(run.membership.voters == [1, 2, 3])
+    #expect(run.membership.learners == [5])
     #expect(run.milestones.contains { $0.kind == .membership })
-    #expect(run.view().rows.map(\.id) == [1, 2, 3, 4, 5])
+    #expect(run.cluster.nodes.map(\.id) == [1, 2, 3, 4, 5])
   }
 
   @Test("A restarted node uses the last membership that it applied", arguments: ["", "volatile"])

@@ -11,6 +11,13 @@ public struct LinkView: Hashable, Sendable {
   /// Other faults, sorted by link: message loss, blocked message types and custom latency.
   public var impairments: [LinkImpairment]
 
+  init(_ cluster: Cluster) {
+    cutLinks = cluster.network.cutLinks
+    downNodes = cluster.nodes.filter { !$0.isAlive }.map { $0.id }
+    let ids: [NodeID] = cluster.network.isImpaired || !cluster.network.blocked.isEmpty ? cluster.nodes.map { $0.id } : []
+    impairments = ids.flatMap { from in ids.compactMap { to in LinkImpairment(Link(from: from, to: to), in: cluster.network) } }
+  }
+
   /// Whether the link is cut in this direction.
   public func isCut(from: NodeID, to: NodeID) -> Bool { cutLinks.contains(Link(from: from, to: to)) }
 

@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 
 /// A cluster configuration and its quorum sizes.
 public struct MembershipView: Hashable, Sendable {
@@ -29,6 +30,24 @@ public struct MembershipView: Hashable, Sendable {
   /// The index of the no-op that follows the last membership change, or nil once it is committed on the classic track. The fast track is
   /// closed until then (rule R14).
   public var barrier: LogIndex?
+
+  init(_ cluster: Cluster) {
+    let leader: SimulatedNode? = cluster.leaderNode
+    let source: SimulatedNode? = leader ?? cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }
+    let state: ConfState = source?.raft?.replica.tracker.config.confState ?? source?.confState ?? cluster.initialConfState
+    (voters, votersOutgoing, learners, learnersNext) = (state.voters, state.votersOutgoing, state.learners, state.learnersNext)
+    autoLeave = state.autoLeave
+    classicQuorum = QuorumSize.classic(voters: voters.count)
+    fastQuorum = QuorumSize.fast(voters: voters.count)
+    classicQuorumOutgoing = votersOutgoing.isEmpty ? 0 : QuorumSize.classic(voters: votersOutgoing.count)
+    guard let raft = leader?.raft else { return }
+    let log = raft.replica.log
+    if log.applied < log.lastIndex {
+      let change: Entry? = (log.applied + 1...log.lastIndex).lazy.compactMap { log.entry(at: $0) }.first { $0.kind.isConfChange }
+      pending = change.map { Pending(index: $0.index, tag: EntryValue($0).tag) }
+    }
+    if raft.fastStatus.barrier > log.committed { barrier = raft.fastStatus.barrier }
+  }
 
   /// Whether this is a joint configuration.
   public var isJoint: Bool { !votersOutgoing.isEmpty }

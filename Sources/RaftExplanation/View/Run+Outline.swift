@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Queries that are cheap enough to run on every key press. They avoid building a full ``ClusterDetails``, which formats every message.
+/// Queries that are cheap enough to run on every key press. They avoid building a full `ClusterView`.
 extension Run {
   /// The leader with the highest term, if any.
   public var leaderID: NodeID? { cluster.leader }
@@ -17,7 +17,7 @@ extension Run {
   public func firstKey(at node: NodeID) -> String? { cluster.node(node)?.application.pairs.first?.key }
 
   /// The state of the network, and which nodes are down.
-  public var linkView: LinkView { ViewBuilder(cluster: cluster, touched: [], window: nil).links }
+  public var linkView: LinkView { LinkView(cluster) }
 
   /// The details of a message in flight.
   public func details(ofMessage number: MessageNumber) -> MessageDetails? {
@@ -28,10 +28,10 @@ extension Run {
   }
 
   /// The highest index at which any node has an entry.
-  public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }
+  public var indexLast: LogIndex { cluster.lastIndex }
 
-  /// The cluster's configuration, as in ``ClusterDetails/members``.
-  public var membership: MembershipView { ViewBuilder(cluster: cluster, touched: [], window: nil).members }
+  /// The leader's configuration or, if there is no leader, that of the node with the highest applied index, even if that node is down.
+  public var membership: MembershipView { MembershipView(cluster) }
 
   /// The messages in flight, in the order of delivery.
   public var messagesInFlight: [InFlightMessage] { cluster.network.messages }

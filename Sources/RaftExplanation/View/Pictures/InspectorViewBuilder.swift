@@ -10,10 +10,11 @@ extension Run {
   public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
     let touched: [TouchedEntry] = record(of: cursor)?.touched ?? []
     let changed: [LogIndex] = view.columns.map { $0.index }.filter { touched.contains(TouchedEntry(node: node, index: $0)) }
-    let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: touched, window: (changed.first ?? 1)...(changed.last ?? 1))
     let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, isFast: settings.fastPath, keyLimit: isBrief ? 6 : .max)
-    var sections: [InspectorView.Section] = details.rows.filter { $0.id == node }.map(builder.section)
-    if let flow = message.flatMap({ self.details(ofMessage: $0) }) {
+    var sections: [InspectorView.Section] = cluster.nodes.filter { $0.id == node }.map {
+      builder.section($0, leader: cluster.leaderNode, changed: changed)
+    }
+    if let flow = message.flatMap({ details(ofMessage: $0) }) {
       sections.append(builder.section(flow))
     } else if let message,
       let event = view.sequence.lazy.compactMap({ $0.group }).flatMap({ $0.messages }).first(where: { $0.number == message })?.endedIn,
@@ -22,7 +23,7 @@ extension Run {
       // Put this message first: it is no longer in flight, so it is shown only because the user selected it.
       sections.insert(builder.section(ended), at: 0)
     }
-    return InspectorView(sections: sections + [builder.section(details.members)])
+    return InspectorView(sections: sections + [builder.section(membership)])
   }
 }
 
@@ -31,33 +32,38 @@ private struct InspectorViewBuilder {
   let isFast: Bool
   let keyLimit: Int
 
-  func section(_ node: NodeRow) -> InspectorView.Section {
+  /// - Parameter changed: The indexes at which the current event wrote to the node's log.
+  func section(_ node: SimulatedNode, leader: SimulatedNode?, changed: [LogIndex]) -> InspectorView.Section {
     let role: NodeView.Role = view.nodes.first { $0.id == node.id }?.role ?? .unknown
+    let (state, replica, fast): (HardState, Replica?, FastStatus?) = (node.currentHardState, node.raft?.replica, node.raft?.fastStatus)
     var rows: [InspectorView.Row] = role == .crashed ? [.remark("This node is down. Its persisted state is shown below.", .fault)] : []
     rows += [
-      .field("vote", node.vote == noNode ? "none" : nodeName(node.vote)),
-      .field("leader", node.leader == noNode ? "unknown" : nodeName(node.leader)),
-      .field("commit index", commitText(node.commit, node.fast)), .field("applied", "\(node.applied)"),
-      .field("log", "\(node.logFirst)…\(node.logLast)" + fastOnly(" leader-approved")),
+      .field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"), .field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown"),
+      .field("commit index", commitText(state.commit, fast?.fast ?? 0)), .field("applied", "\(node.application.appliedIndex)"),
+      .field("log", "\(node.firstLogIndex)…\(node.lastLogIndex)" + fastOnly(" leader-approved")),
     ]
-    if node.snapshotIndex > 1 { rows.append(.field("snapshot", "index \(node.snapshotIndex)")) }
-    if let progress = node.progress, node.role != .leader { rows.append(.field("progress", progress.text)) }
-    rows += node.waitingWrites.map { .field("writes", $0.text) }
-    if let clock = node.electionClock {
-      rows.append(.field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed"))
+    if node.disk.snapshot().index > 1 { rows.append(.field("snapshot", "index \(node.disk.snapshot().index)")) }
+    if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader {
+      rows.append(.field("progress", Self.text(of: progress)))
     }
-    if let reason = node.fastTrackClosedText { rows.append(.field("fast track", "closed: \(reason)")) }
-    rows += node.pendingProposals.map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
-    if let reason = node.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
-    if !node.keyValues.isEmpty {
-      let rest: [String] = node.keyValues.count > keyLimit ? ["and \(node.keyValues.count - keyLimit) more"] : []
-      rows.append(.field("state", (node.keyValues.prefix(keyLimit).map { "\($0.key)=\($0.value)" } + rest).joined(separator: " ")))
+    rows += node.waitingWrites.map { .field("writes", $0.storageWrite.text) }
+    if let replica {
+      rows.append(.field("election timeout", "\(replica.randomizedElectionTimeout) ticks, \(replica.electionElapsed) elapsed"))
     }
-    for case .entry(let entry) in node.cells where entry.changedByEvent {
-      let approval: String = fastOnly(entry.approval == .selfApproved ? ", self-approved" : ", leader-approved")
-      rows.append(.field("entry \(entry.index)", "\(entry.value.quoted), term \(entry.term)" + approval))
+    if isFast, replica?.role == .leader, let reason = fast?.closedReason { rows.append(.field("fast track", "closed: \(reason.words)")) }
+    rows += (fast?.pending ?? []).map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
+    if let reason = replica?.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
+    let pairs: [KeyValue] = node.application.pairs
+    if !pairs.isEmpty {
+      let rest: [String] = pairs.count > keyLimit ? ["and \(pairs.count - keyLimit) more"] : []
+      rows.append(.field("state", (pairs.prefix(keyLimit).map { "\($0.key)=\($0.value)" } + rest).joined(separator: " ")))
     }
-    return InspectorView.Section(nodeName(node.id), subtitle: "\(role.rawValue), term \(node.term)", rows: rows)
+    for index in changed where index >= node.firstLogIndex {
+      guard let entry = node.entry(at: index) else { continue }
+      let approval: String = fastOnly(node.logEntry(at: index) == nil ? ", self-approved" : ", leader-approved")
+      rows.append(.field("entry \(index)", "\(EntryValue(entry).quoted), term \(entry.term)" + approval))
+    }
+    return InspectorView.Section(nodeName(node.id), subtitle: "\(role.rawValue), term \(state.term)", rows: rows)
   }
 
   func section(_ item: MessageDetails) -> InspectorView.Section {
@@ -91,6 +97,21 @@ private struct InspectorViewBuilder {
     if let pending = members.pending { rows.append(.field("pending change", "\(pending.tag) at index \(pending.index)")) }
     if let barrier = members.barrier { rows.append(.field("fast barrier", "\(barrier), not committed yet")) }
     return InspectorView.Section("configuration", rows: rows)
+  }
+
+  /// Describes replication to a node, such as `match 3, next 5, replicate, 1 in flight, paused`.
+  private static func text(of progress: PeerProgress) -> String {
+    var state: String =
+      switch progress.state {
+      case .probe: "probe"
+      case .replicate: "replicate"
+      case .snapshot: "snapshot"
+      }
+    if progress.pendingSnapshot > 0 { state += " at \(progress.pendingSnapshot)" }
+    var parts: [String] = ["match \(progress.match)", "next \(progress.next)", state]
+    if progress.inflights.count > 0 { parts.append("\(progress.inflights.count) in flight") }
+    if progress.isPaused { parts.append("paused") }
+    return parts.joined(separator: ", ")
   }
 
   private func fastOnly(_ text: String) -> String { isFast ? text : "" }

@@ -5,19 +5,22 @@ import RaftSimulation
 /// Builds the contents of the Logs pane: each node's role, and the state of its log at each index.
 struct LogViewBuilder {
   private let cluster: Cluster
-  private let rows: [NodeRow]
+  private let window: LogWindow
+  /// The entries that the current event wrote.
+  private let touched: Set<TouchedEntry>
   private let values: ValueNames
   private let latestLeader: (node: NodeID, term: Term)?
 
-  init(cluster: Cluster, rows: [NodeRow], values: ValueNames) {
+  init(cluster: Cluster, window: LogWindow, touched: [TouchedEntry], values: ValueNames) {
     self.cluster = cluster
-    self.rows = rows
+    self.window = window
+    self.touched = Set(touched)
     self.values = values
     latestLeader = cluster.latestLeader
   }
 
-  func columns(indexes: ClosedRange<LogIndex>?) -> [LogColumn] {
-    guard let indexes else { return [] }
+  var columns: [LogColumn] {
+    guard let indexes = window.indexes else { return [] }
     return indexes.map { index in
       var column: LogColumn = LogColumn(index: index)
       guard let commit = cluster.commits[index] else { return column }
@@ -27,51 +30,59 @@ struct LogViewBuilder {
     }
   }
 
-  func nodes(indexes: ClosedRange<LogIndex>?) -> [NodeView] {
+  func nodes(_ members: MembershipView) -> [NodeView] {
     // A timeout is drawn from the range between one and two times the setting.
-    let scale: Int = max(2 * cluster.settings.electionTicks - 1, rows.compactMap { $0.electionClock?.timeoutTicks }.max() ?? 0)
-    let isRepairing: Bool = rows.contains { $0.isAlive && $0.progress.map { $0.state != .replicate } == true }
-    return rows.map { row in
-      var node: NodeView = NodeView(id: row.id, name: nodeName(row.id), role: role(of: row), term: row.term)
-      node.pendingWrites = row.waitingWrites.map { $0.text }
-      if let clock = row.electionClock, clock.timeoutTicks > 0, [.follower, .candidate, .preCandidate].contains(node.role) {
-        node.timer = NodeView.Timer(ticksLeft: max(clock.timeoutTicks - clock.elapsedTicks, 0), scale: scale)
+    let timeouts: [Int] = cluster.nodes.compactMap { $0.raft?.replica.randomizedElectionTimeout }
+    let scale: Int = max(2 * cluster.settings.electionTicks - 1, timeouts.max() ?? 0)
+    let progress = cluster.leaderNode?.raft?.replica.tracker.progress
+    let isRepairing: Bool = cluster.nodes.contains { $0.isAlive && progress?[$0.id].map { $0.state != .replicate } == true }
+    return cluster.nodes.enumerated().map { row, node in
+      var view: NodeView = NodeView(id: node.id, name: nodeName(node.id), role: role(of: node, members), term: node.currentHardState.term)
+      view.pendingWrites = node.waitingWrites.map { $0.storageWrite.text }
+      if let replica = node.raft?.replica, replica.randomizedElectionTimeout > 0,
+        [.follower, .candidate, .preCandidate].contains(view.role)
+      {
+        view.timer = NodeView.Timer(ticksLeft: max(replica.randomizedElectionTimeout - replica.electionElapsed, 0), scale: scale)
       }
-      if isRepairing && node.role != .leader { node.progress = row.progress.map { NodeView.Progress(next: $0.next, match: $0.match) } }
-      guard let indexes else { return node }
-      node.cells = zip(indexes, row.cells).enumerated().map { position, pair in
-        var cell: LogCell = cell(pair.1, at: pair.0, position: position)
-        cell.isViolation = !cluster.violations.isEmpty && isViolation(row, at: pair.0, position: position)
+      if isRepairing && view.role != .leader {
+        view.progress = progress?[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) }
+      }
+      guard let indexes = window.indexes else { return view }
+      let firstIndex: LogIndex = node.firstLogIndex
+      view.cells = indexes.enumerated().map { [view] position, index in
+        if index < firstIndex { return LogCell(.compacted) }
+        var cell: LogCell = window.rows[row][position].map { self.cell($0, of: node, position: position) } ?? LogCell(.empty)
+        cell.isViolation = !cluster.violations.isEmpty && isViolation(view, at: index, row: row, position: position)
         return cell
       }
-      return node
+      return view
     }
   }
 
-  private func role(of row: NodeRow) -> NodeView.Role {
-    if row.isUnknown { return .unknown }
-    if !row.isAlive { return .crashed }
-    return switch row.role {
-    case .leader: row.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
+  private func role(of node: SimulatedNode, _ members: MembershipView) -> NodeView.Role {
+    if node.isUnknown { return .unknown }
+    guard let replica = node.raft?.replica else { return .crashed }
+    return switch replica.role {
+    case .leader: replica.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
     case .candidate: .candidate
     case .preCandidate: .preCandidate
-    case .follower: row.isLearner ? .learner : row.isMember ? .follower : .nonMember
+    case .follower: replica.isLearner ? .learner : members.standing(of: node.id) == .none ? .nonMember : .follower
     }
   }
 
-  private func cell(_ source: CellView, at index: LogIndex, position: Int) -> LogCell {
-    guard case .entry(let entry) = source else { return LogCell(source == .compacted ? .compacted : .empty) }
-    var cell: LogCell = LogCell(entry.approval == .selfApproved ? .selfApproved : .leaderApproved)
-    if entry.isCommitted {
+  private func cell(_ held: LogWindow.Held, of node: SimulatedNode, position: Int) -> LogCell {
+    let entry: Entry = held.entry
+    var cell: LogCell = LogCell(held.isSelfApproved ? .selfApproved : .leaderApproved)
+    if held.isCommitted {
       cell.state = .committed
-    } else if let reference = reference(at: index, position: position), !reference.isSameEntry(as: entry.entry) {
+    } else if let reference = reference(at: entry.index, position: position), !reference.isSameEntry(as: entry) {
       cell.state = .conflict
     }
-    cell.value = entry.value.displayText
-    cell.term = entry.approval == .leaderApproved ? entry.term : nil
-    cell.rivalRank = entry.approval == .selfApproved ? values.rivalRank(of: entry.content, at: index) : 0
-    cell.isDurable = entry.isDurable
-    cell.isNew = entry.changedByEvent
+    cell.value = held.text
+    cell.term = held.isSelfApproved ? nil : entry.term
+    cell.rivalRank = held.isSelfApproved ? values.rivalRank(of: entry.content, at: entry.index) : 0
+    cell.isDurable = !node.waitingWrites.contains { $0.storageWrite.contains(entry, isSelfApproved: held.isSelfApproved) }
+    cell.isNew = touched.contains(TouchedEntry(node: node.id, index: entry.index))
     return cell
   }
 
@@ -79,23 +90,20 @@ struct LogViewBuilder {
   /// if that leader has crashed). Any other entry at this index is shown as a conflict.
   private func reference(at index: LogIndex, position: Int) -> Entry? {
     if let commit = cluster.commits[index] { return commit.entry }
-    return rows.first { $0.id == latestLeader?.node }?.approvedEntry(at: position)?.entry
+    return cluster.nodes.firstIndex { $0.id == latestLeader?.node }.flatMap { window.logged(row: $0, position: position)?.entry }
   }
 
   /// Returns whether the node's log at this index violates state machine safety, leader completeness, log matching or exactly-once commits.
-  private func isViolation(_ row: NodeRow, at index: LogIndex, position: Int) -> Bool {
-    if row.cells[position] == .compacted { return false }
-    let held: EntryView? = row.approvedEntry(at: position)
+  private func isViolation(_ node: NodeView, at index: LogIndex, row: Int, position: Int) -> Bool {
+    let held: LogWindow.Held? = window.logged(row: row, position: position)
     if let commit = cluster.commits[index], held?.entry.isSameEntry(as: commit.entry) != true {
-      if held?.isCommitted == true || (role(of: row) == .leader && row.term >= commit.entry.term) { return true }
+      if held?.isCommitted == true || (node.role == .leader && node.term >= commit.entry.term) { return true }
     }
     guard let held else { return false }
-    let others: [EntryView] = rows.compactMap { $0.approvedEntry(at: position) }
-    if others.contains(where: { $0.term == held.term && !$0.entry.hasSameValue(as: held.entry) }) { return true }
-    guard held.isCommitted, held.content != .none else { return false }
-    return row.cells.indices.contains { other in
-      other != position && row.approvedEntry(at: other).map { $0.isCommitted && $0.content == held.content } == true
-    }
+    let others: [Entry] = window.rows.indices.compactMap { window.logged(row: $0, position: position)?.entry }
+    if others.contains(where: { $0.term == held.entry.term && !$0.hasSameValue(as: held.entry) }) { return true }
+    guard held.isCommitted, held.entry.content != .none else { return false }
+    return window.rows[row].enumerated().contains { $0 != position && $1?.isCommitted == true && $1?.entry.content == held.entry.content }
   }
 }
 
@@ -115,13 +123,6 @@ extension Cluster {
 
 extension Election {
   var isWon: Bool { if case .won = outcome { true } else { false } }
-}
-
-extension NodeRow {
-  fileprivate func approvedEntry(at position: Int) -> EntryView? {
-    guard case .entry(let entry) = cells[position], entry.approval == .leaderApproved else { return nil }
-    return entry
-  }
 }
 
 extension Entry {

@@ -13,26 +13,27 @@ extension Run {
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     var recent = RecentHistory()
     let history: MessageHistory = history ?? recent.history(of: self)
-    let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
-    let rows: [NodeRow] = details.rows
-    let values: ValueNames = ValueNames(history: history, cluster: cluster, rows: rows)
-    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, rows: rows, values: values)
+    let window: LogWindow = LogWindow(cluster, indexes: indexes)
+    let members: MembershipView = membership
+    let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
+    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
     let messages: MessageViewBuilder = MessageViewBuilder(values: values)
 
     var view: ClusterView = ClusterView()
-    view.nodes = logs.nodes(indexes: details.window)
-    view.columns = logs.columns(indexes: details.window)
-    view.lastIndex = details.indexLast
-    view.term = details.term
-    view.fastTrack = fastTrackState(details.fastTrack)
-    view.network = network(details.links, details.members, rows)
+    view.nodes = logs.nodes(members)
+    view.columns = logs.columns
+    view.lastIndex = cluster.lastIndex
+    // If all nodes are down, show the highest persisted term.
+    view.term = cluster.nodes.compactMap { $0.raft?.replica.term }.max() ?? cluster.nodes.map { $0.disk.hardState.term }.max() ?? 0
+    view.fastTrack = fastTrackState
+    view.network = network(linkView, members)
     view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }
     let ended: [MessageView] = history.messages.map(messages.view)
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
     view.time = cluster.time
     view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
-    view.tallies = TallyViewBuilder(details: details, values: values, countMax: tallyCount).tallies
-    view.membership = details.members.summary(in: view)
+    view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount).tallies
+    view.membership = members.summary(in: view)
     view.violatedProperty = cluster.violations.first?.checker
     return view
   }
@@ -44,21 +45,18 @@ extension Run {
     return history
   }
 
-  private func fastTrackState(_ track: FastTrackView) -> FastTrackState {
-    if track != .off && !cluster.fastProposalsOn { return .switchedOff }
-    return switch track {
-    case .off: .unsupported
-    case .open: .open
-    case .closed(let reason): .closed(reason: reason)
-    case .noLeader: .closed(reason: nil)
-    }
+  private var fastTrackState: FastTrackState {
+    guard settings.fastPath else { return .unsupported }
+    guard cluster.fastProposalsOn else { return .switchedOff }
+    guard let leader = cluster.leaderNode?.raft else { return .closed(reason: nil) }
+    return leader.fastStatus.closedReason.map { .closed(reason: $0.words) } ?? .open
   }
 
-  private func network(_ links: LinkView, _ members: MembershipView, _ rows: [NodeRow]) -> NetworkView {
+  private func network(_ links: LinkView, _ members: MembershipView) -> NetworkView {
     var network: NetworkView = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
-      network = NetworkView(nodes: rows.map { $0.id }) {
+      network = NetworkView(nodes: nodeIDs) {
         cut.contains(Link(from: $0, to: $1))
       } hasQuorum: { side in
         let running: [NodeID] = side.filter { !links.downNodes.contains($0) }

@@ -11,7 +11,7 @@ struct ValueNames {
 
   static let labelLength: Int = 12
 
-  init(history: MessageHistory, cluster: Cluster, rows: [NodeRow]) {
+  init(history: MessageHistory, cluster: Cluster, window: LogWindow) {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
     var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []
@@ -29,11 +29,9 @@ struct ValueNames {
     }
     for ended in history.messages { add(ended.item) }
     for item in cluster.network.messages { add(item) }
-    for row in rows {
-      for case .entry(let entry) in row.cells {
-        values.append(entry.value.displayText)
-        if entry.approval == .selfApproved { proposed.append((.max, entry.index, entry.content)) }
-      }
+    for case let held? in window.rows.joined() {
+      values.append(held.text)
+      if held.isSelfApproved { proposed.append((.max, held.entry.index, held.entry.content)) }
     }
     for (_, index, content) in proposed.sorted(by: { $0.number < $1.number }) where proposals[index]?.contains(content) != true {
       proposals[index, default: []].append(content)

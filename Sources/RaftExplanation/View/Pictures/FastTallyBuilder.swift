@@ -1,0 +1,88 @@
+import ClusterView
+import Raft
+import RaftSimulation
+import TextFormats
+
+/// Builds the tallies of the leader's fast votes, including those in flight.
+struct FastTallyBuilder {
+  private struct Candidate {
+    let entry: Entry
+    let content: ContentID
+    let counted: [NodeID]
+    var inFlight: [NodeID] = []
+  }
+
+  /// The leader's own records, plus an empty one for each index that has only a vote in flight or a self-approved entry on the leader.
+  let records: [FastTally]
+  private let cluster: Cluster
+  private let values: ValueNames
+  private let leader: Replica
+  private let votes: [Message]
+
+  /// Returns nil if there is no leader.
+  init?(cluster: Cluster, values: ValueNames) {
+    guard let raft = cluster.leaderNode?.raft else { return nil }
+    let leader: Replica = raft.replica
+    (self.cluster, self.values, self.leader) = (cluster, values, leader)
+    votes = cluster.network.messages.lazy.map { $0.message }.filter {
+      $0.kind == .fastVote && $0.to == leader.id && !$0.reject && $0.term == leader.term
+    }
+    let counted: [FastTally] = raft.fastStatus.tallies
+    let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.slots.entries).map { $0.index })
+    let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.frontier }.map {
+      FastTally(index: $0, voterCount: leader.tracker.config.voters.incoming.voters.count)
+    }
+    records = (counted + waiting).sorted { $0.index < $1.index }
+  }
+
+  /// - Complexity: Linear in the number of votes in flight.
+  func tally(_ record: FastTally) -> VoteTally {
+    var tally: VoteTally = VoteTally(title: "index \(record.index)", purpose: .fastTrack)
+    let explainer: Explainer = Explainer(cluster)
+    let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
+    let candidates: [Candidate] = candidates(of: record)
+    tally.options = candidates.map { candidate in
+      let marks: [NodeID: VoteTally.Mark] = Dictionary(keepingFirst: voters.map { ($0, mark(of: $0, for: candidate)) })
+      var option: VoteTally.Option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).tag), marks: marks)
+      option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
+      return option
+    }
+    // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
+    tally.options.sort { $0.rivalRank < $1.rivalRank }
+    if candidates.isEmpty {
+      let label: String = leader.slots.entry(at: record.index).map(values.label) ?? ""
+      tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
+    }
+    tally.thresholds = [
+      VoteTally.Threshold(
+        record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: record.voteCount >= record.classicQuorum),
+      VoteTally.Threshold(
+        tally.options.map { $0.count }.max() ?? 0, of: record.fastQuorum, "equal vote", to: "commit fast",
+        isReached: record.candidates.first?.voters.count ?? 0 >= record.fastQuorum),
+    ]
+    tally.note = record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" }
+    return tally
+  }
+
+  /// The values with counted votes, followed by those that have only votes in flight. Only a voter's first vote counts.
+  private func candidates(of record: FastTally) -> [Candidate] {
+    var candidates: [Candidate] = record.candidates.map { Candidate(entry: $0.entry, content: $0.content, counted: $0.voters) }
+    var silent: Set<NodeID> = Set(leader.tracker.config.voters.voters.ids).subtracting(candidates.flatMap { $0.counted })
+    for vote in votes where silent.contains(vote.from) {
+      guard let entry = vote.entries.first(where: { $0.index == record.index }) else { continue }
+      silent.remove(vote.from)
+      if let position = candidates.firstIndex(where: { $0.content == entry.content }) {
+        candidates[position].inFlight.append(vote.from)
+      } else {
+        candidates.append(Candidate(entry: entry, content: entry.content, counted: [], inFlight: [vote.from]))
+      }
+    }
+    return candidates
+  }
+
+  private func mark(of voter: NodeID, for candidate: Candidate) -> VoteTally.Mark {
+    if candidate.counted.contains(voter) { return voter == leader.id ? .own : .counted }
+    if cluster.isUnreachable(voter, from: leader.id) { return .unreachable }
+    return candidate.inFlight.contains(voter) ? .inFlight : .missing
+  }
+}

@@ -1,0 +1,168 @@
+import ClusterView
+import Raft
+import RaftSimulation
+import TextFormats
+
+/// Builds the tallies of elections, reads and appends. The votes and thresholds come from the Raft core.
+struct QuorumTallyBuilder {
+  /// The maximum number of entry groups to show.
+  private static let groupCountMax: Int = 3
+
+  private let cluster: Cluster
+  private let values: ValueNames
+  /// The in-flight messages on each link, as indexes into `cluster.network.messages`. Thousands of messages can be in flight, and this
+  /// lookup table avoids scanning all of them for every voter.
+  private var positions: [Link: [Int]] = [:]
+
+  init(cluster: Cluster, values: ValueNames) {
+    self.cluster = cluster
+    self.values = values
+    let messages: [InFlightMessage] = cluster.network.messages
+    for position in messages.indices {
+      positions[Link(from: messages[position].message.from, to: messages[position].message.to), default: []].append(position)
+    }
+  }
+
+  /// The elections in progress, newest first.
+  var elections: [VoteTally] {
+    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).reversed().filter { $0.isRunning }
+    return cluster.nodes.compactMap(preVote) + running.compactMap { tally(of: $0)?.tally }
+  }
+
+  /// The reads that are waiting for the leader to confirm its leadership.
+  var reads: [VoteTally] {
+    guard let replica = cluster.leaderNode?.raft?.replica, let readOnly = replica.leadership?.readOnly else { return [] }
+    return readOnly.pending.reversed().compactMap { pending in
+      guard let request = cluster.nodes.flatMap({ $0.reads }).first(where: { $0.context == pending.request.entries.first?.data }) else {
+        return nil
+      }
+      let count: QuorumCount = replica.count { $0 == replica.id || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }
+      return tally(of: request, count, marks: marks(count, at: replica.id) { $0.kind == .heartbeatResponse && !$0.context.isEmpty })
+    }
+  }
+
+  /// The leader's uncommitted entries, grouped by which voters have acknowledged them.
+  ///
+  /// - Parameter voted: The indexes for which the leader also counts fast votes.
+  func entries(voted: [LogIndex]) -> [VoteTally] {
+    guard let replica = cluster.leaderNode?.raft?.replica else { return [] }
+    var groups: [(first: LogIndex, last: LogIndex, count: QuorumCount)] = []
+    for index in stride(from: max(replica.log.committed + 1, replica.log.firstIndex), through: replica.log.lastIndex, by: 1) {
+      let count: QuorumCount = replica.count { voter in replica.tracker.progress[voter].map { $0.match >= index } == true ? true : nil }
+      if groups.last?.count == count {
+        groups[groups.count - 1].last = index
+      } else {
+        if groups.count == Self.groupCountMax { break }
+        groups.append((index, index, count))
+      }
+    }
+    // The leader keeps counting acknowledgements after a fast commit, but they no longer affect the outcome.
+    return groups.filter { $0.last > cluster.commits.lastIndex }.map { first, last, count in
+      let range: ClosedRange<LogIndex> = max(first, cluster.commits.lastIndex + 1)...last
+      var tally: VoteTally = VoteTally(title: "index \(range.lowerBound)" + (range.count == 1 ? "" : "-\(last)"), purpose: .replication)
+      let label: String = (range.count == 1 ? "" : "…") + (replica.log.entry(at: last).map(values.label) ?? "")
+      let marks: [NodeID: VoteTally.Mark] = marks(count, at: replica.id) { $0.kind == .appendResponse && !$0.reject && $0.index >= first }
+      tally.options = [VoteTally.Option(label: label, marks: marks)]
+      tally.thresholds = count.thresholds("copy", "copies", to: "commit")
+      // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
+      let term: Term = replica.log.termOrZero(at: first)
+      if term < replica.term && count.isReached {
+        tally.note = "term \(term) entry: waits for a term \(replica.term) entry to commit"
+      } else if voted.contains(where: range.contains) {
+        tally.note = "either the votes or the copies can commit it"
+      }
+      return tally
+    }
+  }
+
+  /// The last finished election and the last confirmed read, each with the event that decided it.
+  var finished: [(event: Int, tally: VoteTally)] {
+    var found: [(event: Int, tally: VoteTally)] = []
+    if let election = cluster.elections.elections.last(where: { !$0.isRunning }).flatMap(tally) { found.append(election) }
+    if let round = cluster.lastReadRound {
+      var tally: VoteTally = tally(of: round.request, round.count, marks: round.count.marks(at: cluster.leader))
+      tally.outcome = .reached("confirmed")
+      found.append((round.event, tally))
+    }
+    return found
+  }
+
+  /// Marks the voters of an open count. `counter` is the node that collects the replies. Only a voter's first reply in flight is considered.
+  private func marks(_ count: QuorumCount, at counter: NodeID, isReply: (Message) -> Bool) -> [NodeID: VoteTally.Mark] {
+    let messages: [InFlightMessage] = cluster.network.messages
+    return count.marks(at: counter) { voter in
+      guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),
+        cluster.network.linkStatus(of: messages[position]) == .inFlight
+      else { return cluster.isUnreachable(voter, from: counter) ? .unreachable : .missing }
+      return messages[position].message.reject ? .missing : .inFlight
+    }
+  }
+
+  private func preVote(at node: SimulatedNode) -> VoteTally? {
+    guard let replica = node.raft?.replica, replica.role == .preCandidate else { return nil }
+    let count: QuorumCount = replica.count { replica.campaignVote(of: $0) }
+    var tally: VoteTally = VoteTally(title: "pre-vote", purpose: .election)
+    tally.options = [VoteTally.Option(label: nodeName(node.id), marks: marks(count, at: node.id) { $0.kind == .preVoteResponse })]
+    tally.thresholds = count.thresholds("pre-vote", "pre-votes", to: "campaign")
+    return tally
+  }
+
+  private func tally(of election: Election) -> (event: Int, tally: VoteTally)? {
+    // No vote is recorded while the candidate is still persisting its own.
+    let candidate: Replica? = election.isRunning ? cluster.running(election.candidate)?.replica : nil
+    guard let count = election.count ?? candidate.map({ replica in replica.count { replica.campaignVote(of: $0) } }) else { return nil }
+    let marks: [NodeID: VoteTally.Mark] =
+      election.isRunning
+      ? marks(count, at: election.candidate) { $0.kind == .voteResponse && $0.term >= election.term } : count.marks(at: election.candidate)
+    var tally: VoteTally = VoteTally(title: "term \(election.term)", purpose: .election)
+    tally.options = [VoteTally.Option(label: nodeName(election.candidate), marks: marks)]
+    tally.thresholds = count.thresholds("vote", "votes", to: "win")
+    switch election.outcome {
+    case .running: return (election.event, tally)
+    case .won(let event):
+      tally.outcome = .reached("elected")
+      return (event, tally)
+    case .lost(let event, let reason):
+      (tally.outcome, tally.note) = (.failed("lost"), Self.words(for: reason))
+      return (event, tally)
+    }
+  }
+
+  private func tally(of request: ReadRequest, _ count: QuorumCount, marks: [NodeID: VoteTally.Mark]) -> VoteTally {
+    var tally: VoteTally = VoteTally(title: "read", purpose: .other)
+    tally.options = [VoteTally.Option(label: values.label(request.key), marks: marks)]
+    tally.thresholds = count.thresholds("ack", "acks", to: "confirm the read")
+    return tally
+  }
+
+  private static func words(for defeat: Election.LossReason) -> String {
+    switch defeat {
+    case .higherTerm(let term): "term \(term) has started"
+    case .otherLeader(let node): "\(nodeName(node)) leads"
+    case .refused: "a majority refused"
+    case .campaignedAgain: "it campaigned again"
+    case .crashed: "it crashed"
+    }
+  }
+}
+
+extension QuorumCount {
+  /// Marks every voter. `counter` is the node that counts, and `uncounted` marks a voter whose reply it does not have.
+  func marks(at counter: NodeID?, uncounted: (NodeID) -> VoteTally.Mark = { _ in .missing }) -> [NodeID: VoteTally.Mark] {
+    let (agreeing, opposing): ([NodeID], [NodeID]) = (agreeing, opposing)
+    func mark(_ voter: NodeID) -> VoteTally.Mark {
+      if agreeing.contains(voter) { return voter == counter ? .own : .counted }
+      return opposing.contains(voter) ? .refused : uncounted(voter)
+    }
+    return Dictionary(keepingFirst: halves.flatMap { $0.voters }.map { ($0, mark($0)) })
+  }
+
+  /// One threshold for each half of the configuration.
+  func thresholds(_ noun: String, _ plural: String, to effect: String) -> [VoteTally.Threshold] {
+    func threshold(_ half: Half, _ noun: String, _ plural: String?) -> VoteTally.Threshold {
+      VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
+    }
+    guard let outgoing else { return [threshold(incoming, noun, plural)] }
+    return [threshold(incoming, "new voter", nil), threshold(outgoing, "old voter", nil)]
+  }
+}

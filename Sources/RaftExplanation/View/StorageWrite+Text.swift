@@ -1,0 +1,28 @@
+import Raft
+import RaftSimulation
+
+extension StorageWrite {
+  /// A description of the write, such as `a at 3, b at 4; term 2, vote for S1, commit 2`.
+  var text: String {
+    var parts: [String] = []
+    if let snapshot { parts.append("snapshot at \(snapshot.index)") }
+    if !entries.isEmpty { parts.append(Self.text(of: entries)) }
+    if !insertedSlots.isEmpty { parts.append("self-approved \(Self.text(of: insertedSlots))") }
+    if let state = hardState {
+      parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "") + ", commit \(state.commit)")
+    }
+    return parts.isEmpty ? "removal of old self-approved entries" : parts.joined(separator: "; ")
+  }
+
+  func contains(_ entry: Entry, isSelfApproved: Bool) -> Bool {
+    isSelfApproved
+      ? insertedSlots.contains { $0.index == entry.index && $0.content == entry.content }
+      : entries.contains { $0.index == entry.index && $0.term == entry.term }
+  }
+
+  private var insertedSlots: [Entry] { slotWrites.compactMap { if case .insert(let entry) = $0 { entry } else { nil } } }
+
+  private static func text(of entries: [Entry]) -> String {
+    entries.map { "\(EntryValue($0).tag) at \($0.index)" }.joined(separator: ", ")
+  }
+}
