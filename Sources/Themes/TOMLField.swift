@@ -65,8 +65,8 @@ package struct TOMLField: Hashable, Sendable {
   package func integer(in range: ClosedRange<Int>) throws(UserFileError) -> Int {
     let expected: String = "an integer from \(range.lowerBound)" + (range.upperBound == .max ? " up" : " to \(range.upperBound)")
     guard case .integer(let number) = value.content else { throw wrongType(expected: expected) }
-    guard range.contains(number) else { throw error("\(name) is \(number); expected \(expected)") }
-    return number
+    guard let value = Int(exactly: number), range.contains(value) else { throw error("\(name) is \(number); expected \(expected)") }
+    return value
   }
 
   /// The elements of a list. A single string counts as a list of one.

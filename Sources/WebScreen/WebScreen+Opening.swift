@@ -2,6 +2,7 @@ import Presentation
 import RaftLessons
 import RaftSession
 import RaftTraces
+import TerminalUI
 import TextFormats
 import Themes
 

@@ -56,6 +56,16 @@ struct PortabilityTests {
     }
   }
 
+  @Test("only a few files differ in the browser")
+  func embedded() throws {
+    let found = try SourceTree.files(below: "Sources", suffix: ".swift").filter { try SourceTree.text($0).contains("hasFeature(Embedded)") }
+    #expect(
+      found.sorted() == [
+        "Sources/Raft/API/RawNode.swift", "Sources/Raft/Log/StorageError.swift", "Sources/Raft/Model/EmbeddedSupport.swift",
+        "Sources/RaftSession/Selectors/MessageNames.swift", "Sources/RaftVerification/Search/InParallel.swift",
+      ])
+  }
+
   /// Linux-only symbols.
   private static let onlyOnLinux = [
     "accept4", "epoll_create", "eventfd", "fallocate", "getrandom", "gettid", "inotify_init", "memfd_create", "mkostemp", "pipe2", "ppoll",

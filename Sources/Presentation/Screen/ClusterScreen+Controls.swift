@@ -1,3 +1,4 @@
+import RaftExplanation
 import RaftLessons
 import RaftSession
 import TerminalUI

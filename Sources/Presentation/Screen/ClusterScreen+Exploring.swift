@@ -2,6 +2,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TextFormats
 
 extension ClusterScreen {
   /// Handles `:explore`, which searches for a safety violation starting from the current state.
@@ -43,7 +44,7 @@ extension ClusterScreen {
   /// - Returns: Whether the arguments could be parsed.
   mutating func compare(_ words: String) -> Bool {
     let parts = words.split(separator: " ").map(String.init)
-    if parts.count == 2, let one = Int(parts[0]), let other = Int(parts[1]) {
+    if parts.count == 2, let one = Int(clampingText: parts[0]), let other = Int(clampingText: parts[1]) {
       guard (0...run.eventCount).contains(one), (0...run.eventCount).contains(other) else {
         problem("This branch has events 0 to \(run.eventCount).")
         return true

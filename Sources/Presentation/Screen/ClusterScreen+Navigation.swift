@@ -118,7 +118,7 @@ extension ClusterScreen {
   mutating func search(forward: Bool) {
     guard !input.searchText.isEmpty else {
       // A transcript starts out as a search for differences.
-      if source is TranscriptSource { return goToDifference(forward: forward) }
+      if source.transcript != nil { return goToDifference(forward: forward) }
       problem("No search yet. Press \(keyName(of: .search)) to search.")
       return
     }

@@ -11,6 +11,8 @@ protocol EventSource: AnyObject, Sendable {
   var traits: SourceTraits { get }
   /// The simulation behind the events. Nil if the user cannot act on the cluster.
   var run: Run? { get }
+  /// The source itself, if it is a transcript. The browser never creates one, and a cast to such a class fails to link.
+  var transcript: TranscriptSource? { get }
 
   /// The branch of a simulation, or the run of a trace, and the current event in it.
   var bookmark: Bookmark { get }
@@ -43,6 +45,10 @@ protocol EventSource: AnyObject, Sendable {
   func export(_ format: ExportFormat, title: String?, names: MessageNames) -> ExportedText?
   /// The messages up to the current event, to scale in time. Nil if the events have no times.
   func timeDiagram(from first: Int?, names: MessageNames) -> TimeDiagram?
+}
+
+extension EventSource {
+  var transcript: TranscriptSource? { nil }
 }
 
 /// How a kind of source presents itself.

@@ -1,4 +1,5 @@
 import RaftVerification
+import TextFormats
 
 /// The arguments of `:explore`.
 struct ExploreOptions: Hashable, Sendable {
@@ -21,7 +22,7 @@ struct ExploreOptions: Hashable, Sendable {
   init(words: String) throws(ArgumentError) {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2, let number = Int(parts[1]) else { throw Self.validationError(to: word) }
+      guard parts.count == 2, let number = Int(clampingText: parts[1]) else { throw Self.validationError(to: word) }
       if parts[0] == "states" {
         guard Self.statesRange.contains(number) else {
           throw ArgumentError(text: "\(word): expected a number from 1 to \(Self.statesRange.upperBound)")

@@ -60,7 +60,7 @@ public struct RaceRow: Hashable, Sendable {
   /// ``microsecondsAhead`` in whole milliseconds. Each time is rounded down before subtracting, so that the numbers on the screen add up.
   public var millisecondsAhead: Int? {
     guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
-    return Int(other / 1000) - Int(one / 1000)
+    return Int(clamping: Int64(other / 1000) - Int64(one / 1000))
   }
 
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a

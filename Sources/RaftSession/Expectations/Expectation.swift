@@ -20,8 +20,8 @@ public indirect enum Expectation: Hashable, Sendable {
   case applied(NodeSelector, LogIndex)
   case value(NodeSelector, key: String, value: String?)
   case read(NodeSelector, key: String, value: String?)
-  case delays(Int, isEverywhere: Bool)
-  case messages(Int, MessagePattern)
+  case delays(Int64, isEverywhere: Bool)
+  case messages(Int64, MessagePattern)
   case fastTrack(isOpen: Bool)
   case violation(String)
 }

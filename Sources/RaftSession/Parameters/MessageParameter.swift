@@ -18,7 +18,7 @@ package struct MessageParameter: InputParameter {
   /// Returns a selector for the message. If `run` is given, the selector is a pattern that stays valid when earlier events are edited.
   /// Otherwise, the selector is the message number.
   package func words(for held: MessageNumber, stableIn run: Run?) -> MessageSelector {
-    run?.stableSelector(for: held, obstacle) ?? .number(held)
+    run?.stableSelector(for: held, obstacle) ?? .number(Int64(held))
   }
 
   /// Writes the message's 1-based position in the queue. If the message is not in the queue, writes 0 followed by the message number, so

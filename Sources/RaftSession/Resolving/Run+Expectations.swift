@@ -129,7 +129,7 @@ extension Run {
     )
   }
 
-  private func checkDelays(_ count: Int, _ isEverywhere: Bool) -> ExpectationOutcome {
+  private func checkDelays(_ count: Int64, _ isEverywhere: Bool) -> ExpectationOutcome {
     guard let request = cluster.requests.last else { return .fails("nothing was proposed") }
     guard let record = cluster.commits.records.last(where: { $0.request == request.id }) else {
       return .fails("\(request.value.tag) is not committed")

@@ -9,13 +9,15 @@ extension Run {
   func messages(_ selector: MessageSelector, _ obstacle: MessageObstacle) throws(CommandFailure) -> [MessageNumber] {
     switch selector {
     case .number(let number):
-      guard let item = cluster.network.message(number) else { throw CommandFailure(.impossible, "message \(number) is not in flight") }
+      guard let item = cluster.network.message(MessageNumber(clamping: number)) else {
+        throw CommandFailure(.impossible, "message \(number) is not in flight")
+      }
       if let obstacle = obstacle(cluster, item) { throw CommandFailure(.impossible, obstacle) }
-      return [number]
+      return [item.number]
     case .one(let pattern, let nth):
       let matching = try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }
       guard nth <= matching.count else { throw noSuchMessage(selector, matching.count) }
-      return [matching[nth - 1].number]
+      return [matching[Int(nth) - 1].number]
     case .all(let pattern): return try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }.map { $0.number }
     }
   }
@@ -52,6 +54,6 @@ extension Run {
     let pattern = MessagePattern(
       from: .id(item.sender), to: .id(message.to), kind: message.kind, index: index > 0 && message.refers(to: index) ? index : nil)
     guard let matching = try? messages(.all(pattern), obstacle), let position = matching.firstIndex(of: number) else { return nil }
-    return .one(pattern, nth: position + 1)
+    return .one(pattern, nth: Int64(position) + 1)
   }
 }

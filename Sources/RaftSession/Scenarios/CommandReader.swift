@@ -6,10 +6,10 @@ import TextFormats
 package struct CommandReader {
   /// The total size of the commands read so far, counting repetitions.
   private struct Size {
-    var commands: Int = 0
-    var valueBytes: Int = 0
+    var commands: Int64 = 0
+    var valueBytes: Int64 = 0
     /// A lower bound on the number of events. The exact number is checked against the limit while the file runs.
-    var events: Int = 0
+    var events: Int64 = 0
   }
 
   private struct Block {
@@ -62,7 +62,8 @@ package struct CommandReader {
       try reader.end()
       try closeBlock()
     } else if let command: Command = try Command.parse(words) {
-      try grow(by: Size(commands: 1, valueBytes: command.claim == nil ? command.valueByteCount : 0, events: command.eventCountMin))
+      try grow(
+        by: Size(commands: 1, valueBytes: command.claim == nil ? Int64(command.valueByteCount) : 0, events: Int64(command.eventCountMin)))
       lineWarnings += command.warnings.map { FileWarning(line: number, message: $0) }
       values.add(command, line: number, checksClaim: command.warnings.isEmpty)
       pending.append(Scenario.Step(line: number, text: SourceText.trimmed(line), command: command))
@@ -86,7 +87,7 @@ package struct CommandReader {
 
   private mutating func closeBlock() throws(CommandSyntaxError) {
     guard let block: Block = blocks.popLast() else { throw CommandSyntaxError("end without repeat", expected: "repeat COUNT before it") }
-    let (before, copies): (Size, Int) = (block.sizeBefore, block.count - 1)
+    let (before, copies): (Size, Int64) = (block.sizeBefore, Int64(block.count - 1))
     try grow(
       by: Size(
         commands: (size.commands - before.commands) * copies, valueBytes: (size.valueBytes - before.valueBytes) * copies,

@@ -3,9 +3,9 @@ import RaftSimulation
 
 /// A command argument that selects one or more in-flight messages.
 public enum MessageSelector: Hashable, Sendable {
-  case number(MessageNumber)
+  case number(Int64)
   /// The nth message that matches the pattern, counting from 1 in delivery order.
-  case one(MessagePattern, nth: Int)
+  case one(MessagePattern, nth: Int64)
   /// Every in-flight message that matches the pattern.
   case all(MessagePattern)
 }
@@ -32,7 +32,7 @@ extension MessageSelector {
       if pattern.isNegated && pattern == MessagePattern(isNegated: true) { throw reader.unexpected("the messages to leave out") }
       return .all(pattern)
     }
-    if reader.nextLink == nil, let keyword = reader.keyword, let number = MessageNumber(keyword), number > 0 {
+    if reader.nextLink == nil, let keyword = reader.keyword, let number = Int64(keyword), number > 0 {
       _ = reader.next()
       return .number(number)
     }
@@ -42,7 +42,7 @@ extension MessageSelector {
     try pattern.readParts(from: &reader)
     if isBroadcast { return .all(pattern) }
     if pattern == MessagePattern() { throw reader.unexpected("a message: its number, its link and kind, or all") }
-    let nth = reader.take("nth") ? try reader.number("a position (1 or more)", in: 1...Int.max) : 1
+    let nth = reader.take("nth") ? try reader.number("a position (1 or more)", from: 1) : 1
     return .one(pattern, nth: nth)
   }
 }

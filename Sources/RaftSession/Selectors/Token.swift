@@ -81,7 +81,7 @@ extension Token {
 
   private var isLinePrefix: Bool {
     guard !isQuoted else { return false }
-    let isListNumber: Bool = (text.hasSuffix(".") || text.hasSuffix(")")) && UInt(text.dropLast()) != nil
+    let isListNumber: Bool = (text.hasSuffix(".") || text.hasSuffix(")")) && UInt64(text.dropLast()) != nil
     return isListNumber || [">", ":", "$", "•", "-", "*"].contains(text)
   }
 

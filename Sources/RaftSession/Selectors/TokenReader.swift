@@ -163,22 +163,27 @@ extension TokenReader {
   }
 
   /// Reads an integer, which may contain thousands separators and may be followed by one of `units`.
-  package mutating func number(
-    _ expected: String, in range: ClosedRange<Int> = 0...Int.max, units: [String] = []
-  ) throws(CommandSyntaxError) -> Int {
+  package mutating func number<Number: FixedWidthInteger>(
+    _ expected: String, in range: ClosedRange<Number>, units: [String] = []
+  ) throws(CommandSyntaxError) -> Number {
     guard let word: String = keyword else { throw unexpected(expected) }
     let unit: String = units.first(where: word.hasSuffix) ?? ""
     let groups: [Substring] = word.dropLast(unit.count).split(omittingEmptySubsequences: false) { $0 == "," || $0 == "_" }
-    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Int = Int(groups.joined()),
+    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Number = Number(groups.joined()),
       range.contains(number)
     else { throw unexpected(expected) }
     position += unit.isEmpty && units.contains(keyword(at: 1) ?? "") ? 2 : 1
     return number
   }
 
+  /// Reads an integer that has no upper limit. It has 64 bits, so that the browser accepts the same numbers as the terminal program.
+  package mutating func number(_ expected: String, from lowest: Int64 = 0) throws(CommandSyntaxError) -> Int64 {
+    try number(expected, in: lowest...Int64.max)
+  }
+
   package mutating func index(_ expected: String = "an index") throws(CommandSyntaxError) -> LogIndex {
     skip("index")
-    return LogIndex(try number(expected, in: 1...Int.max))
+    return LogIndex(try number(expected, from: 1))
   }
 
   /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as an integer in the given unit.

@@ -7,7 +7,7 @@ extension TOMLValue.Content {
       self = .boolean(flag)
     } else if Self.isDateOrTime(word) {
       self = .date(literal)
-    } else if let number: Int = Self.integer(word) {
+    } else if let number: Int64 = Self.integer(word) {
       self = .integer(number)
     } else if Self.isFloat(word), let number: Double = Double(word.filter { $0 != "_" }) {
       self = .float(number)
@@ -16,11 +16,11 @@ extension TOMLValue.Content {
     }
   }
 
-  private static func integer(_ word: String) -> Int? {
+  private static func integer(_ word: String) -> Int64? {
     guard let radix: Int = ["0x": 16, "0o": 8, "0b": 2][String(word.prefix(2))] else {
-      return isDecimal(word[...]) ? Int(word.filter { $0 != "_" }) : nil
+      return isDecimal(word[...]) ? Int64(word.filter { $0 != "_" }) : nil
     }
-    return isDigits(word.dropFirst(2), { $0.isHexDigit }) ? Int(word.dropFirst(2).filter { $0 != "_" }, radix: radix) : nil
+    return isDigits(word.dropFirst(2), { $0.isHexDigit }) ? Int64(word.dropFirst(2).filter { $0 != "_" }, radix: radix) : nil
   }
 
   private static func isFloat(_ word: String) -> Bool {

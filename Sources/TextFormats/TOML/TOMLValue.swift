@@ -2,7 +2,7 @@
 package struct TOMLValue: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
     case string(String)
-    case integer(Int)
+    case integer(Int64)
     case float(Double)
     case boolean(Bool)
     /// A date, a time or both, as written.

@@ -29,7 +29,7 @@ struct TranscriptPane: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    guard let transcript = context.source as? TranscriptSource else { return }
+    guard let transcript = context.source.transcript else { return }
     follow(context)
     var frame = TranscriptFrame(canvas: canvas, firstLine: firstLine, transcript: transcript)
     frame.draw(in: rect)
