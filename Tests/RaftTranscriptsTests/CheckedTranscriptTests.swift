@@ -15,8 +15,8 @@ import Testing
 
   /// Runs a transcript with and without invariant checks. As soon as a node's halt reason differs between the two runs, returns the reason
   /// from the checked run.
-  private func haltReason(_ path: String, in directory: URL) throws -> String? {
-    let file = try TranscriptFile(parsing: String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8), name: path)
+  private func haltReason(_ path: String, at location: URL) throws -> String? {
+    let file = try TranscriptFile(parsing: String(contentsOf: location, encoding: .utf8), name: path)
     guard file.kind == .interaction else { return nil }
     var (plain, checked) = (InteractionEnvironment(), InteractionEnvironment())
     checked.checksNodes = true
@@ -30,11 +30,11 @@ import Testing
   }
 
   @Test(arguments: TranscriptData.files(in: TranscriptData.own)) func own(path: String) throws {
-    #expect(try haltReason(path, in: TranscriptData.own) == Self.misuses[path])
+    #expect(try haltReason(path, at: TranscriptData.own.appendingPathComponent(path)) == Self.misuses[path])
   }
 
   @Test(.enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available"), arguments: EtcdTranscriptTests.paths)
   func etcd(path: String) throws {
-    #expect(try haltReason(path, in: #require(TranscriptData.etcd)) == Self.misuses[path])
+    #expect(try haltReason(path, at: #require(TranscriptData.etcdFile(path))) == Self.misuses[path])
   }
 }

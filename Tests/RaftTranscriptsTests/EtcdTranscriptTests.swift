@@ -5,19 +5,16 @@ import Testing
 
 @Suite(
   "etcd/raft's own transcripts, and its outputs for random scripts",
-  .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to their directory"))
+  .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to a checkout of it"))
 struct EtcdTranscriptTests {
-  static let paths = TranscriptData.files(in: TranscriptData.etcd).filter { path in
-    let own = ["confchange/", "interaction/", "quorum/"]
-    return (own + own.map { "random/" + $0 } + ["random/minimal/"]).contains { path.hasPrefix($0) } && path != slow
-  }
+  static let paths = TranscriptData.etcdPaths.filter { $0 != slow }
 
   /// A performance case with 400 voters. Its expected output is the placeholder `ok` rather than etcd/raft's real output, so it can never
   /// match.
   private static let slow = "random/minimal/t2-slow-quorum.txt"
 
   private func text(_ path: String) throws -> String {
-    try String(contentsOf: TranscriptData.etcd!.appendingPathComponent(path), encoding: .utf8)
+    try String(contentsOf: #require(TranscriptData.etcdFile(path)), encoding: .utf8)
   }
 
   @Test("Each gives the same output, byte for byte", arguments: paths)
@@ -38,7 +35,7 @@ struct EtcdTranscriptTests {
 
   @Test(
     "The committed index is computed for 400 voters",
-    .enabled(if: TranscriptData.files(in: TranscriptData.etcd).contains(slow), "\(slow) is not available"))
+    .enabled(if: TranscriptData.etcdPaths.contains(slow), "\(slow) is not available"))
   func manyVoters() throws {
     let lines = try TranscriptRunner.run(try text(Self.slow), name: Self.slow).outcomes[0].actual.split(separator: "\n")
     #expect(lines.count == 402 && lines.last == "200")

@@ -5,7 +5,7 @@ import Testing
 
 @Suite(
   "State traces compared with the one that etcd/raft recorded",
-  .enabled(if: TranscriptData.exampleTrace != nil, "etcd/raft's example is not here: set FASTRAFT_ETCD_DATA to its directory"))
+  .enabled(if: TranscriptData.exampleTrace != nil, "etcd/raft's example is not here: set FASTRAFT_ETCD_DATA to a checkout of it"))
 struct ExampleTraceTests {
   @Test("Five nodes start, and one is elected, with the same events and the same states")
   func sameStart() throws {
