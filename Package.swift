@@ -218,7 +218,7 @@ let testTargets: [Target] = [
   tests("TerminalUITests", ["TerminalUI"]),
   tests("TextFormatsTests", ["TextFormats"]),
   tests("UserFilesTests", ["UserFiles"]),
-  tests("WebScreenTests", ["WebScreen"]),
+  tests("WebScreenTests", ["native-page", "WebScreen"]),
 ]
 
 /// `swift test --filter` still builds every test target. `FASTRAFT_TESTS=RaftTests,RaftStorageTests` builds only the named targets and

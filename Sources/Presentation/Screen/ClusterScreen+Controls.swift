@@ -28,12 +28,7 @@ extension ClusterScreen {
 
   /// The buttons for what the screen is showing now.
   package var controls: [Control] {
-    if let top = stack.last {
-      // The way out comes first, where the main screen has its Back button.
-      let all: [Control] = controls(for: top.keyHints)
-      let closing: [Control] = all.filter { $0.key == .escape }
-      return closing + all.filter { $0.isPrimary } + all.filter { $0.key != .escape && !$0.isPrimary }
-    }
+    if let top = stack.last { return arranged(controls(for: top.keyHints), first: .escape) }
     if let letter = input.pendingLetter { return controls(for: letter.keyHints) }
     if let footer = source.traits.footer { return controls(for: footer.filter { !$0.actions.contains(.leave) }) }
     guard let page = lesson.pane else { return clusterControls }
@@ -41,9 +36,8 @@ extension ClusterScreen {
     // If the lesson leaves stepping to the main screen, the user is driving the cluster.
     guard keyHints.contains(where: { $0.actions == [.forward] }) else { return controls(for: keyHints) + clusterControls }
     let own: [Control] = controls(for: [KeyHintSpec(.previousMilestone, label: "back")] + keyHints.filter { $0.actions != [.back] })
-    let ordered: [Control] = own.prefix(1) + own.filter { $0.isPrimary } + own.dropFirst().filter { !$0.isPrimary }
     let others: [Control] = [control(.propose, "propose"), leaderControl, control(.partition, "partition"), control(.why, "why")]
-    return ordered + others.prefix(max(Self.controlCountWanted - own.count, 0))
+    return arranged(own, first: own.first?.key) + others.prefix(max(Self.controlCountWanted - own.count, 0))
   }
 
   /// Presses the key of the button with this name, if the button is still there.
@@ -51,6 +45,14 @@ extension ClusterScreen {
     guard let control: Control = controls.first(where: { $0.name == name }) else { return }
     if stack.isEmpty && lesson.pane != nil { focus.pane = .lesson }
     handle(control.key)
+  }
+
+  /// Keeps the common buttons in the same places: the way back, the way on, and then up and down.
+  private func arranged(_ controls: [Control], first: KeyEvent?) -> [Control] {
+    func rank(_ control: Control) -> Int {
+      control.key == first ? 0 : control.isPrimary ? 1 : control.label == "Up" ? 2 : control.label == "Down" ? 3 : 4
+    }
+    return (0...4).flatMap { place in controls.filter { rank($0) == place } }
   }
 
   private var clusterControls: [Control] {
@@ -90,7 +92,9 @@ extension ClusterScreen {
     guard ends.count == 3, ends[1] == UInt8(ascii: "-") else {
       let names: [String] = spec.fixedKeys.split(separator: " ").map { String($0) }
       return names.compactMap { name in
-        KeyName.key(name).map { Control(names.count == 1 ? spec.label : name, $0, isPrimary: $0 == .enter) }
+        KeyName.key(name).map {
+          Control(names.count == 1 ? spec.label : $0 == .up ? "up" : $0 == .down ? "down" : name, $0, isPrimary: $0 == .enter)
+        }
       }
     }
     // A range of digits names nodes or items, and a range of letters names answers. Any other letter needs the keyboard.

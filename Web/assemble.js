@@ -1,0 +1,34 @@
+// Writes the self-contained page to standard output.
+//
+// usage: node Web/assemble.js MODULE.wasm VERSION
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+
+const [modulePath, version] = process.argv.slice(2);
+
+function bundle(entry) {
+  const code = execFileSync("esbuild", ["--bundle", "--format=iife", "--log-level=warning", entry], { encoding: "utf8" });
+  if (/<\/script|<!--/i.test(code)) throw new Error(`${entry}: contains text that would end its script element`);
+  return code;
+}
+
+const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
+
+const script = bundle("Web/src/main.js");
+const style = readFileSync("Web/page.css", "utf8");
+const parts = {
+  script,
+  style,
+  version: escaped(version),
+  worker: bundle("Web/src/worker.js"),
+  module: gzipSync(readFileSync(modulePath), { level: 9 }).toString("base64"),
+  licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
+  policy: [
+    "default-src 'none'", `script-src ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`, "worker-src blob:", "img-src data:",
+    "base-uri 'none'", "form-action 'none'",
+  ].join("; "),
+};
+process.stdout.write(readFileSync("Web/page.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]));

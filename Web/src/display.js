@@ -1,0 +1,124 @@
+import { create, cssColor, element } from "./dom.js";
+import { chooseGrid } from "./grid.js";
+import { characterWidth, paintShapes, screenPNG } from "./picture.js";
+import { decodeRuns } from "./runs.js";
+import { isShape } from "./shapes.js";
+
+/** Shows the module's frames: a canvas with the backgrounds and shapes, under rows of real text. */
+export class Display {
+  /** `onResize` is called with the number of columns and rows that fit. */
+  constructor(onResize) {
+    this.onResize = onResize;
+    this.text = element("text");
+    this.canvas = element("shapes");
+    this.context = this.canvas.getContext("2d");
+    this.family = getComputedStyle(this.text).fontFamily;
+    /** The runs of each row. */
+    this.rows = [];
+    this.columns = 0;
+    this.grid = null;
+    this.measure();
+    new ResizeObserver(() => this.measure()).observe(element("screen"));
+    this.watchScale();
+    this.canvas.addEventListener("contextrestored", () => this.paintAll());
+  }
+
+  /** Moving the window to another monitor can change the pixel density without changing any size. */
+  watchScale() {
+    matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener("change", () => {
+      this.measure();
+      this.watchScale();
+    }, { once: true });
+  }
+
+  measure() {
+    const scale = devicePixelRatio;
+    const { width, height } = element("screen").getBoundingClientRect();
+    const grid = { ...chooseGrid(Math.floor(width * scale), Math.floor(height * scale), scale), scale };
+    element("grid").style.left = `${Math.max(0, Math.floor((width * scale - grid.columns * grid.cellWidth) / 2)) / scale}px`;
+    const before = this.grid;
+    this.grid = grid;
+    if (!before || ["cellWidth", "cellHeight", "scale"].some((name) => before[name] !== grid[name])) {
+      this.fitFont();
+      this.paintAll();
+    }
+    if (before && (before.columns !== grid.columns || before.rows !== grid.rows)) this.onResize(grid.columns, grid.rows);
+  }
+
+  /** The size of a cell in CSS pixels. */
+  get cell() {
+    return { width: this.grid.cellWidth / this.grid.scale, height: this.grid.cellHeight / this.grid.scale };
+  }
+
+  fitFont() {
+    const { width, height } = this.cell;
+    element("grid").style.setProperty("--row", `${height}px`);
+    this.text.style.fontSize = `${Math.min(width / characterWidth(this.family), height * 0.92)}px`;
+    // Hinting and a minimum font size change the width of the characters, so measure them and correct the spacing.
+    this.text.style.letterSpacing = "0";
+    const sample = this.text.appendChild(create("span", {}, "0".repeat(100)));
+    this.text.style.letterSpacing = `${width - sample.getBoundingClientRect().width / 100}px`;
+    sample.remove();
+  }
+
+  show(frame) {
+    const [columns, rowCount] = frame.size;
+    const isResized = columns !== this.columns || rowCount !== this.rows.length;
+    this.columns = columns;
+    this.rows.length = rowCount;
+    for (const [row, runs] of frame.rows) this.rows[row] = decodeRuns(runs);
+    if (isResized) this.paintAll();
+    else for (const [row] of frame.rows) this.paint(row);
+    this.showGround(frame.ground);
+    const cursor = element("cursor");
+    cursor.hidden = !frame.cursor;
+    if (frame.cursor) cursor.style.translate = `${frame.cursor[0] * this.cell.width}px ${frame.cursor[1] * this.cell.height}px`;
+  }
+
+  showGround([text, ground]) {
+    if (this.ground === `${text} ${ground}`) return;
+    this.ground = `${text} ${ground}`;
+    const { style } = document.documentElement;
+    style.setProperty("--text", cssColor(text));
+    style.setProperty("--ground", cssColor(ground));
+    document.querySelector("meta[name=theme-color]").content = cssColor(ground);
+    style.colorScheme = (ground >> 8 & 0xff) > 0x80 ? "light" : "dark";
+  }
+
+  paintAll() {
+    const { cellWidth, cellHeight, scale } = this.grid;
+    Object.assign(this.canvas, { width: this.columns * cellWidth, height: this.rows.length * cellHeight });
+    Object.assign(this.canvas.style, { width: `${this.canvas.width / scale}px`, height: `${this.canvas.height / scale}px` });
+    this.text.replaceChildren(...this.rows.map(() => create("div")));
+    this.rows.forEach((_, row) => this.paint(row));
+  }
+
+  paint(row) {
+    paintShapes(this.context, this.rows[row], row, this.grid);
+    this.text.children[row].replaceChildren(...this.rows[row].flatMap((run) => this.spans(run)));
+  }
+
+  /** A character outside ASCII may come from another font, so it gets a box of its own. */
+  spans(run) {
+    const span = (text, columns, color, className) => {
+      const node = create("span", { className: `${className}${run.isBold ? " bold" : ""}` }, text);
+      node.style.width = `${columns * this.cell.width}px`;
+      node.style.color = color;
+      return node;
+    };
+    if (run.isASCII) return [span(run.text, run.columns, run.color, "")];
+    if (isShape(run.text)) return [span(run.text.repeat(run.count), run.columns, "transparent", "")];
+    return Array.from({ length: run.count }, () => span(run.text, run.columns / run.count, run.color, "single"));
+  }
+
+  /** The column and row under a pointer event, clamped to the grid. */
+  cellAt({ clientX, clientY }) {
+    const { left, top } = this.canvas.getBoundingClientRect();
+    const clamped = (value, count) => Math.max(0, Math.min(Math.floor(value), count - 1));
+    return [clamped((clientX - left) / this.cell.width, this.columns), clamped((clientY - top) / this.cell.height, this.rows.length)];
+  }
+
+  png() {
+    return screenPNG(this.rows, this.columns, this.family);
+  }
+}

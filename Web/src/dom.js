@@ -1,0 +1,14 @@
+export const element = (id) => document.getElementById(id);
+
+/** Creates an element. Children that are strings become text, never markup. */
+export function create(tag, properties = {}, ...children) {
+  const node = Object.assign(document.createElement(tag), properties);
+  node.append(...children);
+  return node;
+}
+
+export const cssColor = (value) => `#${value.toString(16).padStart(6, "0")}`;
+
+export const hasOpenDialog = () => document.querySelector("dialog[open]") !== null;
+
+export const focusScreen = () => element("screen").focus({ preventScroll: true });

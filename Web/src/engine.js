@@ -1,0 +1,83 @@
+import { element } from "./dom.js";
+
+/** How long a request may take before the user is offered a way to stop it. */
+const SLOW_MILLISECONDS = 2000;
+/** How late a wake-up may be and still count in full. After a longer pause, playback continues where it was. */
+const LATE_MILLISECONDS = 250;
+
+/** Sends requests to the worker one at a time, and wakes the screen when it asks. No timer runs while the screen is idle. */
+export class Engine {
+  /** `listener` has the methods onResponse(response), onBusy(isBusy), onSlow() and onFailure(reason, hasLoaded). */
+  constructor(listener) {
+    this.listener = listener;
+    this.worker = null;
+    document.addEventListener("visibilitychange", () => {
+      if (this.worker && !this.current) this.sendNext();
+    });
+  }
+
+  start() {
+    this.stop();
+    this.queue = [];
+    this.current = null;
+    this.wake = null;
+    this.sentAt = performance.now();
+    this.address = this.address || URL.createObjectURL(new Blob([element("worker").textContent], { type: "text/javascript" }));
+    this.worker = new Worker(this.address);
+    this.worker.onmessage = ({ data }) => this.receive(data);
+    this.worker.onerror = (event) => this.receive({ failure: event.message || "The worker could not start.", hasLoaded: false });
+    this.worker.postMessage(element("module").textContent);
+  }
+
+  stop() {
+    clearTimeout(this.timer);
+    if (!this.worker) return;
+    this.worker.onmessage = null;
+    this.worker.terminate();
+    this.worker = null;
+  }
+
+  send(verb, ...values) {
+    if (!this.worker) return;
+    this.queue.push({ verb, values });
+    if (!this.current) this.sendNext();
+  }
+
+  /** Sends a request that makes an earlier one of the same `kind` pointless, if that is still last in the queue. */
+  sendLatest(kind, verb, ...values) {
+    if (!this.worker) return;
+    if (this.queue.length > 0 && this.queue[this.queue.length - 1].kind === kind) this.queue.pop();
+    this.queue.push({ kind, verb, values });
+    if (!this.current) this.sendNext();
+  }
+
+  sendNext() {
+    clearTimeout(this.timer);
+    this.current = this.queue.shift();
+    this.listener.onBusy(Boolean(this.current));
+    const elapsed = Math.floor(performance.now() - this.sentAt);
+    if (!this.current) {
+      if (this.wake !== null && !document.hidden) this.timer = setTimeout(() => this.send("wait"), this.wake - elapsed);
+      return;
+    }
+    this.sentAt += elapsed;
+    this.worker.postMessage([this.current.verb, this.wake === null ? 0 : Math.min(elapsed, this.wake + LATE_MILLISECONDS),
+      ...this.current.values]);
+    this.timer = setTimeout(() => this.listener.onSlow(), SLOW_MILLISECONDS);
+  }
+
+  receive({ response, failure, hasLoaded }) {
+    if (failure) {
+      this.stop();
+      this.listener.onFailure(failure, hasLoaded);
+      return;
+    }
+    const parsed = JSON.parse(response);
+    this.wake = parsed.wake;
+    try {
+      this.listener.onResponse(parsed);
+    } finally {
+      this.sendNext();
+    }
+  }
+}

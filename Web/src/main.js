@@ -1,0 +1,159 @@
+// Connects the parts of the page. The module decides what is on the screen; the page delivers input, paints and performs effects.
+import { Address } from "./address.js";
+import { Announcer } from "./announcer.js";
+import { Course } from "./course.js";
+import { Display } from "./display.js";
+import { element, focusScreen, hasOpenDialog } from "./dom.js";
+import { Engine } from "./engine.js";
+import { chooseFiles, copy, download, receiveFiles } from "./files.js";
+import { Keyboard } from "./keyboard.js";
+import { removeMessage, removePassingMessages, showMessage, showProblem } from "./messages.js";
+import { Pointer } from "./pointer.js";
+import { Session } from "./session.js";
+import { lastingStorage } from "./storage.js";
+import { TouchBar } from "./touch-bar.js";
+
+const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
+const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows));
+const keyboard = new Keyboard(engine, send);
+const pointer = new Pointer(display, engine, send);
+const touchBar = new TouchBar(send, keyboard);
+const announcer = new Announcer();
+const session = new Session();
+const course = new Course(send);
+const address = new Address(course.bundled.title, send);
+const isLight = matchMedia("(prefers-color-scheme: light)");
+const isStill = matchMedia("(prefers-reduced-motion: reduce)");
+
+/** What outlasts a visit. It is also kept here, in case storage is blocked. */
+const kept = { theme: lastingStorage.read("theme"), progress: lastingStorage.read("progress") };
+/** The names and contents of the files that the user opened last. */
+let lastFiles = [];
+
+function keep(key, value) {
+  kept[key] = value;
+  lastingStorage.write(key, value);
+}
+
+/** Sends the user's input. */
+function send(...request) {
+  removePassingMessages();
+  engine.send(...request);
+}
+
+function sendSystem() {
+  engine.send("system", isLight.matches ? "light" : "dark", isStill.matches ? "still" : "motion");
+}
+
+/** Starts the module. `requests` open something before the first frame. */
+function start(requests) {
+  engine.start();
+  lastFiles = session.trace;
+  engine.send("address", address.page);
+  sendSystem();
+  if (Array.isArray(kept.theme)) engine.send("theme", ...kept.theme);
+  if (kept.progress) engine.send("progress", kept.progress);
+  for (const request of [course.request, ...requests]) engine.send(...request);
+  engine.send("resize", display.grid.columns, display.grid.rows);
+}
+
+/** The effects of Sources/WebScreen/PageEffect.swift, except for problems. */
+const effects = {
+  download,
+  copy,
+  chooseFile: chooseFiles,
+  saveProgress: (text) => keep("progress", text),
+  saveTheme: (name, text) => keep("theme", [name, text]),
+  added: (kind, name, file, summary, text) => course.add({ kind, name, file, summary, text }),
+  openedTrace: (...names) => session.keepTrace(lastFiles.filter((_, index) => names.includes(lastFiles[index - index % 2]))),
+  newWork: (text) => (session.work = text),
+  moreWork: (text) => (session.work += text),
+};
+
+function onResponse(response) {
+  removeMessage("slow");
+  const problems = [];
+  for (const [name, ...values] of response.effects) {
+    if (name === "problem") problems.push(values[0]);
+    else effects[name](...values);
+  }
+  if (course.dialog.open && problems.length > 0) course.showProblems(problems);
+  else problems.forEach(showProblem);
+  if (!response.rows) return;
+  element("loading").hidden = true;
+  display.show(response);
+  if (response.areas) pointer.areas = response.areas;
+  keyboard.follow(response.mode);
+  touchBar.follow(response.controls);
+  announcer.follow(response);
+  address.follow(response.place);
+  session.follow(response.place);
+}
+
+function onBusy(isBusy) {
+  element("screen").dataset.state = isBusy ? "busy" : "ready";
+}
+
+function goBack() {
+  start(session.state ? session.requestsFor(session.state) : []);
+}
+
+function onSlow() {
+  showMessage("slow", "Still working…", { choices: { "Stop and go back": goBack } });
+}
+
+function onFailure(reason, hasLoaded) {
+  removeMessage("slow");
+  element("screen").dataset.state = "stopped";
+  if (!hasLoaded) {
+    element("loading").textContent =
+      `fastraft could not start. It needs WebAssembly, and Chrome 111, Firefox 113, Safari 16.4 or later. (${reason})`;
+    return;
+  }
+  element("trap-reason").textContent = reason;
+  element("trap-dialog").returnValue = "last";
+  element("trap-dialog").showModal();
+}
+
+function connectButtons() {
+  element("tools").addEventListener("click", ({ target }) => {
+    if (target.dataset.command) send("command", target.dataset.command);
+    if (target.dataset.action) send("action", target.dataset.action);
+    if (!hasOpenDialog()) focusScreen();
+  });
+  element("open").onclick = chooseFiles;
+  element("picture").onclick = async () => download("fastraft.png", await display.png());
+  element("about").onclick = () => element("about-dialog").showModal();
+  for (const dialog of document.querySelectorAll("dialog")) dialog.addEventListener("close", focusScreen);
+  element("trap-dialog").addEventListener("close", ({ target }) => (target.returnValue === "new" ? start([]) : goBack()));
+}
+
+/** Starts for a visitor who came without a link: with a teacher's course if there is one, and with an offer to resume unsaved work. */
+function greet() {
+  start(course.bundled.files.length > 0 ? [["action", "gallery"]] : []);
+  const leftOver = session.leftOver();
+  if (!leftOver) return;
+  const resume = () => session.requestsFor(leftOver).forEach((request) => send(...request));
+  const discard = () => session.discardLeftOver();
+  showMessage("resume", "Your last visit ended with unsaved changes.", { choices: { Resume: resume, Discard: discard } });
+}
+
+connectButtons();
+receiveFiles((fields) => {
+  if (course.dialog.open) course.showProblems([]);
+  else lastFiles = fields;
+  send(course.dialog.open ? "add" : "open", ...fields);
+});
+for (const query of [isLight, isStill]) query.addEventListener("change", sendSystem);
+// Take over the progress that another tab makes, so that this tab doesn't overwrite it.
+addEventListener("storage", ({ key }) => {
+  if (key === lastingStorage.fullKey("progress")) engine.send("progress", lastingStorage.read("progress") || "");
+});
+
+const reloaded = session.reloaded();
+if (reloaded) start(session.requestsFor(reloaded));
+else if (address.fragment) start([["link", address.fragment]]);
+else greet();
+if (matchMedia("(any-pointer: coarse) and (max-width: 600px)").matches) showMessage("turn", "Turn your phone sideways for larger text.");
+// Taking the focus in a frame would scroll the page around it.
+if (window === window.top) focusScreen();

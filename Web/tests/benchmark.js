@@ -1,0 +1,84 @@
+// Measures how soon the page paints its first screen, and each step, in headless Chromium.
+//
+// usage: node Web/tests/benchmark.js
+import { cpus } from "node:os";
+import { Chromium } from "./chromium.js";
+import { DESKTOP, PHONE, Tab } from "./tab.js";
+
+const OPENING_COUNT = 5;
+const STEP_COUNT = 1000;
+const DEVICES = { laptop: DESKTOP, monitor: { ...DESKTOP, width: 1920, height: 1080 }, phone: PHONE };
+
+/**
+ * Runs in the page. Records the time from opening the file, or from a key press, until the rows have changed and the browser has laid
+ * out and painted the next frame. A task that is queued during an animation frame runs just after that frame is painted.
+ */
+function record() {
+  window.times = [];
+  let start = 0;
+  addEventListener("keydown", (event) => (start = event.timeStamp), true);
+  new MutationObserver(() => {
+    const rows = document.getElementById("text");
+    if (start === null || !rows || !rows.querySelector("div span")) return;
+    const from = start;
+    start = null;
+    const channel = new MessageChannel();
+    channel.port1.onmessage = () => window.times.push(performance.now() - from);
+    requestAnimationFrame(() => channel.port2.postMessage(null));
+  }).observe(document, { childList: true, subtree: true });
+}
+
+const percentile = (times, part) => [...times].sort((one, other) => one - other)[Math.ceil(times.length * part) - 1].toFixed(1);
+
+async function recorded(tab, count) {
+  // Waiting in the page keeps this process from competing with it.
+  await tab.run((wanted) => new Promise((done) => {
+    const timer = setInterval(() => window.times.length >= wanted && done(clearInterval(timer)), 25);
+  }), count);
+  return tab.run(() => window.times);
+}
+
+async function measureSteps(tab) {
+  const event = { key: "ArrowRight", windowsVirtualKeyCode: 39 };
+  const times = [];
+  while (times.length < STEP_COUNT) {
+    // Propose a value now and then, and sometimes crash the leader, so that the steps are not all heartbeats.
+    await tab.press(...(times.length % 250 === 125 ? ["K", "t", "X"] : []), "p", "Enter");
+    await tab.run(() => new Promise((done) => setTimeout(() => done(window.times = []), 100)));
+    for (let step = 1; step <= 25; step++) {
+      await tab.call("Input.dispatchKeyEvent", { ...event, type: "rawKeyDown" });
+      await recorded(tab, step);
+    }
+    times.push(...await recorded(tab, 25));
+  }
+  return times;
+}
+
+async function main() {
+  console.log(`${cpus().length} cores: ${cpus()[0].model}. All times are in milliseconds.\n`);
+  console.log("| window | cells | first screen, median | first screen, slowest | step, median | step, p99 |\n|---|---|---|---|---|---|");
+  for (const [name, device] of Object.entries(DEVICES)) {
+    const openings = [];
+    let [steps, rows] = [[], []];
+    for (let count = 1; count <= OPENING_COUNT; count++) {
+      // A new browser has nothing in its caches.
+      const browser = new Chromium();
+      try {
+        const tab = await Tab.create(browser, { device });
+        for (const domain of ["Network", "Log"]) await tab.call(`${domain}.disable`);
+        await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${record})()` });
+        // Let the browser finish starting.
+        await tab.run(() => new Promise((done) => setTimeout(done, 2000)));
+        await tab.open();
+        openings.push((await recorded(tab, 1))[0]);
+        if (count === OPENING_COUNT) [steps, rows] = [await measureSteps(tab), await tab.rows()];
+      } finally {
+        await browser.close();
+      }
+    }
+    const figures = [percentile(openings, 0.5), percentile(openings, 1), percentile(steps, 0.5), percentile(steps, 0.99)];
+    console.log(`| ${name}, ${device.width}x${device.height} | ${rows[0].length}x${rows.length} | ${figures.join(" | ")} |`);
+  }
+}
+
+main();

@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import { PHONE, TABLET, until } from "../tab.js";
+
+/** The labels of the buttons that are small, cut off or partly outside the window. */
+const awkwardButtons = (tab) => tab.run(() => [...document.querySelectorAll("#touch button")].filter((button) => {
+  const { width, height, right, bottom } = button.getBoundingClientRect();
+  return width > 0 && (Math.min(width, height) < 32 || right > innerWidth || bottom > innerHeight || button.scrollWidth > width + 1);
+}).map((button) => button.textContent));
+
+async function driveCluster(tab) {
+  const [start] = await tab.position();
+  await tab.click("Propose", "Propose", "Step", "Step", "Back");
+  assert.deepEqual(await tab.position(), [start + 2, start + 3]);
+  await tab.click("Crash leader", "Restart", "Partition");
+  assert.deepEqual(await awkwardButtons(tab), []);
+  await tab.click("2", "3", "Split");
+  await tab.shows(":partition 2 3 | 1 4 5");
+  await tab.click("Heal", "Play");
+  await until(async () => (await tab.position())[0] > start + 10);
+  await tab.click("Pause");
+  assert.deepEqual(await awkwardButtons(tab), []);
+}
+
+export const cases = {
+  "buttons drive a cluster on a phone": async (open) => driveCluster(await open("", { device: PHONE })),
+  "buttons drive a cluster on a tablet": async (open) => driveCluster(await open("", { device: TABLET, scheme: "light" })),
+
+  async "a phone held sideways follows a lesson to its end"(open) {
+    const tab = await open("", { device: PHONE });
+    const rows = await tab.rows();
+    assert.ok(rows[0].length >= 80 && rows.length >= 24);
+    assert.ok(await tab.run(() => parseFloat(document.getElementById("text").style.fontSize)) >= 12);
+    await tab.click("Lessons", "Down", "Open");
+    let answerCount = 0;
+    for (let labels = []; !labels.includes("Next lesson"); labels = await tab.texts("#controls button")) {
+      assert.deepEqual(await awkwardButtons(tab), []);
+      if (labels.includes("b")) answerCount++;
+      if (labels.length > 0) await tab.click(labels.includes("b") ? "b" : labels[1]);
+    }
+    assert.ok(answerCount > 0);
+    await tab.click("Lessons");
+    assert.match(await tab.text(), /leader-election +✓/);
+  },
+
+  async "a phone has a keyboard, a menu and swiping"(open) {
+    const tab = await open("", { device: PHONE, scheme: "light" });
+    await tab.click("Propose", "Type");
+    await tab.call("Input.insertText", { text: "milk" });
+    await tab.click("Propose");
+    await tab.shows(":propose 2 milk");
+    await tab.click("Menu", "Keys");
+    await tab.shows("Essential keys");
+    await tab.call("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: 300, y: 250 }] });
+    for (const y of [200, 150, 100]) await tab.call("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [{ x: 300, y }] });
+    await tab.call("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await until(async () => !(await tab.text()).includes("Essential keys"));
+    await tab.shows("Help");
+  },
+
+  async "a phone held upright shows the whole screen, and suggests turning it"(open) {
+    const tab = await open("#fast-commit", { device: { ...PHONE, width: 390, height: 700 } });
+    assert.ok((await tab.rows())[0].length >= 80);
+    assert.deepEqual(await tab.texts("#messages span"), ["Turn your phone sideways for larger text."]);
+    assert.deepEqual(await awkwardButtons(tab), []);
+  },
+};

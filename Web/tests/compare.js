@@ -1,0 +1,179 @@
+// Sends the same requests to the WebAssembly module and to the native screen, and fails at the first response that differs or traps.
+//
+// usage: node Web/tests/compare.js MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { readFileSync, readdirSync } from "node:fs";
+import { createInterface } from "node:readline";
+import { encodeFields, instantiate } from "../src/module.js";
+import { LARGE_NUMBER_COMMANDS, largeNumberFiles, RandomInputs } from "./inputs.js";
+
+const [modulePath, nativePath, inputCount = 20000, firstSeed = 1] = process.argv.slice(2);
+if (!nativePath) {
+  console.error("usage: node Web/tests/compare.js MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]");
+  process.exit(2);
+}
+const compiled = new WebAssembly.Module(readFileSync(modulePath));
+const SIZES = [[80, 24], [108, 30], [120, 36], [160, 44]];
+const INPUTS_PER_SEED = 250;
+let frameCount = 0;
+
+/** The two screens, in step. */
+class Pair {
+  async start(size) {
+    this.respond = await instantiate(compiled);
+    this.native = spawn(nativePath, { stdio: ["pipe", "pipe", "inherit"] });
+    this.lines = createInterface({ input: this.native.stdout })[Symbol.asyncIterator]();
+    this.requests = [];
+    this.areas = [];
+    this.work = "";
+    await this.send("resize", ...size);
+  }
+
+  async send(verb, ...values) {
+    const fields = [verb, verb === "wait" ? values.pop() : 0, ...values];
+    this.requests.push(JSON.stringify(fields).slice(0, 100));
+    this.native.stdin.write(encodeFields([encodeFields(fields)]));
+    const own = this.respond(fields);
+    const { value: native = "(it has crashed)" } = await this.lines.next();
+    if (own !== native) {
+      const start = Math.max(0, own.split("").findIndex((unit, index) => unit !== native[index]) - 150);
+      throw new Error(`the responses differ\nmodule: ${own.substr(start, 400)}\nnative: ${native.substr(start, 400)}`);
+    }
+    const response = JSON.parse(own);
+    if (response.rows) [this.frame, frameCount] = [response, frameCount + 1];
+    this.areas = response.areas || this.areas;
+    for (const [name, text] of response.effects) this.work = { newWork: text, moreWork: this.work + text }[name] || this.work;
+    return response;
+  }
+
+  /** Returns the values of the effects with this name that a request causes. */
+  async effects(name, ...request) {
+    return (await this.send(...request)).effects.filter(([other]) => other === name).map((effect) => effect.slice(1));
+  }
+
+  async open(...request) {
+    assert.deepEqual(await this.effects("problem", ...request), []);
+  }
+
+  /** Presses a key until it no longer changes the place. */
+  async repeat(key, countMax) {
+    for (let count = 0, before = null; count < countMax && before !== String(this.frame.place); count++) {
+      before = String(this.frame.place);
+      await this.send("key", key);
+    }
+  }
+
+  async look(keys) {
+    for (const key of keys) for (const name of [key, "Escape"]) await this.send("key", name);
+  }
+}
+
+async function compare(name, size, act) {
+  const pair = new Pair();
+  try {
+    await pair.start(size);
+    await act(pair);
+  } catch (error) {
+    console.error(`${name}, request ${pair.requests.length}: ${error.stack}\nThe last requests:\n${pair.requests.slice(-12).join("\n")}`);
+    process.exitCode = 1;
+  }
+  pair.native.stdin.end();
+}
+
+function builtIn(folder, ending) {
+  const names = readdirSync(new URL(`../../Sources/${folder}/BuiltIn`, import.meta.url)).filter((name) => name.endsWith(ending));
+  assert.ok(names.length > 0, `${folder} has no ${ending} files`);
+  return names.map((name) => name.slice(0, -ending.length)).sort();
+}
+
+const scenarios = builtIn("RaftSession/Scenarios", ".fastraft");
+const lessons = builtIn("RaftLessons/Lessons", ".lesson");
+
+async function compareBuiltIn() {
+  for (const [number, name] of scenarios.entries()) {
+    await compare(name, SIZES[number % SIZES.length], async (pair) => {
+      await pair.open("link", name);
+      await pair.send("key", "G");
+      const [, , , , eventCount] = pair.frame.place;
+      await pair.look("wWRiy");
+      await pair.send("key", "g");
+      await pair.repeat("l", eventCount);
+    });
+  }
+  for (const [number, name] of lessons.entries()) {
+    await compare(name, SIZES[number % SIZES.length], async (pair) => {
+      await pair.open("link", `lesson/${name}`);
+      await pair.repeat("l", 10000);
+    });
+  }
+}
+
+/** Returns the text of the trace. */
+async function compareExportsAndTrace() {
+  let trace = null;
+  await compare("exports", SIZES[2], async (pair) => {
+    await pair.open("link", "break-m4");
+    [[, trace]] = await pair.effects("download", "command", "export trace run.log");
+    await pair.open("link", "fast-commit");
+    await pair.send("key", "G");
+    for (const command of ["save", ...["jsonl", "shiviz", "mermaid", "html", "html race", "asciicast", "svg", "svg messages", "text"]
+      .map((format) => `export ${format}`)]) {
+      assert.equal((await pair.effects("download", "command", `${command} file`)).length, 1);
+    }
+  });
+  await compare("a trace", SIZES[2], async (pair) => {
+    await pair.open("open", "run.log", trace);
+    await pair.look("wi");
+    await pair.send("key", "g");
+    await pair.repeat("l", 10000);
+  });
+  return trace;
+}
+
+async function compareLargeNumbers() {
+  await compare("large numbers", SIZES[0], async (pair) => {
+    for (const command of LARGE_NUMBER_COMMANDS) {
+      await pair.send("key", "Q");
+      await pair.send("command", command);
+      await pair.look("l");
+    }
+    for (const file of largeNumberFiles()) {
+      await pair.send("key", "Q");
+      await pair.send("open", ...file);
+      await pair.look("Gw");
+    }
+  });
+}
+
+async function compareRandom(trace) {
+  for (let seed = Number(firstSeed); seed < Number(firstSeed) + inputCount / INPUTS_PER_SEED; seed++) {
+    const random = new RandomInputs(seed, SIZES);
+    await compare(`seed ${seed}`, random.pick(SIZES), async (pair) => {
+      await pair.send("system", random.pick(["light", "dark"]), random.pick(["motion", "still"]));
+      await pair.open(...random.pick([
+        ["link", ""], ["link", ""], ["link", random.pick(scenarios)], ["link", `lesson/${random.pick(lessons)}`],
+        ["open", "run.log", trace],
+      ]));
+      for (let count = 0; count < INPUTS_PER_SEED; count++) {
+        for (const request of random.next(pair.frame, pair.areas)) await pair.send(...request);
+      }
+      // Whatever the inputs led to must survive a reload.
+      const { work, frame: { place } } = pair;
+      const links = await pair.effects("copy", "action", "share");
+      await pair.open("restore", work, ...place);
+      assert.deepEqual([pair.frame.place, await pair.effects("copy", "action", "share")], [place, links]);
+    });
+  }
+}
+
+async function main() {
+  await compareBuiltIn();
+  await compareLargeNumbers();
+  await compareRandom(await compareExportsAndTrace());
+  if (process.exitCode) return;
+  console.log(`${frameCount} frames are equal: ${scenarios.length} scenarios, ${lessons.length} lessons, a trace, the exports, large `
+    + `numbers and ${inputCount} random keys and clicks`);
+}
+
+main();

@@ -1,0 +1,230 @@
+// Uses the page as a person would: with keys, a mouse, fingers and files. It waits for conditions, never for a fixed time.
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+
+export const PAGE = resolve(process.env.FASTRAFT_PAGE || ".build/packages/fastraft.html");
+export const DESKTOP = { width: 1280, height: 720, deviceScaleFactor: 1, mobile: false };
+/** A phone held sideways, less the browser's own bar. */
+export const PHONE = { width: 844, height: 340, deviceScaleFactor: 3, mobile: true };
+export const TABLET = { width: 1180, height: 740, deviceScaleFactor: 2, mobile: true };
+
+/** Generous, because it only matters when a test fails or the machine is overloaded. */
+const PATIENCE_MILLISECONDS = Number(process.env.FASTRAFT_PATIENCE || 120) * 1000;
+const KEY_CODES = { Backspace: 8, Tab: 9, Enter: 13, Escape: 27, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40 };
+
+/** Waits until `check` returns something truthy, and returns that. */
+export async function until(check, describe = () => String(check)) {
+  for (const deadline = Date.now() + PATIENCE_MILLISECONDS; Date.now() < deadline; await sleep(10)) {
+    const result = await check();
+    if (result) return result;
+  }
+  throw new Error(`timed out waiting for ${await describe()}`);
+}
+
+export class Tab {
+  /** Opens a blank tab. It has its own storage, unless it shares the `context` of another. */
+  static async create(browser, { device = DESKTOP, scheme = "dark", isStill = true, context = null } = {}) {
+    const tab = Object.assign(new Tab(), { browser, errors: [], requests: [], loadCount: 0 });
+    tab.folder = mkdtempSync(join(browser.folder, "tab-"));
+    tab.context = context || (await browser.call("Target.createBrowserContext")).browserContextId;
+    const browserContextId = tab.context;
+    const { targetId } = await browser.call("Target.createTarget", { url: "about:blank", browserContextId, newWindow: true });
+    tab.session = (await browser.call("Target.attachToTarget", { targetId, flatten: true })).sessionId;
+    browser.on(tab.session, (method, params) => tab.notice(method, params));
+    await browser.call("Browser.setDownloadBehavior",
+      { behavior: "allowAndName", downloadPath: tab.folder, browserContextId, eventsEnabled: true });
+    await browser.call("Browser.grantPermissions", { permissions: ["clipboardReadWrite", "clipboardSanitizedWrite"], browserContextId });
+    for (const domain of ["Page", "Runtime", "Log", "Network"]) await tab.call(`${domain}.enable`);
+    await tab.call("Emulation.setFocusEmulationEnabled", { enabled: true });
+    await tab.call("Page.setInterceptFileChooserDialog", { enabled: true });
+    await tab.call("Emulation.setDeviceMetricsOverride", device);
+    if (device.mobile) await tab.call("Emulation.setTouchEmulationEnabled", { enabled: true, maxTouchPoints: 5 });
+    await tab.prefer(scheme, isStill);
+    return tab;
+  }
+
+  notice(method, params) {
+    if (method === "Page.loadEventFired") this.loadCount++;
+    if (method === "Page.fileChooserOpened") this.chooser = params.backendNodeId;
+    if (method === "Network.requestWillBeSent") this.requests.push(params.request.url);
+    if (method === "Runtime.exceptionThrown") this.errors.push(JSON.stringify(params.exceptionDetails));
+    if (method === "Log.entryAdded" && params.entry.level === "error") this.errors.push(params.entry.text);
+  }
+
+  call(method, params) {
+    return this.browser.call(method, params, this.session);
+  }
+
+  /** Runs a function in the page. */
+  async run(code, ...values) {
+    const expression = `(${code})(...${JSON.stringify(values)})`;
+    const { result, exceptionDetails } = await this.call("Runtime.evaluate", { expression, returnByValue: true, awaitPromise: true });
+    if (exceptionDetails) throw new Error(`${exceptionDetails.exception.description}\nin ${expression}`);
+    return result.value;
+  }
+
+  prefer(scheme, isStill = true) {
+    const motion = isStill ? "reduce" : "no-preference";
+    return this.call("Emulation.setEmulatedMedia",
+      { features: [{ name: "prefers-color-scheme", value: scheme }, { name: "prefers-reduced-motion", value: motion }] });
+  }
+
+  /** Waits until the page has handled all input so far. */
+  settle() {
+    return until(() => this.run(() => document.getElementById("screen").dataset.state !== "busy"));
+  }
+
+  async load(method, params) {
+    const before = this.loadCount;
+    await this.call(method, params);
+    await until(() => this.loadCount > before);
+    await this.settle();
+  }
+
+  open(fragment = "", page = PAGE) {
+    return this.load("Page.navigate", { url: (page.startsWith("http:") ? page : pathToFileURL(page).href) + fragment });
+  }
+
+  reload() {
+    return this.load("Page.reload");
+  }
+
+  close() {
+    return this.browser.call("Target.disposeBrowserContext", { browserContextId: this.context });
+  }
+
+  rows() {
+    return this.run(() => [...document.getElementById("text").children].map((row) => row.textContent));
+  }
+
+  async text() {
+    return (await this.rows()).join("\n");
+  }
+
+  /** The number of the current event, and the number of events. */
+  async position() {
+    return (await this.rows())[0].match(/(\d+)\/(\d+)(?!.*\d\/\d)/).slice(1).map(Number);
+  }
+
+  /** Waits until the screen shows some text. */
+  shows(part) {
+    return until(async () => (await this.text()).includes(part), async () => `"${part}" in\n${await this.text()}`);
+  }
+
+  texts(selector) {
+    return this.run((query) => [...document.querySelectorAll(query)].filter((node) => node.getClientRects().length > 0)
+      .map((node) => node.textContent), selector);
+  }
+
+  /** Waits for error messages, and returns them. */
+  problems() {
+    return until(() => this.texts("#messages [role=alert] span").then((texts) => texts.length > 0 && texts));
+  }
+
+  async press(...keys) {
+    for (const key of keys) {
+      const event = { key, windowsVirtualKeyCode: KEY_CODES[key] };
+      await this.call("Input.dispatchKeyEvent", { ...event, type: "keyDown", text: key === "Enter" ? "\r" : KEY_CODES[key] ? "" : key });
+      await this.call("Input.dispatchKeyEvent", { ...event, type: "keyUp" });
+      await this.settle();
+    }
+  }
+
+  async command(line) {
+    await this.press(":");
+    await this.call("Input.insertText", { text: line });
+    await this.press("Enter");
+  }
+
+  /** The centre of the cell where some text starts on the screen. */
+  async locate(part) {
+    await this.shows(part);
+    return this.run((wanted) => {
+      const rows = [...document.getElementById("text").children];
+      const row = rows.find(({ textContent }) => textContent.includes(wanted));
+      const { left, width } = document.getElementById("shapes").getBoundingClientRect();
+      const { top, height } = row.getBoundingClientRect();
+      const cell = width / rows[rows.length - 1].textContent.length;
+      return { x: left + (row.textContent.indexOf(wanted) + 0.5) * cell, y: top + height / 2, cell };
+    }, part);
+  }
+
+  async drag(from, to) {
+    for (const [type, { x, y }] of [["mousePressed", from], ["mouseMoved", to], ["mouseReleased", to]]) {
+      await this.call("Input.dispatchMouseEvent", { type, x, y, button: "left", buttons: 1, clickCount: 1 });
+    }
+    await this.settle();
+  }
+
+  /** Clicks at a point, or taps there on a touch screen. */
+  async touch({ x, y }) {
+    if (!await this.run(() => navigator.maxTouchPoints > 0)) return this.drag({ x, y }, { x, y });
+    await this.run(() => {
+      window.tapped = new Promise((done) => addEventListener("click", () => done(), { once: true }));
+    });
+    await this.call("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }] });
+    await this.call("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await this.run(() => window.tapped);
+    return this.settle();
+  }
+
+  /** Clicks or taps the buttons with these labels. Each must be visible and not covered. */
+  async click(...labels) {
+    for (const label of labels) {
+      await this.touch(await until(() => this.run((wanted) => [...document.querySelectorAll("button")].flatMap((button) => {
+        const { left, top, width, height } = button.getBoundingClientRect();
+        const [x, y] = [left + width / 2, top + height / 2];
+        return button.textContent === wanted && document.elementFromPoint(x, y) === button ? [{ x, y }] : [];
+      })[0], label), async () => `the button "${label}" among ${await this.texts("button")}`));
+    }
+  }
+
+  /** Writes files, given by name and contents, and returns their paths. */
+  write(files) {
+    return Object.entries(files).map(([name, contents]) => {
+      writeFileSync(join(this.folder, name), contents);
+      return join(this.folder, name);
+    });
+  }
+
+  async drop(files) {
+    const data = { items: [], files: this.write(files), dragOperationsMask: 1 };
+    for (const type of ["dragEnter", "dragOver", "drop"]) await this.call("Input.dispatchDragEvent", { type, x: 300, y: 200, data });
+  }
+
+  /** Clicks a button that asks for files, and chooses them. */
+  async choose(label, files) {
+    this.chooser = null;
+    await this.click(label);
+    await this.call("DOM.setFileInputFiles", { backendNodeId: await until(() => this.chooser), files: this.write(files) });
+  }
+
+  /** Returns the name and the bytes of the file that `act` downloads. */
+  async download(act) {
+    const file = {};
+    const listen = (method, { guid, suggestedFilename, state }) => {
+      if (method === "Browser.downloadWillBegin") file.name = suggestedFilename;
+      if (method === "Browser.downloadProgress" && state === "completed") file.path = join(this.folder, guid);
+    };
+    this.browser.on("browser", listen);
+    await act();
+    await until(() => file.path);
+    this.browser.off("browser", listen);
+    return { name: file.name, bytes: readFileSync(file.path) };
+  }
+
+  /** Copies a link with `y`, and returns it from the clipboard. */
+  async link() {
+    await this.run(() => navigator.clipboard.writeText(""));
+    await this.press("y");
+    const link = await until(() => this.run(() => navigator.clipboard.readText()));
+    await this.press("Escape");
+    return link;
+  }
+
+  async screenshot() {
+    return Buffer.from((await this.call("Page.captureScreenshot")).data, "base64");
+  }
+}
