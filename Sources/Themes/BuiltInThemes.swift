@@ -1,3 +1,4 @@
+import BuiltInFiles
 import TextFormats
 
 /// The themes that are embedded in the program.
@@ -21,16 +22,5 @@ public enum BuiltInThemes {
     throw UserFileError(problem: "unknown theme \(SourceText.excerpt(name)); \(hint)")
   }
 
-  static func text(of name: String) -> String? {
-    let bytes: [UInt8]? =
-      switch name {
-      case "colorblind": PackageResources.colorblind_toml
-      case "dark": PackageResources.dark_toml
-      case "high-contrast": PackageResources.high_contrast_toml
-      case "light": PackageResources.light_toml
-      case "mono": PackageResources.mono_toml
-      default: nil
-      }
-    return bytes.map { String(decoding: $0, as: UTF8.self) }
-  }
+  static func text(of name: String) -> String? { names.contains(name) ? BuiltInFile.text("\(name).toml") : nil }
 }
