@@ -19,10 +19,40 @@ jobs:
       image: swift:6.3-bookworm
       # Reaps the node processes that the tests orphan.
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@v4
-      - run: .ci/run
+      - name: Get etcd/raft's test data
+        uses: actions/checkout@v4
+        with:
+          repository: etcd-io/raft
+          ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          path: .build/etcd-raft
+      - run: FASTRAFT_ETCD_DATA="$PWD/.build/etcd-raft" .ci/run
+      - name: Lay out the website
+        run: |
+          mkdir .build/site
+          cp .build/packages/fastraft.html .build/site/fastraft.html
+          cp .build/packages/fastraft.html .build/site/index.html
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: .build/site
+          retention-days: 30
+
+  # Publishes the page that passed the tests. In the repository's settings, the source of Pages must be GitHub Actions.
+  pages:
+    if: github.event_name == 'push'
+    needs: linux
+    runs-on: ubuntu-24.04
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v4
 
   packages:
     runs-on: ubuntu-24.04
