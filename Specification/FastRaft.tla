@@ -31,6 +31,7 @@ CONSTANTS
   Server,        \* All servers, including non-voters.
   Founder,       \* The initial voters.
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
+  Bounded,       \* E5. The servers that vote only for fresh proposals, and recover only what a majority reports. Any subset is safe.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
   None,          \* No entry, or no vote.
@@ -53,13 +54,14 @@ VARIABLES
   (* Volatile state. *)
   role,          \* Follower, candidate (with its grants) or leader (with its match indexes).
   fast,          \* The fast commit index, or fast frontier. Values up to it are committed, but their terms may still change (R15).
+  stale,         \* E5. The indexes of the slots whose proposals the server has not received in its current term.
   votes,         \* votes[l][n][k]: the value that leader l has received as n's vote at index k.
   barrier,       \* A leader's fast track is closed until this index is committed (R14).
   (* Messages and history. *)
   sent,          \* The log and commit indexes of each term's leader. Any part may be delivered at any time, repeatedly, or never.
   chosen         \* Every value applied by any server. A history variable, used only by the properties.
 
-vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, votes, barrier, sent, chosen>>
+vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, stale, votes, barrier, sent, chosen>>
 
 Without(mutant) == mutant \in Broken
 
@@ -140,13 +142,14 @@ Binding(c, Q, k) ==
   IN {x \in Reported(c, Q, k) : 2 * Cardinality({v \in Q : role[c].grants[v][k] = x}) > Cardinality(heard)}
 
 \* R10. The sequences of values that c may recover from index k on. If no value has a majority at an index, c may adopt any reported value
-\* or stop there.
+\* or stop there. With E5 it stops.
 RECURSIVE Recoveries(_, _, _)
 Recoveries(c, Q, k) ==
   LET reported == Reported(c, Q, k)
       binding == Binding(c, Q, k)
       taken == IF Without("M8b") /\ slots[c][k] # None THEN {slots[c][k]} ELSE IF binding # {} THEN binding ELSE reported
   IN IF reported = {} THEN {<<>>}
+     ELSE IF binding = {} /\ c \in Bounded THEN {<<>>}
      ELSE (IF binding = {} THEN {<<>>} ELSE {})
             \cup UNION {{<<x>> \o rest : rest \in IF k = IndexMax THEN {<<>>} ELSE Recoveries(c, Q, k + 1)} : x \in taken}
 
@@ -163,9 +166,10 @@ Recoveries(c, Q, k) ==
 (***************************************************************************)
 
 \* R2, R4. The vote that leader l has from n at index k. The first vote is final, and only votes from the leader's term count.
+\* E5. A stale slot gets no vote.
 Vote(l, n, k) ==
   IF votes[l][n][k] # None THEN votes[l][n][k]
-  ELSE IF role'[l].is = "leader" /\ term'[n] = term'[l] /\ VoterGate(n)' THEN slots'[n][k]
+  ELSE IF role'[l].is = "leader" /\ term'[n] = term'[l] /\ VoterGate(n)' /\ k \notin stale'[n] THEN slots'[n][k]
   ELSE None
 
 \* R6. Raft's commit rule: an entry from the leader's term that is stored on a classic quorum.
@@ -224,22 +228,33 @@ Follow(commits, fasts) ==
        {r \in {[index |-> k, value |-> log'[n][k].value, term |-> term'[n]] : k \in applied[n] + 1..applied'[n]} :
          ~\E s \in chosen : s.index = r.index /\ s.value = r.value /\ s.term <= r.term} : n \in Server}
 
-FollowUp == Follow(commit, fast)
+\* E5. A slot goes stale when the term changes, and a demoted entry is stale from the start. So is a slot that was read from
+\* disk. The timeout is omitted, because a vote is counted in the step that fills the slot.
+Age(restarted) ==
+  stale' = [n \in Server |-> IF n \notin Bounded THEN {} ELSE
+    {k \in Index : slots'[n][k] # None /\ (k \in stale[n] \/ k <= Last(n) \/ term'[n] # term[n] \/ n \in restarted)}]
+
+FollowUp == Age({}) /\ Follow(commit, fast)
 
 -----------------------------------------------------------------------------
 (* Steps: the fast track *)
 
 \* R2. Server n receives a fast proposal for index k. An occupied slot is never overwritten.
+\* E5. Receiving the proposal in a stale slot again makes the slot fresh.
 Insert(n, k, value) ==
   /\ n \in FastPath /\ k > Last(n) /\ VoterGate(n)
-  /\ slots[n][k] = None \/ (Without("M9") /\ slots[n][k] # value)
+  /\ \/ slots[n][k] = None
+     \/ k \in stale[n] /\ (slots[n][k] = value \/ Without("staleSlotOverwritten"))
+     \/ Without("M9") /\ slots[n][k] # value
   /\ slots' = [slots EXCEPT ![n][k] = value]
+  /\ stale' = [stale EXCEPT ![n] = @ \ {k}]
   /\ UNCHANGED <<term, vote, log, compacted, role>>
-  /\ FollowUp
+  /\ Follow(commit, fast)
 
 \* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
 \* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
-\* proposals are modeled that way, and so is E1, where the leader appends a proposal as soon as it arrives.
+\* proposals are modeled that way, and so are E1, where the leader appends a proposal as soon as it arrives, and E5, where it
+\* appends a proposal in place of its own stale slot.
 \* E2. A vote may carry only the value's content ID. Such a vote counts, but the leader can only append a value whose payload it has.
 \* R14. The leader appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
 Decide(l, value) ==
@@ -333,6 +348,7 @@ Accept(n, t, previous, last) ==
        ELSE IF Leads(m) /\ term[m] = t THEN [role[m] EXCEPT !.match[n] = Max(@, acknowledged)]
        ELSE role[m]]
   /\ UNCHANGED compacted
+  /\ Age({})
   \* R14. The commit index is persisted with the entries that carried it, before they are acknowledged.
   /\ LET Learned(frontier) == IF matches /\ ~Without("M20") THEN Min(frontier, last) ELSE 0
      IN Follow([commit EXCEPT ![n] = Max(@, Learned(sent[t].commit))], [fast EXCEPT ![n] = Max(@, Learned(sent[t].fast))])
@@ -362,6 +378,7 @@ Install(n, l) ==
   /\ slots' = [slots EXCEPT ![n] = IF isNew THEN [k \in Index |-> IF IsDropped(k) THEN None ELSE kept[k]] ELSE @]
   /\ compacted' = [compacted EXCEPT ![n] = IF isNew THEN last ELSE @]
   /\ role' = [role EXCEPT ![n] = Follower, ![l].match[n] = Highest({@, known, last})]
+  /\ Age({})
   /\ Follow([commit EXCEPT ![n] = Max(@, last)], [fast EXCEPT ![n] = Max(@, last)])
 
 \* A crash loses all volatile state, including the fast frontier (R15).
@@ -371,6 +388,7 @@ Restart(n) ==
   /\ slots' = [slots EXCEPT ![n] = IF Without("M10") THEN NoSlots ELSE @]
   /\ role' = [role EXCEPT ![n] = Follower]
   /\ UNCHANGED <<term, vote, log, compacted>>
+  /\ Age({n})
   /\ Follow([commit EXCEPT ![n] = stored], [fast EXCEPT ![n] = stored])
 
 -----------------------------------------------------------------------------
@@ -389,6 +407,7 @@ Init ==
     /\ applied = commit
     /\ role = [n \in Server |-> IF n = l THEN [Leader EXCEPT !.match = [m \in Server |-> IF m = l THEN 0 ELSE Len(log[m])]] ELSE Follower]
     /\ fast = commit
+    /\ stale = [n \in Server |-> {}]
     /\ votes = [n \in Server |-> NoVotes]
     /\ barrier = [n \in Server |-> 0]
     /\ sent = [t \in Term |-> IF t = 1 THEN [log |-> first, commit |-> 1, fast |-> 1] ELSE Unsent]

@@ -12,7 +12,7 @@ CONSTANTS
 
 VARIABLES
   at,                          \* The number of schedule steps taken so far.
-  moved                        \* Whether the proposer of x2 has lost index 2 and retries at index 3. See `Moving`.
+  moved                        \* Whether the proposer of x2 has given up index 2. See `Moving` and `Handover`.
 
 -----------------------------------------------------------------------------
 (* The values that may be proposed at each index. *)
@@ -23,6 +23,8 @@ Uncontended(k) == IF k = 2 THEN {x2} ELSE {}
 OneIndex(k) == IF k = 2 THEN {x2, y2} ELSE {}
 TwoIndexes(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3, y3} [] OTHER -> {}
 Moving(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x2} [] OTHER -> {}
+\* E4. x3 is the classic entry that carries the payload of x2 under a new content ID.
+Handover(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3} [] OTHER -> {}
 JoinThenOne(k) == CASE k = 2 -> {d} [] k = 3 -> {x3, y3} [] OTHER -> {}
 JoinThenTwo(k) == CASE k = 2 -> {d} [] k = 3 -> {x3} [] k = 4 -> {x2, y2} [] OTHER -> {}
 TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6 -> {y2} [] OTHER -> {}
@@ -32,7 +34,7 @@ TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6
 
 \* Servers are symmetric, and so are the values that compete for an index.
 Symmetry == Permutations(Server) \cup Permutations({x2, y2}) \cup Permutations({x3, y3})
-\* `Moving` retries only x2, and `Uncontended` proposes only x2, so the values are not symmetric.
+\* `Moving` and `Handover` retry only x2, and `Uncontended` proposes only x2, so the values are not symmetric.
 ServerSymmetry == Permutations(Server)
 
 \* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.
@@ -74,17 +76,26 @@ Perform(step) ==
     [] step[1] = "win" -> Win(step[2], step[3])
     [] step[1] = "accept" -> Accept(step[2], step[3], commit[step[2]], step[4])
 
-\* L1, E3. The proposer of x2 learns from any server that another value won index 2. Its messages for that index may still arrive
-\* afterwards.
-Move == x2 \in Proposal(3) /\ ~moved /\ (\E n \in Server : HasLost(n, 2, x2)) /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
+\* The value that continues x2 at index 3, if the search has one: x2 itself, or its classic copy.
+Sequel == IF Proposal(3) \in {{x2}, {x3}} /\ Proposal(2) = {x2, y2} THEN Proposal(3) ELSE {}
 
-\* x2 is not proposed at index 3 until its proposer has given up index 2.
-NotAtIndex3UntilMoved == moved \/ \A n \in Server : slots'[n][3] # x2 /\ (Len(log'[n]) >= 3 => log'[n][3].value # x2)
+\* L1, E3, E4. The proposer of x2 learns from any server that another value won index 2. Its messages for that index may still arrive
+\* afterwards. A proposal that merely expires has no sequel, except in a mutant.
+Move ==
+  /\ Sequel # {} /\ ~moved
+  /\ (\E n \in Server : HasLost(n, 2, x2)) \/ Without("expiredProposalHandedOver")
+  /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
+
+\* The sequel is not proposed until the proposer has given up index 2.
+NotAtIndex3UntilMoved == moved \/ \A n \in Server : slots'[n][3] \notin Sequel /\ (Len(log'[n]) >= 3 => log'[n][3].value \notin Sequel)
+
+\* E4. A payload is not committed both as a fast proposal and as its classic copy.
+HandedOverOnce == Sequel = {x3} => ~({x2, x3} \subseteq {r.value : r \in chosen})
 
 ModelInit == Init /\ at = 0 /\ moved = FALSE /\ (Prefix # "none" => Leads(a))
 ModelNext ==
   \/ /\ IF at < Len(Schedule) THEN Perform(Schedule[at + 1]) /\ at' = at + 1 ELSE Next /\ UNCHANGED at
-     /\ (x2 \in Proposal(3) => NotAtIndex3UntilMoved) = TRUE
+     /\ (Sequel # {} => NotAtIndex3UntilMoved) = TRUE
      /\ UNCHANGED moved
   \/ Move
 ModelSpec == ModelInit /\ [][ModelNext]_<<vars, at, moved>>

@@ -37,11 +37,13 @@ HasFastPath == Traces[trace][1].fast
 Range(f) == {f[i] : i \in DOMAIN f}
 IsChange(value) == "change" \in DOMAIN value
 MergesMessages == "merges" \in DOMAIN Traces[trace][1]
+IsBounded == "bounded" \in DOMAIN Traces[trace][1]
 Each(field) == [s \in Server |-> node[s][field]]
 Nothing(k) == {}
 
 F == INSTANCE FastRaft WITH
-  Founder <- {}, FastPath <- Server, Proposal <- Nothing, TermMax <- 0, Event <- {}, Late <- {}, Busy <- {}, Broken <- {},
+  Founder <- {}, FastPath <- Server, Bounded <- {}, Proposal <- Nothing, TermMax <- 0, Event <- {},
+  Late <- {}, Busy <- {}, Broken <- {}, stale <- [s \in Server |-> {}],
   term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
   fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)
@@ -66,6 +68,7 @@ Blank(disk) == disk @@ [
   configured |-> 0,                \* The index up to which membership changes have taken effect.
   got |-> NoMessage,               \* The last message received.
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
+  proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
@@ -83,6 +86,9 @@ SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSl
 IsByID(value) == "byID" \in DOMAIN value
 ID(value) == <<value.node, value.incarnation, value.sequence>>
 Names(voted, value) == value # None /\ IF IsByID(voted) THEN ID(voted) = ID(value) ELSE voted = value
+IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
+\* E5. The server made this proposal, or received it in its current term. A trace has no clock, so the timeout is not checked.
+IsFresh(k, value) == IsOwn(value) \/ <<me.term, k, value>> \in me.proposed
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
@@ -201,6 +207,7 @@ Receive ==
                [] counts /\ Leads /\ m.type = "MsgFastVote" -> [s EXCEPT !.votes = @ \cup {<<m.from>> \o p : p \in Pairs(m.entries)}]
                [] counts /\ Leads /\ m.type = "MsgHeartbeatResp" -> [s EXCEPT !.role.confirmed[m.from] = F!Max(@, m.round)]
                [] counts /\ me.role.is = "candidate" /\ m.type = "MsgVoteResp" -> [s EXCEPT !.role.parts = @ \cup {m}]
+               [] IsBounded /\ m.type = "MsgFastProp" -> [s EXCEPT !.proposed = @ \cup {<<me.term>> \o p : p \in Pairs(m.entries)}]
                [] OTHER -> s)
 
 -----------------------------------------------------------------------------
@@ -267,6 +274,7 @@ Recover ==
   /\ Demand(me.role.noop = 0 /\ Len(e.prop.entries) = 1, "R10: a leader recovers index after index, before its no-op")
   /\ Demand(e.prop.entries[1].value \in IF Binding # {} THEN Binding ELSE F!Reported(n, DOMAIN me.role.grants, Last + 1),
             "R10: a leader takes what a majority has reported, or else a reported value")
+  /\ Demand(IsBounded => Binding # {}, "E5: a leader recovers only what a majority has reported")
   /\ Appends(me)
 
 Replicate ==
@@ -280,9 +288,13 @@ Replicate ==
 
 \* E2. The leader takes a decided value's payload from its own slot or from a vote that carries the payload. Otherwise it appends a new
 \* empty entry.
+\* E5. The leader passes over its own stale slot, and may append a proposal that it could not store there.
 Decide ==
   LET value == e.prop.entries[1].value IN
+  /\ Demand(IsBounded => IsFresh(Last + 1, value) \/ \E v \in me.votes : v[2] = Last + 1 /\ Names(v[3], value),
+            "E5: a leader decides only a value that was proposed or voted for in its term")
   /\ Demand(\/ me.slots[Last + 1] = value
+            \/ IsBounded /\ me.slots[Last + 1] # None /\ IsFresh(Last + 1, value)
             \/ ~IsByID(value) /\ \E s \in Server : <<s, Last + 1, value>> \in me.votes
             \/ value.node = n /\ value.data = "" /\ ~\E v \in me.votes : ID(v[3]) = ID(value),
             "E2: a leader decides only a value whose payload it has")
@@ -368,12 +380,13 @@ Acknowledge ==
 -----------------------------------------------------------------------------
 (* Fast-track proposals and votes *)
 
-IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
-
 \* R11. A content ID includes the proposer's incarnation, which increases at each restart. The proposal is sent only once that number is
 \* on disk, so that the ID cannot be reused after a crash.
 FastPropose ==
   /\ Demand(HasFastPath /\ \A x \in Range(m.entries) : IsOwn(x.value), "a proposer names a value by itself and its incarnation")
+  /\ Demand(IsBounded => \A p \in network \cup me.held : p.type = m.type /\ p.from = n =>
+                           \A x \in Range(m.entries), y \in Range(p.entries) : x.value = y.value => x.index = y.index,
+            "E4: a proposal targets only one index")
   /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce ELSE SendAfterWrite(me)
 
 Insert ==
@@ -387,6 +400,8 @@ Insert ==
 Vote ==
   /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
   /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ Names(x.value, me.slots[x.index]), "R2: a server votes for what it holds")
+  /\ Demand(IsBounded /\ ~m.reject => \A x \in Range(m.entries) : IsFresh(x.index, me.slots[x.index]),
+            "E5: a server votes only for proposals that it received in its term")
   /\ Demand(m.to = n \/ (m.reject /\ m.index > Last) \/ <<m.to, m.term>> \in me.announced \/ \A x \in Range(m.entries) : ~IsByID(x.value),
             "E2: payloads are omitted only for a server that has announced that it accepts this")
   /\ Demand(m.reject => m.frontier <= F!KnownCommitted(n), "E3: a rejection reports only committed indexes")

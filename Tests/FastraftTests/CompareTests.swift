@@ -18,7 +18,9 @@ import Testing
     let result = try Fastraft.run(small + ["--json"])
     #expect(result.status == 0)
     let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
-    #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5"])
+    #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5", "busy"])
+    let worst = try #require((rows.last?["tuned"] as? [String: Any])?["worstProposer"] as? [String: Any])
+    #expect((1.2...2.5).contains(worst["ratio"] as? Double ?? 0))
     for mode in ["classic", "fast", "eager", "tuned"] {
       #expect(rows.allSatisfy { ($0[mode] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
     }

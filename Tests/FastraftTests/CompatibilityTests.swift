@@ -58,12 +58,44 @@ import Testing
     }
   }
 
-  @Test("Recordings replay to the states that the released nodes had") func recordings() throws {
-    _ = try unpack("fastraft-data", of: "f82a46a", archive: "cluster")
+  @Test(
+    "Recordings replay to the states that the released nodes had",
+    arguments: [
+      ("f82a46a", "cluster", 2803, [2707, 2065, 2064, 627], [84, 64, 64, 19]),
+      ("cd5349e2", "data", 915, [721, 850, 650, 220], [21, 26, 20, 6]),
+    ])
+  func recordings(release: String, archive: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
+    _ = try unpack("fastraft-data", of: release, archive: archive)
     let json = try output(of: ["open", files.file("fastraft-data").path, "--check", "--json"])
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     let nodes = try #require(report["nodes"] as? [[String: Any]])
-    #expect(report["agrees"] as? Bool == true && report["arrived"] as? Int == 2803)
-    #expect(nodes.map { $0["inputs"] as? Int } == [2707, 2065, 2064, 627] && nodes.map { $0["compared"] as? Int } == [84, 64, 64, 19])
+    #expect(report["agrees"] as? Bool == true && report["arrived"] as? Int == arrivedCount)
+    #expect(nodes.compactMap { $0["inputs"] as? Int } == inputCounts && nodes.compactMap { $0["compared"] as? Int } == comparedCounts)
+  }
+
+  /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token.
+  @Test("Tokens with optional settings replay unchanged") func tokensWithSettings() throws {
+    struct Expected: Decodable {
+      struct Token: Decodable {
+        let token: String
+        let scenario: String
+        let commands: [String]
+      }
+
+      let tokens: [Token]
+    }
+    _ = try unpack("fastraft-data", of: "cd5349e2", archive: "data")
+    let tokens = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: files.file("expected.json"))).tokens
+    #expect(tokens.count == 5)
+    for stored in tokens {
+      #expect(try output(of: ["share", "--open", stored.token]).split(separator: "\n").count == stored.commands.count + 2)
+      try files.write(stored.scenario, to: "scenario")
+      #expect(try output(of: ["share", files.file("scenario").path]) == stored.token + "\n")
+    }
+  }
+
+  @Test("A trace that a released build exported still passes its checks") func trace() throws {
+    _ = try unpack("fastraft-data", of: "cd5349e2", archive: "data")
+    #expect(try output(of: ["open", files.file("run.trace").path, "--check"]).contains("5 nodes, 569 events: no violation found"))
   }
 }

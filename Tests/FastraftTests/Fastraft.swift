@@ -7,7 +7,7 @@ enum Fastraft {
 
   /// The usage line in error messages.
   static let usage =
-    "usage: fastraft [<file>] [--nodes <count>] [--seed <number>] [--classic] [--plain] [--ascii] [--theme <name|path>] [--color <when>] [--mouse] [--present] [--autoplay] [--no-motion] [--names <paper|etcd>]"
+    "usage: fastraft [<file>] [--nodes <count>] [--seed <number>] [--classic] [--tuned] [--plain] [--ascii] [--theme <name|path>] [--color <when>] [--mouse] [--present] [--autoplay] [--no-motion] [--names <paper|etcd>]"
 
   /// Runs the program in a minimal environment, so that the developer's configuration has no effect.
   static func run(

@@ -77,18 +77,36 @@ struct TracesCommandTests {
     let files = try TemporaryFiles()
     let clusters = [
       "", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile",
-      "eager avoid-stalls votes-by-id merge-messages", "votes-by-id merge-messages",
+      "eager avoid-stalls votes-by-id merge-messages", "votes-by-id merge-messages", "tuned",
     ]
     for cluster in clusters {
       try files.write(try trace("nodes=3 \(cluster)", Self.story.replacing("drop all\n", with: "")), to: "a\(cluster)")
     }
     let result = try traces(clusters.map { files.file("a\($0)").path })
-    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 7 traces"), "\(result.output)\(result.errors)")
+    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 8 traces"), "\(result.output)\(result.errors)")
   }
 
-  @Test("accepts random schedules", arguments: [[], ["--classic"]]) func random(track: [String]) throws {
+  @Test("accepts random schedules", arguments: [[], ["--classic"], ["--tuned"]]) func random(track: [String]) throws {
     let result = try traces(["--seeds", "3"] + track)
     #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
+  }
+
+  @Test(
+    "checks that proposals are bounded",
+    arguments: [
+      ("loserAimsAgain", "propose 1 a\npropose 2 x\nsettle", "E4: a proposal targets only one index"),
+      ("minorityRecovered", "propose 2 x\ndrop all\ntransfer 2\nsettle", "E5: a leader recovers only what a majority has reported"),
+      (
+        "staleSlotsCountAsFresh", "propose 2 x\ndeliver 2>3 MsgFastProp\ncrash 2\ncrash 3\ndrop all\nrestart 3\ntick\nsettle",
+        "E5: a server votes only for proposals that it received in its term"
+      ),
+    ])
+  func boundedProposals(mutant: String, lines: String, rule: String) throws {
+    let files = try TemporaryFiles()
+    try files.write(try trace("nodes=3 tuned", "campaign 1\nsettle\n\(lines)"), to: "sound")
+    try files.write(try trace("nodes=3 tuned break=\(mutant)", "campaign 1\nsettle\n\(lines)"), to: "broken")
+    let result = try traces([files.file("sound").path, files.file("broken").path])
+    #expect(result.status == 1 && result.output.hasPrefix(files.file("broken").path) && result.output.contains(rule), "\(result.output)")
   }
 
   @Test("checks votes by content ID and merged messages") func optionalSettings() throws {

@@ -138,6 +138,23 @@ import Testing
   }
 
   @Test(
+    "A handover, an expiry and a recovery that stops early are explained",
+    arguments: [
+      ("propose 1 a\npropose 2 x\nsettle", "forwards ‘x’ to S1 on the classic track, because another value won index 2", Rule.e4),
+      ("isolate 2\npropose 2 x\nplay 300", "gives up on its proposal ‘x’ for index 2 after two election timeouts", .e4),
+      ("propose 2 x\ndrop all\ntransfer 2\nsettle", "proposes ‘x’ again on the classic track, because another value won index 2", .e4),
+      (
+        "propose 2 x\ndrop all\ntransfer 2\nsettle", "ends recovery at index 2: no value there has a majority, so it appends its no-op", .e5
+      ),
+    ])
+  func bounded(lines: String, text: String, rule: Rule) throws {
+    let story = try Story("nodes=3 prevote tuned", "campaign 1\nsettle\n\(lines)")
+    #expect(try story.line { $0 == text }.rule == rule)
+    var kinds: [String: Int] = [:]
+    #expect(Self.falseClaims(inWhole: story.run, kinds: &kinds).isEmpty)
+  }
+
+  @Test(
     "A leader that does not wait for votes says why",
     arguments: [
       (

@@ -21,6 +21,7 @@ struct RandomRun {
     case .classic: break
     case .fast:
       (settings.yieldsUnderContention, settings.appendsEagerly, settings.avoidsStalls) = (seed % 8 == 1, seed % 8 > 5, seed % 8 == 7)
+      if seed % 4 == 2 { settings.options = .tuned }
     case .joint: settings.learnerCount = 1
     case .slowDisks: settings.hasSlowDisks = true
     case .reads: settings.readsByLease = settings.checkQuorum

@@ -6,7 +6,7 @@ import Testing
 @Suite("Protocol settings in recordings") struct RecordedSettingsTests {
   static let optionSets: [(FastTrackOptions, Bool)] = [
     (FastTrackOptions(), false), (FastTrackOptions(appendsEagerly: true), false), (FastTrackOptions(avoidsStalls: true), false),
-    (FastTrackOptions(votesByContentID: true), true), (.all, false), (.all, true),
+    (FastTrackOptions(votesByContentID: true), true), (FastTrackOptions(boundsProposals: true), false), (.tuned, false), (.tuned, true),
   ]
 
   @Test("A recording carries the fast track's options, and replays with them", arguments: optionSets)
@@ -24,6 +24,7 @@ import Testing
         let config = recording.header.config
         #expect(config.appendsEagerly == options.appendsEagerly && config.avoidsStalls == options.avoidsStalls)
         #expect(config.votesByContentID == options.votesByContentID && config.mergesMessages == options.mergesMessages)
+        #expect(config.boundsProposals == options.boundsProposals)
         let replayed = try Replayed([recording])
         #expect(replayed.difference == nil, "seed \(seed), \(file)")
         comparedCount += replayed.comparedCount

@@ -12,6 +12,9 @@ import Testing
     let lines: String
   }
 
+  /// The settings of the server in release 0.3.
+  static let unbounded = FastTrackOptions(appendsEagerly: true, avoidsStalls: true, votesByContentID: true, mergesMessages: true)
+
   static let stalls = [
     Stall(testDescription: "removed", lines: "remove 3; settle; propose 3 x"),
     Stall(testDescription: "removed without knowing", lines: "block 1>3 MsgApp; remove 3; settle; propose 3 x"),
@@ -38,12 +41,14 @@ import Testing
     #expect(try latency(stall, "") ?? .max > 100)
     #expect(try latency(stall, "eager avoid-stalls") ?? .max <= 70)
     #expect(try latency(stall, "eager avoid-stalls votes-by-id merge-messages") ?? .max <= 70)
+    #expect(try latency(stall, "tuned") ?? .max <= 70)
   }
 
   @Test("The settings round-trip through a scenario's cluster line") func clusterLine() throws {
     for (words, options) in [
       ("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)),
-      (" eager avoid-stalls votes-by-id merge-messages", .all),
+      (" eager avoid-stalls votes-by-id merge-messages", Self.unbounded), (" tuned", .tuned),
+      (" bound-proposals", FastTrackOptions(boundsProposals: true)),
     ] {
       let line = "cluster nodes=3 seed=1 fast" + words
       let settings = try ScenarioSettings.parse(line)
@@ -54,14 +59,15 @@ import Testing
   @Test(
     "Random schedules stay safe and live",
     arguments: [
-      FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), FastTrackOptions(votesByContentID: true), .all,
+      FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), FastTrackOptions(votesByContentID: true),
+      FastTrackOptions(boundsProposals: true), unbounded, .tuned,
     ])
   func soak(options: FastTrackOptions) {
     var fastCommits = 0
     for seed in UInt64(1)...12 {
       let result = SoakSeed(seed: seed, eventCount: 600, options: options)
       #expect(result.failure == nil, "seed \(seed)")
-      #expect((result.differential != nil) == (options == .all))
+      #expect((result.differential != nil) == (options.appendsEagerly && options.avoidsStalls))
       fastCommits += result.coverage[.fastCommit]
     }
     #expect(fastCommits > 0)
@@ -83,9 +89,9 @@ import Testing
     }
   }
 
-  @Test("A bounded search finds no violation") func search() {
+  @Test("A bounded search finds no violation", arguments: [unbounded, .tuned]) func search(options: FastTrackOptions) {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
-    bounds.options = .all
+    bounds.options = options
     var explorer = Explorer(bounds: bounds)
     explorer.explore(states: 100_000)
     #expect(explorer.report.isExhausted && explorer.report.counterexample == nil && explorer.report.statesFastAhead > 0)

@@ -27,9 +27,10 @@ import Testing
   /// caught by trace validation instead of model checking.
   private static let missing: Set = ["M26"]
 
-  /// The mutants of rules E1 to E3, which are identified by name rather than by number.
+  /// The mutants of rules E1 to E5, which are identified by name rather than by number.
   private static let extensions: Set = [
     "eagerLeaderCountsAnyVote", "decidesWithoutPayload", "rejectionOverstatesCommit", "compactedRejectionMovesProposal",
+    "expiredProposalHandedOver", "staleSlotOverwritten",
   ]
 
   @Test("All but one of the fast track's unsafe mutants have a search that catches them")

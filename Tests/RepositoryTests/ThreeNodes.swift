@@ -7,6 +7,7 @@ func threeNodesAgree() throws -> [[String]] {
     var config = Config(id: peer.id)
     config.seed = peer.id.value  // each node draws its own election timeouts
     config.enableFastPath = true  // must be the same on every node; if false, the node behaves like etcd/raft
+    config.tune()  // the optional settings, which new clusters should use
     var node = try RawNode(config: config, storage: MemoryStorage())
     try node.bootstrap(peers: peers)
     return node

@@ -13,7 +13,7 @@ struct CoreBenchmark: ParsableCommand {
   @Option(name: .long, help: "Run only the cases whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")
   var only = ""
 
-  @Flag(name: .long, help: "Enable eager append, stall avoidance, votes by content ID and merged messages.")
+  @Flag(name: .long, help: "Enable the optional settings, as Config.tune() does.")
   var tuned: Bool = false
 
   func run() throws {

@@ -130,7 +130,8 @@ struct RecoveryOverlay: Component {
   /// that arrived too late to be used in recovery.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
-    let who = late.isEmpty ? "no voter reported an entry" : "no voter reported an entry in time"
+    let who =
+      (report.needsMajority ? "no majority reported the same entry" : "no voter reported an entry") + (late.isEmpty ? "" : " in time")
     return [StyledText("index \(end)   \(who), so the no-op goes here", .dim)]
       + late.map { line(of: $0, isLate: true) + StyledText($0.index == end ? "" : ", for index \($0.index)", .dim) }
   }

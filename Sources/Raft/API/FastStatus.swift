@@ -4,7 +4,8 @@ public struct FastStatus: Hashable, Sendable {
   public struct Pending: Hashable, Sendable {
     /// The proposal's content ID.
     public var content: ContentID
-    /// The index that the proposal currently targets. A proposal never targets two indexes at once.
+    /// The index that the proposal currently targets, or 0 while it waits to be retried or handed over. A proposal never targets two
+    /// indexes at once.
     public var index: LogIndex
     /// The number of indexes the proposal has targeted, including the current one.
     public var attempt: Int

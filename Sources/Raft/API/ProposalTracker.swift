@@ -7,7 +7,8 @@
 /// ```
 ///
 /// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
-/// client ID and a sequence number. The state machine needs unique payloads anyway to detect duplicates (rule L2).
+/// client ID and a sequence number. The state machine needs unique payloads anyway to detect duplicates (rule L2). A fast proposal keeps
+/// its tracking number when it continues on the classic track (``FastHandover``).
 public struct ProposalTracker: Sendable {
   private struct Appended {
     var number: UInt64
@@ -33,20 +34,27 @@ public struct ProposalTracker: Sendable {
   /// - Returns: A tracking number, which increases by one with each call.
   public mutating func follow(_ receipt: ProposalReceipt, payload: [UInt8]) -> UInt64 {
     count += 1
-    switch receipt {
-    case .fast(let content): fast[content] = count
-    case .appended(let index, let term, let content):
-      appended[index, default: []].append(Appended(number: count, term: term, content: content))
-    // A forwarded proposal is recognized by its payload, and an empty payload is indistinguishable from a leader's no-op.
-    case .forwarded where payload.isEmpty: known.append((count, .unknown))
-    case .forwarded: forwarded[payload, default: []].append(count)
-    case .replaced: known.append((count, .lost))
-    }
+    track(count, receipt, payload: payload)
     return count
+  }
+
+  private mutating func track(_ number: UInt64, _ receipt: ProposalReceipt, payload: [UInt8]) {
+    switch receipt {
+    case .fast(let content): fast[content] = number
+    case .appended(let index, let term, let content):
+      appended[index, default: []].append(Appended(number: number, term: term, content: content))
+    // A forwarded proposal is recognized by its payload, and an empty payload is indistinguishable from a leader's no-op.
+    case .forwarded where payload.isEmpty: known.append((number, .unknown))
+    case .forwarded: forwarded[payload, default: []].append(number)
+    case .replaced: known.append((number, .lost))
+    }
   }
 
   /// Returns the outcomes that `ready` resolves, with their tracking numbers, in proposal order.
   public mutating func outcomes(in ready: Ready) -> [(UInt64, ProposalOutcome)] {
+    for handover in ready.fastHandovers {
+      if let number: UInt64 = fast.removeValue(forKey: handover.content) { track(number, handover.receipt, payload: handover.payload) }
+    }
     var outcomes: [(UInt64, ProposalOutcome)] = []
     swap(&outcomes, &known)
     for outcome in ready.fastOutcomes {

@@ -3,7 +3,7 @@ extension RawNode {
   public var fastStatus: FastStatus {
     var status = FastStatus(
       closedReason: replica.fastTrackClosedReason, fast: replica.log.fast, slots: replica.slots.entries, tallies: replica.fastTallies,
-      pending: replica.proposer.inFlight.map {
+      pending: replica.proposer.pending.map {
         FastStatus.Pending(content: $0.entry.content, index: $0.entry.index, attempt: $0.attempt)
       },
       noop: 0, barrier: 0, incarnation: replica.proposer.incarnation)

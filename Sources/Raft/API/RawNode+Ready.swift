@@ -67,6 +67,7 @@ extension RawNode {
   private mutating func takeResults(into ready: inout Ready) {
     if !replica.readStates.isEmpty { swap(&ready.readStates, &replica.readStates) }
     if !replica.fastOutcomes.isEmpty { swap(&ready.fastOutcomes, &replica.fastOutcomes) }
+    if !replica.fastHandovers.isEmpty { swap(&ready.fastHandovers, &replica.fastHandovers) }
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
   }
 

@@ -12,6 +12,7 @@ extension Ready {
     if let snapshot, !snapshot.isEmpty { text += "Snapshot \(snapshot)\n" }
     if !committedEntries.isEmpty { text += "CommittedEntries:\n" + committedEntries.describe(formatter) }
     if !fastOutcomes.isEmpty { text += fastOutcomes.reduce(into: "FastOutcomes:\n") { $0 += "\($1)\n" } }
+    if !fastHandovers.isEmpty { text += fastHandovers.reduce(into: "FastHandovers:\n") { $0 += "\($1)\n" } }
     if !messages.isEmpty { text += messages.reduce(into: "Messages:\n") { $0 += $1.describe(formatter) + "\n" } }
     return text.isEmpty ? "<empty Ready>" : "Ready MustSync=\(mustSyncBesideSnapshot):\n" + text
   }

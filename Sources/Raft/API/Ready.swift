@@ -19,6 +19,9 @@ public struct Ready: Hashable, Sendable {
   package var mustSyncBesideSnapshot = false
   /// The outcomes of this node's fast proposals since the last `Ready`.
   public var fastOutcomes: [FastOutcome] = []
+  /// This node's fast proposals that lost their indexes since the last `Ready`, and continue as classic proposals. Always empty without
+  /// ``Config/boundsProposals``.
+  public var fastHandovers: [FastHandover] = []
 
   /// Set when a new member needs a snapshot, but the latest snapshot was taken before the member joined. The application should take a
   /// snapshot of its current state, including the membership. It should write that snapshot to storage as soon as the classic commit index

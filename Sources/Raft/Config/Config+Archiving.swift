@@ -46,6 +46,7 @@ extension Config: StateArchivable {
     visit(&votesByContentID)
     visit(&mergesMessages)
     visit(&hasRedactedPayloads)
+    visit(&boundsProposals)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -75,7 +75,8 @@ public struct Config: Hashable, Sendable {
   /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, the node sends its proposals through the
   /// leader until enough consecutive proposals commit without contention. If another value wins a proposal's index, the proposal is resent
   /// to the leader only. If false, the node uses the fast track despite contention, and retries a losing proposal after a backoff
-  /// (``fastBackOffTicksMax``). Set this to false only for tests and demonstrations. See <doc:TheFastTrack>.
+  /// (``fastBackOffTicksMax``). Set this to false only for tests and demonstrations. With ``boundsProposals``, a losing proposal continues
+  /// on the classic track in either case. See <doc:TheFastTrack>.
   public var yieldsUnderContention = true
   /// Fast track: whether the leader appends and replicates a proposal as soon as it arrives, instead of waiting for a classic quorum of
   /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never
@@ -96,6 +97,13 @@ public struct Config: Hashable, Sendable {
   /// fast-committed; the next append or heartbeat carries the new commit index. Merging works on either track and needs no support from
   /// peers. etcd/raft does not merge messages.
   public var mergesMessages: Bool = false
+  /// Fast track: whether a proposal targets only one index, and only for a limited time (rules E4, E5). A proposal that loses its index
+  /// continues as a classic proposal (``Ready/fastHandovers``), so it cannot starve. One that is still open after two election timeouts
+  /// expires with an unknown outcome. The node votes only for proposals that it received recently, so abandoned writes don't return.
+  ///
+  /// Nodes with different settings or older versions can be mixed, but abandoned writes stop returning only once every node has this
+  /// setting. See <doc:TheFastTrack>.
+  public var boundsProposals: Bool = false
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
@@ -114,6 +122,18 @@ public struct Config: Hashable, Sendable {
     self.heartbeatTicks = heartbeatTicks
     self.sizePerMessageMax = sizePerMessageMax
     self.inflightMessagesMax = inflightMessagesMax
+  }
+
+  /// Enables the optional settings, as new clusters should: ``appendsEagerly``, ``avoidsStalls``, ``votesByContentID``,
+  /// ``mergesMessages`` and ``boundsProposals``. Later versions will not add to this list.
+  ///
+  /// It does not change ``enableFastPath`` or ``yieldsUnderContention``. A running cluster can be tuned one node at a time.
+  public mutating func tune() {
+    appendsEagerly = true
+    avoidsStalls = true
+    votesByContentID = true
+    mergesMessages = true
+    boundsProposals = true
   }
 }
 

@@ -4,7 +4,8 @@ public enum FastOutcome: Hashable, Sendable {
   case committed(content: ContentID, index: LogIndex)
   /// Another value was committed at the proposal's index, so this node retried the proposal at a new index.
   case reproposed(content: ContentID, from: LogIndex, to: LogIndex)
-  /// The proposal's index is covered by a snapshot, so its outcome is unknown. The node does not retry it.
+  /// The proposal's index is covered by a snapshot, or the proposal expired (``Config/boundsProposals``), so its outcome is unknown. The
+  /// node does not retry it.
   case unknown(content: ContentID, index: LogIndex)
 }
 

@@ -6,9 +6,11 @@ package struct FastProposer: Hashable, Sendable {
     package var entry: Entry
     /// The number of indexes the proposal has targeted.
     package var attempt = 1
-    /// Ticks since the last transmission or, while backing off, ticks until the retry.
+    /// Ticks since the last transmission or, once the proposal has lost its index, ticks until the retry or the handover.
     var ticks = 0
-    /// The previous target index, at which another value was committed. Set only while the proposal is backing off.
+    /// Ticks since the proposal was made. Counted only with `Config.boundsProposals`.
+    package var age: Int = 0
+    /// The previous target index, at which another value was committed. Set only while the proposal is backing off or awaits its handover.
     var lostAt: LogIndex?
     /// The value of `ContentionDetector.foreignEntryCount` (the number of appended entries that came from other nodes) when the proposal
     /// was made.
@@ -33,8 +35,10 @@ package struct FastProposer: Hashable, Sendable {
   var isSuspended = false
   /// The proposals in flight, oldest first.
   private(set) var inFlight = FrontTrimmedArray<Pending>()
-  package var pending: [Pending] { inFlight.elements }
-  package var pendingCount: Int { inFlight.count }
+  /// The proposals that lost their indexes and have yet to be submitted as classic proposals (rule E4).
+  private(set) var lost: [Pending] = []
+  package var pending: [Pending] { lost.isEmpty ? inFlight.elements : lost + inFlight.elements }
+  package var pendingCount: Int { lost.count + inFlight.count }
   /// The lowest index targeted by a proposal, or `LogIndex.max` if there is none.
   private(set) var firstIndex: LogIndex = .max
   /// The highest index targeted by a proposal, or 0 if there is none.
@@ -140,6 +144,48 @@ extension FastProposer {
   }
 }
 
+/// Handover and expiry (rule E4).
+extension FastProposer {
+  /// Queues a proposal for the classic track, after it has lost `proposal.entry.index` to another value.
+  mutating func addLost(_ proposal: Pending) {
+    var proposal: Pending = proposal
+    (proposal.lostAt, proposal.ticks) = (proposal.entry.index, 0)
+    proposal.entry.index = 0
+    lost.append(proposal)
+  }
+
+  /// Removes and returns the first `count` lost proposals.
+  mutating func removeLost(_ count: Int) -> [Pending] {
+    defer { lost.removeFirst(count) }
+    return Array(lost[..<count])
+  }
+
+  /// Makes the lost proposals wait for the next tick.
+  mutating func postponeHandover() { lost[0].ticks = 1 }
+
+  /// Ages every proposal by one tick, and removes and returns those that are `ticksMax` ticks old.
+  mutating func age(ticksMax: Int) -> [Pending] {
+    for position in lost.indices { (lost[position].age, lost[position].ticks) = (lost[position].age + 1, 0) }
+    var expired: [Pending] = lost.filter { $0.age >= ticksMax }
+    lost.removeAll { $0.age >= ticksMax }
+    for position in inFlight.indices {
+      inFlight[position].age += 1
+      guard inFlight[position].age >= ticksMax else { continue }
+      expired.append(inFlight[position])
+      settle(position)
+    }
+    if !expired.isEmpty { removeSettled() }
+    return expired
+  }
+
+  /// Archives what ``serialize(with:)`` leaves out, because recordings without `Config.boundsProposals` don't have it.
+  mutating func serializeLifetimes(through archive: inout some StateArchive) {
+    archive.serialize(&lost, blank: Pending(entry: Entry()))
+    for position in lost.indices { archive.serialize(natural: &lost[position].age) }
+    for position in inFlight.indices { archive.serialize(natural: &inFlight[position].age) }
+  }
+}
+
 extension FastProposer: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(incarnation: incarnation)
@@ -150,6 +196,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(sequence)
     // Encode the contention detector only if it has changed from its initial state, which happens only with `Config.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
+    if !lost.isEmpty { encoder.encode(lost) }
   }
 }
 
@@ -160,6 +207,8 @@ extension FastProposer.Pending: StateEncodable {
     encoder.encode(lostAt)
     if !encoder.omits(.clocks) { encoder.encode(ticks) }
     if foreignEntryCountBefore > 0 { encoder.encode(foreignEntryCountBefore) }
+    // The age is negated so that it cannot be mistaken for the optional count before it.
+    if age > 0 && !encoder.omits(.clocks) { encoder.encode(-age) }
   }
 }
 

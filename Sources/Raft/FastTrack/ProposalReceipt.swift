@@ -1,6 +1,6 @@
 /// Describes how a node handled a proposal. Pass it to ``ProposalTracker`` to track the outcome.
 public enum ProposalReceipt: Hashable, Sendable {
-  /// The proposal was sent on the fast track. A ``FastOutcome`` with this content ID will report the result.
+  /// The proposal was sent on the fast track. A ``FastOutcome`` or a ``FastHandover`` with this content ID will follow.
   case fast(ContentID)
   /// This node is the leader and appended the proposal. The proposal succeeds if the entry that commits at `index` has this content ID.
   /// With the fast track disabled, compare the term instead.

@@ -119,7 +119,7 @@ extension Replica {
   ///
   /// - Returns: Whether an index was decided.
   private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
-    guard let first: LogIndex = slots.firstIndex else { return false }
+    guard let first: LogIndex = tracksFreshness ? slots.fresh.firstIndex : slots.firstIndex else { return false }
     let index: LogIndex = log.lastIndex + 1
     guard first == index ? config.appendsEagerly : config.avoidsStalls else { return false }
     return decide(at: index, cause: .eager, &leadership)
@@ -144,19 +144,36 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
-  /// The highest index for which the leader holds a self-approved entry or a vote, or 0.
+  /// Rule E5: decides a proposal's index, and all earlier ones, when a stale self-approved entry keeps the leader from storing the
+  /// proposal. Replacing that entry would be unsafe, because an earlier leader may have counted it toward a fast quorum (rule R2).
+  mutating func decide(overStaleSlot proposal: Entry, _ leadership: inout Leadership) {
+    let last: LogIndex = log.lastIndex
+    while log.lastIndex < proposal.index {
+      let index: LogIndex = log.lastIndex + 1
+      guard decide(at: index, cause: .eager, proposal: index == proposal.index ? proposal : nil, &leadership) else { break }
+    }
+    if log.lastIndex != last { broadcastAppend(&leadership) }
+  }
+
+  /// The highest index for which the leader holds a self-approved entry or a vote, or 0. Stale entries don't count (rule E5): deciding
+  /// their indexes would only append a no-op for each.
   private mutating func heldIndexMax(_ leadership: inout Leadership) -> LogIndex {
-    max(slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
+    max(tracksFreshness ? slots.fresh.lastIndex : slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
   }
 
   /// Appends the value with the most votes at the next index, breaking ties by lowest content ID. The leader's own self-approved entry
-  /// counts as a vote. Only values whose payload the leader has are considered (rule E2). If there are none, it appends an empty entry.
+  /// counts as a vote if it is fresh (rule E5). Only values whose payload the leader has are considered (rule E2). If there are none, it
+  /// appends an empty entry.
   ///
-  /// - Parameter needsValue: Whether to leave the index undecided instead of appending an empty entry.
+  /// - Parameters:
+  ///   - needsValue: Whether to leave the index undecided instead of appending an empty entry.
+  ///   - proposal: A proposal that counts in place of the leader's self-approved entry.
   /// - Returns: False if a leadership transfer or the uncommitted size limit prevents the append.
-  private mutating func decide(at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, _ leadership: inout Leadership) -> Bool {
+  private mutating func decide(
+    at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, proposal: Entry? = nil, _ leadership: inout Leadership
+  ) -> Bool {
     guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
-    let choice = choice(at: index, &leadership)
+    let choice = choice(at: index, proposal: proposal, &leadership)
     if haltReason != nil || needsValue && choice.entry.content.isNone && choice.votes == 0 { return false }
     guard increaseUncommittedSize(by: choice.entry.payloadSizeInBytes, &leadership) else { return false }
     var entry = choice.entry
@@ -174,13 +191,15 @@ extension Replica {
   }
 
   private mutating func choice(
-    at index: LogIndex, _ leadership: inout Leadership
+    at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership
   ) -> (entry: Entry, supporters: Int, votes: Int, ownSlot: ContentID) {
-    let slot: Entry? = slots.entry(at: index)
+    let slot: Entry? = proposal ?? slots.entry(at: index)
+    let isEligible: Bool = proposal != nil || isFresh(at: index)
     guard let tally: PossibleEntries.Tally = leadership.fast.possibleEntries.tally(at: index) else {
-      return slot.map { (Entry(content: $0.content, data: $0.data), 1, 1, $0.content) } ?? (Entry(), 0, 0, .none)
+      guard let slot, isEligible else { return (Entry(), 0, 0, .none) }
+      return (Entry(content: slot.content, data: slot.data), 1, 1, slot.content)
     }
-    let own: Entry? = tally.vote(of: id) == nil ? slot : nil
+    let own: Entry? = isEligible && tally.vote(of: id) == nil ? slot : nil
     let voters = tracker.config.voters.voters
     var values: [Entry] = withPayloads(tally.values, slot: slot)
     if let own, !values.contains(where: { $0.content == own.content }) { values.append(own) }

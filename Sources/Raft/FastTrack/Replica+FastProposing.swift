@@ -9,7 +9,8 @@ extension Replica {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
-      if reason == nil && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }
+      // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
+      if reason == nil && !hasStaleSlots && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }
       if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
       if config.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
@@ -108,6 +109,7 @@ extension Replica {
 
   /// Retransmits proposals that may have been lost, and retries those whose backoff has expired (rule L1).
   mutating func tickProposals() {
+    if config.boundsProposals { tickLifetimes() }
     guard !proposer.inFlight.isEmpty, !broken.contains(.proposalsSentOnce) else { return }
     // Look up each proposal by its content ID, because on the leader, sending one proposal can commit others and remove them from
     // `inFlight`.
@@ -222,7 +224,7 @@ extension Replica {
     if let winner: Entry = reader.entry(at: index, in: &log) { settle(position, winner: winner.content) }
   }
 
-  /// Completes a proposal whose target index has committed, or schedules a retry if another value was committed there.
+  /// Completes a proposal whose target index has committed, or schedules its retry or handover if another value was committed there.
   ///
   /// - Parameter winner: The committed value, or nil if the entry was compacted. If nil, the outcome is reported as unknown: the proposal
   ///   may have been committed, so a retry could commit it twice.
@@ -230,6 +232,11 @@ extension Replica {
     let entry = proposer.inFlight[position].entry
     if let winner, winner != entry.content {
       if config.yieldsUnderContention { proposer.contention.lose() }
+      if config.boundsProposals && !broken.contains(.loserAimsAgain) {
+        let lost: FastProposer.Pending = proposer.inFlight[position]
+        proposer.addLost(lost)
+        return proposer.settle(position)
+      }
       if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
       // Use randomized exponential backoff so that competing proposers don't target the same index again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)

@@ -16,11 +16,13 @@ extension Replica {
     guard fastPath else { return }
     var held: ClosedRange<LogIndex>?
     var wantedThrough: LogIndex?
+    var overStaleSlots: [Entry] = []
     for position in message.entries.indices {
       let index = message.entries[position].index
       switch fillSlot(with: message.entries[position], from: message.from, acceptsDigests: message.acceptsVotesByID) {
       case .held: held = (held?.lowerBound ?? index)...index
       case .beyondWindow(let last): wantedThrough = last
+      case .staleAtLeader: overStaleSlots.append(message.entries[position])
       case .refused: break
       }
       if haltReason != nil { return }
@@ -34,6 +36,7 @@ extension Replica {
     }
     withLeadership { replica, leadership in
       if let wantedThrough { leadership.fast.wantedThrough = wantedThrough }
+      for proposal in overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
       if message.context == FastProposer.alone { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)
     }
@@ -54,8 +57,11 @@ extension Replica {
     }
     let windowEnd = windowEnd(behind: last)
     if broken.overwritesSlots && entry.index <= windowEnd { slots.makeRoom(for: entry) }
+    if broken.contains(.staleSlotOverwritten) && !isFresh(at: entry.index) { slots.makeRoom(for: entry) }
     if slots.isFilled(at: entry.index), let held = slots.entry(at: entry.index) {
       requireSamePayload(held, entry)
+      if held.content == entry.content { refreshSlot(at: entry.index) }
+      if role == .leader && !isFresh(at: entry.index) { return .staleAtLeader }
       record(.slotTaken(index: entry.index, held: held.content, proposed: entry.content))
       return .held
     }
@@ -67,6 +73,7 @@ extension Replica {
     own.term = term
     own.insertedBy = .self
     slots.insert(own)
+    refreshSlot(at: entry.index)
     if traces(.full), let own: Entry = slots.entry(at: entry.index) { trace(.insert, in: .full, .entries([own])) }
     record(.slotFilled(index: entry.index, content: entry.content, proposer: proposer, lastLeaderTerm: lastTerm, term: term))
     return .held
@@ -102,8 +109,12 @@ extension Replica {
       lastVoteTarget = nil
       return
     }
+    let repeatCount: Int = broken.contains(.votesNotRepeated) ? 0 : config.fastVoteRepeatsMax
+    if hasStaleSlots {
+      return voteForFreshSlots(from: first, through: last, repeatCount: repeatCount, omitsPayloads: votesByID)
+    }
     let new = slots.positions(from: first, through: last)
-    let repeated = 0..<(broken.contains(.votesNotRepeated) ? 0 : min(new.lowerBound, config.fastVoteRepeatsMax))
+    let repeated = 0..<min(new.lowerBound, repeatCount)
     if repeated.upperBound == new.lowerBound {
       recordVote(0..<new.upperBound)
     } else {
@@ -143,6 +154,8 @@ extension Replica {
 private enum SlotOutcome {
   /// The node has a self-approved entry at the index, so it can vote. The entry is either this proposal or an earlier one.
   case held
+  /// The node is the leader, and has a stale self-approved entry with another value at the index (rule E5).
+  case staleAtLeader
   /// The rules forbid this node to store the proposal as a self-approved entry.
   case refused
   /// The proposal's index is beyond the fast window, which ends at `last` (rule L5).

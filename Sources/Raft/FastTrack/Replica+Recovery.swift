@@ -37,7 +37,8 @@ extension Replica {
   }
 
   /// Rule R10: returns the entries that a new leader recovers from its voters' reports, stopping at the first index with no report. A value
-  /// with a strict majority of the reports must be chosen, since it may be committed. Otherwise any reported value is safe.
+  /// with a strict majority of the reports must be chosen, since it may be committed. Otherwise any reported value is safe, and so
+  /// is stopping, which keeps abandoned proposals from returning (rule E5).
   mutating func recoveredEntries(from candidacy: Candidacy) -> [Entry] {
     let grants = tracker.config.voters.voters.ids.filter { candidacy.votes.vote(of: $0) == true }
     var recovered: [Entry] = []
@@ -50,12 +51,14 @@ extension Replica {
         found = brokenChoice(own: slots.entry(at: index), entries: entries, grants: grants.count, choice: found)
       }
       guard let choice = found else { break }
+      let byMajority: Bool = choice.supporters >= QuorumSize.reports(grants: grants.count)
+      if config.boundsProposals && !byMajority && !broken.contains(.minorityRecovered) { break }
       recovered.append(
         Entry(term: choice.entry.term, index: index, kind: choice.entry.kind, content: choice.entry.content, data: choice.entry.data))
       record(
         .recovered(
           index: index, content: choice.entry.content, reports: reports.map { hintReport(of: $0.voter, entry: $0.entry) },
-          grants: grants, byMajority: choice.supporters >= QuorumSize.reports(grants: grants.count)))
+          grants: grants, byMajority: byMajority))
       index += 1
     }
     record(.recoveryEnded(index: index, grants: grants))

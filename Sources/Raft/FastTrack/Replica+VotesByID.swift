@@ -37,6 +37,7 @@ extension Replica {
   /// entry is from the current term (rule R2).
   mutating func handlePayloadRequest(_ message: Message) {
     guard role == .follower, message.from == leader, isGateOpen, let last: LogIndex = message.entries.last?.index else { return }
+    if tracksFreshness { return voteForFreshSlots(from: message.index, through: last, repeatCount: 0, omitsPayloads: false) }
     let positions: Range<Int> = slots.positions(from: message.index, through: last)
     recordVote(positions)
     sendVotes(slots.entries(at: positions, 0..<0))

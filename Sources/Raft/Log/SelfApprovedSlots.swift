@@ -5,6 +5,8 @@
 /// number rather than by index (rule R11).
 package struct SelfApprovedSlots: Hashable, Sendable {
   private(set) var held: FrontTrimmedArray<Entry>
+  /// Which of the entries are fresh (rule E5).
+  package var fresh: FreshSlots = FreshSlots()
   /// The sequence number of the last durable change.
   private(set) var stableSequence: UInt64 = 0
   private var acceptedSequence: UInt64 = 0
@@ -99,12 +101,14 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     if keepsFormer { formerEntries.append(contentsOf: (0..<end).map { held[$0] }) }
     for position in 0..<end { note(.remove(held[position].index)) }
     held.removeFirst(end)
+    fresh.remove(through: index)
   }
 
   /// Removes the self-approved entry at `index`. A correct node does this only once its log or a snapshot covers the index.
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)
+    fresh.remove(index)
     note(.remove(index))
   }
 
@@ -151,10 +155,12 @@ extension SelfApprovedSlots: StateEncodable {
     if !encoder.omits(.counts) { encoder.encode(stableSequence) }
     encoder.encode(writes)
     encoder.encode(formerEntries)
+    if fresh.count > 0 { encoder.encode(fresh) }
   }
 }
 
 extension SelfApprovedSlots: StateArchivable {
+  /// Archives everything but `fresh`, which the replica archives if its settings use it.
   package mutating func serialize(with archive: inout some StateArchive) {
     var elements = held.elements
     archive.serialize(&elements)

@@ -55,7 +55,8 @@ public enum Decision: Hashable, Sendable {
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
   /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
-  /// No voter reported an entry at this index, so the new leader ended recovery and appended its no-op (rule R10).
+  /// The new leader ended recovery and appended its no-op, because no voter reported an entry at this index (rule R10) or, with
+  /// ``Config/boundsProposals``, no value there had a majority of the reports (rule E5).
   case recoveryEnded(index: LogIndex, grants: [NodeID])
   /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])

@@ -4,6 +4,7 @@ extension Replica {
   package mutating func checkInvariants() throws(BrokenInvariant) {
     try log.checkInvariants()
     try slots.checkInvariants()
+    try slots.fresh.checkInvariants { slots.isFilled(at: $0) }
     try checkFrontiers()
     switch state {
     case .follower: break
@@ -85,6 +86,8 @@ extension Replica {
           "recovers \(choice) at index \(index), but more than half of the \(grants.count) voters that granted report \(report.content) (R10)"
         )
       }
+      // Rule E5: recovery ends at the first index without a majority. Fast commits are in order, so nothing above it is committed.
+      if config.boundsProposals && position >= recovered.count { return }
       index += 1
     }
   }

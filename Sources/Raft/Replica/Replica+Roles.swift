@@ -6,6 +6,7 @@ extension Replica {
       vote = noNode
       proposer.taken = 0
       proposer.contention.discardForwarded()
+      slots.fresh = FreshSlots()
     }
     leader = noNode
     leaderAcceptsVotesByID = false

@@ -27,6 +27,8 @@ extension Replica {
       case .follower: try stepFollower(message)
       }
     }
+    // Append nothing after a proposal, because its receipt is computed from the end of the log.
+    if !proposer.lost.isEmpty && message.kind != .propose { handOverLostProposals() }
   }
 
   /// Returns whether a vote request must be ignored because of the leader's lease. A node that has heard from a leader within the minimum

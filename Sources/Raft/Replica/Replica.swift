@@ -48,6 +48,7 @@ package struct Replica: Sendable {
   package internal(set) var postponedReads: [Message] = []
   var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
+  var fastHandovers: [FastHandover] = []
   /// A request for a newer snapshot, to be delivered in the next `Ready`.
   var snapshotRequest: SnapshotRequest?
 
@@ -350,6 +351,7 @@ extension Replica: StateArchivable {
     archive.serialize(counter: &draws)
     archive.serialize(&haltReason, blank: "") { $0.serialize(&$1) }
     if config.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
+    if config.boundsProposals { serializeLifetimes(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -107,6 +107,15 @@ extension Rule {
       Text(
         "E1", "eager append",
         "an eager leader appends a proposal as soon as it arrives. Votes still count, so whichever track finishes first commits it.")
+    case .e4:
+      Text(
+        "E4", "handover and expiry",
+        "a proposal that loses its index continues on the classic track, and one that is still open after two election timeouts expires.")
+    case .e5:
+      Text(
+        "E5", "fresh proposals",
+        "a node votes only for proposals that it received recently and in its term, and a new leader recovers only what a majority reports."
+      )
     case .majority:
       Text(
         "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",

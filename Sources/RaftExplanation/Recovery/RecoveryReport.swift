@@ -89,8 +89,11 @@ public struct RecoveryReport: Hashable, Sendable {
   public var slots: [Slot]
   /// Entries that were reported after the election was decided and did not count (R10), ordered by index and voter.
   public var lateReports: [Report]
-  /// The first index for which no voter reported an entry. Recovery ends there, and the new leader appends its no-op at that index.
+  /// The first index for which no voter reported an entry or, if ``needsMajority``, no value has a majority. Recovery ends there, and the
+  /// new leader appends its no-op at that index.
   public var endIndex: LogIndex?
+  /// Whether only values that a majority reports are recovered (rule E5).
+  public var needsMajority: Bool = false
   public var headline: String
 
   public var grantCount: Int { grants.count { !$0.isLate } }

@@ -20,7 +20,7 @@ struct RecoveryReporter {
         return RecoveryReport.Refusal(voter: voter, message: answer?.message, event: answer?.event ?? election.event)
       },
       quorum: election.quorum, majority: QuorumSize.reports(grants: counted), slots: slots,
-      lateReports: lateReports(of: election), endIndex: found.1,
+      lateReports: lateReports(of: election), endIndex: found.1, needsMajority: cluster.settings.boundsProposals,
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
 

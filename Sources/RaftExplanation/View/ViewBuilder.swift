@@ -149,7 +149,7 @@ extension ViewBuilder {
 
   /// Returns the uncommitted indexes that have either a self-approved entry on the leader or a vote in flight to it, in ascending order.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
-    let announced = votes.flatMap { $0.message.entries.map { $0.index } } + replica.slots.entries.map { $0.index }
+    let announced = votes.flatMap { $0.message.entries.map { $0.index } } + replica.freshSlotEntries.map { $0.index }
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()
   }
 

@@ -5,7 +5,7 @@ public struct FallBack: Hashable, Sendable {
     case leaderProposed
     /// The proposer could not use the fast track, for example because it did not know the leader.
     case notOpenToProposer
-    /// Another value won the index, so the proposal was retried at a later one.
+    /// Another value won the index, so the proposal was retried at a later one or on the classic track.
     case lostIndex
     /// The votes were split among several values, and no value reached a fast quorum.
     case splitVote

@@ -4,6 +4,9 @@ import RaftSimulation
 /// Records why proposals fell back to the classic track.
 extension Lane {
   mutating func note(_ fact: Fact, _ record: EventRecord) {
+    if case .handedOver(_, let handover) = fact {
+      return noteLost(handover.content, handover.lostIndex, sequel: "went through the leader", record.number)
+    }
     guard cluster.settings.fastPath, case .decision(let node, let decision) = fact else { return }
     switch decision {
     case .fastProposed(_, let content, attempt: 1):
@@ -18,7 +21,8 @@ extension Lane {
     case .roleChanged(.leader, _, _): votes = [:]
     case .fastVoteCounted(let index, let voter, let content, _, _, _):
       votes[index, default: []].append(Vote(voter: voter, content: content))
-    case .proposalSettled(.reproposed(let content, let from, let to)): noteLost(content, from, to, record.number)
+    case .proposalSettled(.reproposed(let content, let from, let to)):
+      noteLost(content, from, sequel: "was retried at index \(to)", record.number)
     case .decided(_, let content, let votesForContent, let votes, _, _, let cause):
       noteDecided(content, votesForContent, votes, cause, record.number)
     case .recovered(let index, let content, _, _, _):
@@ -55,10 +59,10 @@ extension Lane {
     add(.notOpenToProposer, words, to: position, event)
   }
 
-  private mutating func noteLost(_ content: ContentID, _ from: LogIndex, _ to: LogIndex, _ event: Int) {
+  private mutating func noteLost(_ content: ContentID, _ from: LogIndex, sequel: String, _ event: Int) {
     guard let position = position(of: content) else { return }
     let winner = cluster.commits[from]?.value.quoted ?? "another value"
-    add(.lostIndex, "\(winner) won index \(from), so this value was retried at index \(to)", to: position, event)
+    add(.lostIndex, "\(winner) won index \(from), so this value \(sequel)", to: position, event)
   }
 
   private mutating func noteDecided(

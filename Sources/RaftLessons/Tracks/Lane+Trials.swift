@@ -18,6 +18,22 @@ extension Lane where Backend == Cluster {
     meter.forgetTraffic()
   }
 
+  /// Starts a client at S1 that writes back to back, and runs for two ticks.
+  mutating func keepLeaderBusy() {
+    isLeaderBusy = true
+    run(ticksMax: 2) { _ in false }
+    meter.forgetTraffic()
+  }
+
+  private mutating func proposeAtIdleLeader() {
+    guard cluster.running(1).map({ $0.role == .leader && $0.replica.log.frontier == $0.replica.log.lastIndex }) == true else { return }
+    let request: RequestID = RequestID(client: 1, number: UInt64(cluster.eventCount))
+    backend.proposeAgain(ApplicationCommand(request: request, operation: .record("load")).encoded, at: 1)
+    meter.loadCount += 1
+    meter.note(backend)
+    losses.draw(backend)
+  }
+
   /// Proposes `count` values at each of `nodes` simultaneously, and runs until every live node knows that all the values are committed.
   mutating func propose(at nodes: [NodeID], count: Int = 1) {
     for number in 0..<count {
@@ -30,6 +46,7 @@ extension Lane where Backend == Cluster {
   private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (Self) -> Bool) {
     var ticks = 0
     while !isOver(self) && ticks < ticksMax {
+      if isLeaderBusy { proposeAtIdleLeader() }
       let isTick = backend.nextDueInput == .tick(nil)
       playForward(isLossy: isLossy)
       guard isTick else { continue }

@@ -14,6 +14,8 @@ struct Lane<Backend: LaneBackend>: Sendable {
   /// The content ID of each proposal, keyed by its position in ``proposals``.
   var contents: [Int: ContentID] = [:]
   var votes: [LogIndex: [Vote]] = [:]
+  /// Whether a client at S1 proposes another value whenever the log is committed.
+  var isLeaderBusy: Bool = false
   /// The number of messages lost so far.
   private(set) var lostCount = 0
 

@@ -19,6 +19,8 @@ struct ProposalMeter: Sendable {
   private(set) var messageCount = 0
   /// The total size of the messages sent, excluding heartbeats.
   private(set) var byteCount = 0
+  /// The number of values that a busy leader has proposed since the traffic counts were reset. They are not among ``proposals``.
+  var loadCount: Int = 0
   private var notedCommits = 0
   private var lastSeen: MessageNumber = 0
 
@@ -45,7 +47,7 @@ struct ProposalMeter: Sendable {
   }
 
   /// Resets the message and byte counts.
-  mutating func forgetTraffic() { (messageCount, byteCount) = (0, 0) }
+  mutating func forgetTraffic() { (messageCount, byteCount, loadCount) = (0, 0, 0) }
 
   private mutating func countSent(_ cluster: Cluster) {
     guard cluster.network.sentCount > lastSeen else { return }

@@ -9,7 +9,7 @@ public enum TrackMode: String, Hashable, Sendable, CaseIterable {
   case fast
   /// Fast Raft with eager append (rule E1).
   case eager
-  /// Fast Raft with all of the optional settings (rules E1 to E3, and merged messages).
+  /// Fast Raft with the optional settings of `Config.tune()`.
   case tuned
 }
 
@@ -38,20 +38,26 @@ public struct TrackComparison: Hashable, Sendable {
   public static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int
   ) -> [TrackComparison] {
-    var meters: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
-    return workloads.map { workload in
-      var figures: [TrackMode: TrackFigures] = [:]
-      for mode in TrackMode.allCases {
-        let groups: [[NodeID]] = workload.groups(nodeCount: plan.microseconds.count)
-        for group in groups where meters[mode]?[group] == nil {
-          meters[mode, default: [:]][group] = seeds.map { seed in
-            var lane: Lane<Cluster> = Lane(ledByFirst: plan.settings(seed: seed, mode: mode), lossPermille: lossPermille)
-            for _ in 0..<rounds { lane.propose(at: group) }
-            return lane.meter
-          }
-        }
-        figures[mode] = TrackFigures(groups.flatMap { meters[mode]?[$0] ?? [] })
+    var measured: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
+    func meters(of group: [NodeID], mode: TrackMode, isBusy: Bool) -> [ProposalMeter] {
+      if !isBusy, let known: [ProposalMeter] = measured[mode]?[group] { return known }
+      let meters: [ProposalMeter] = seeds.map { seed in
+        var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
+        settings.startsUncontended = isBusy
+        var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: lossPermille)
+        if isBusy { lane.keepLeaderBusy() }
+        for _ in 0..<(isBusy ? 1 : rounds) { lane.propose(at: group) }
+        return lane.meter
       }
+      if !isBusy { measured[mode, default: [:]][group] = meters }
+      return meters
+    }
+    return workloads.map { workload in
+      let groups: [[NodeID]] = workload.groups(nodeCount: plan.microseconds.count)
+      func pooled(_ mode: TrackMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
+      let classic: [ProposalMeter] = pooled(.classic)
+      var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic)]
+      for mode in TrackMode.allCases where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic) }
       return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures)
     }
   }

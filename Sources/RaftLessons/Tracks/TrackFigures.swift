@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 /// The latency and traffic of one ``TrackMode`` in one experiment. Each ``Spread`` is nil if it has no samples.
@@ -16,6 +17,14 @@ public struct TrackFigures: Hashable, Sendable, Codable {
       median = sorted[(sorted.count - 1) / 2]
       p99 = sorted[min(sorted.count - 1, (sorted.count * 99 + 99) / 100 - 1)]
     }
+  }
+
+  /// The proposer that fares worst in comparison with classic Raft.
+  public struct WorstProposer: Hashable, Sendable, Codable {
+    /// The proposer's name, such as `S3`.
+    public var node: String
+    /// Its mean time until it learns of a commit, divided by the same time in classic Raft.
+    public var ratio: Double
   }
 
   public var proposalCount: Int
@@ -39,9 +48,13 @@ public struct TrackFigures: Hashable, Sendable, Codable {
   public var messagesPerEntry: Double
   /// Bytes per proposal, excluding heartbeats.
   public var bytesPerEntry: Double
+  /// Nil for classic Raft itself.
+  public var worstProposer: WorstProposer?
 
   /// Pools the measurements of several clusters.
-  init(_ meters: [ProposalMeter]) {
+  ///
+  /// - Parameter classic: The measurements of classic Raft in the same experiment.
+  init(_ meters: [ProposalMeter], classic: [ProposalMeter] = []) {
     let results = meters.flatMap { $0.proposals }.map { $0.result }
     let messageCount = meters.reduce(0) { $0 + $1.messageCount }
     let byteCount = meters.reduce(0) { $0 + $1.byteCount }
@@ -56,8 +69,21 @@ public struct TrackFigures: Hashable, Sendable, Codable {
     delaysAtLeader = delays { $0.delaysToCommit }
     delaysAtProposer = delays { $0.delaysAtProposer }
     delaysEverywhere = delays { $0.delaysEverywhere }
-    messagesPerEntry = Double(messageCount) / Double(max(results.count, 1))
-    bytesPerEntry = Double(byteCount) / Double(max(results.count, 1))
+    let entryCount: Int = max(meters.reduce(results.count) { $0 + $1.loadCount }, 1)
+    messagesPerEntry = Double(messageCount) / Double(entryCount)
+    bytesPerEntry = Double(byteCount) / Double(entryCount)
+    for node in Set(classic.flatMap { $0.proposals }.map { $0.request.client }).sorted() {
+      guard let own: Double = Self.meanWait(of: node, in: meters), let usual: Double = Self.meanWait(of: node, in: classic), usual > 0,
+        own / usual > worstProposer?.ratio ?? 0
+      else { continue }
+      worstProposer = WorstProposer(node: nodeName(node), ratio: own / usual)
+    }
+  }
+
+  /// The mean time until a node learns that its own proposals are committed.
+  private static func meanWait(of node: NodeID, in meters: [ProposalMeter]) -> Double? {
+    let own: [ProposalMeter.Proposal] = meters.flatMap { $0.proposals }.filter { $0.request.client == node }
+    return Spread(own.compactMap { $0.result.microsecondsAtProposer }.map { Double($0) })?.mean
   }
 
   /// The fraction of proposals, from 0 to 1, that were committed on the fast track before the classic track could commit them.

@@ -10,6 +10,9 @@ public enum TrackWorkload: Hashable, Sendable {
   case leader
   /// All followers propose at the same moment.
   case contended
+  /// One client writes back to back at the leader, while a follower that has not yet noticed it proposes on the fast track. This is the
+  /// worst case: the proposal collides with the leader's. Each follower proposes once, in a cluster of its own.
+  case busy
 
   /// The name used in reports.
   public var name: String {
@@ -18,6 +21,7 @@ public enum TrackWorkload: Hashable, Sendable {
     case .follower: "follower"
     case .leader: "leader"
     case .contended: "contended"
+    case .busy: "busy"
     }
   }
 
@@ -26,7 +30,7 @@ public enum TrackWorkload: Hashable, Sendable {
     let followers: [NodeID] = (2...NodeID(max(nodeCount, 2))).map { $0 }
     return switch self {
     case .node(let id): [[id]]
-    case .follower: followers.map { [$0] }
+    case .follower, .busy: followers.map { [$0] }
     case .leader: [[1]]
     case .contended: [followers]
     }

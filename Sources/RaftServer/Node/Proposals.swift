@@ -18,6 +18,9 @@
     private var queue: [UInt64] = []
     /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
+    /// The request number of each proposal on the fast track.
+    private var fast: [ContentID: UInt64] = [:]
+    /// Tracks the proposals that this node appended as the leader.
     private var tracker: ProposalTracker = ProposalTracker()
     /// The request number of each tracked proposal, keyed by the number that `tracker` assigned to it.
     private var tracked: [UInt64: UInt64] = [:]
@@ -58,22 +61,39 @@
           return
         }
         for (number, receipt) in zip(queue, receipts) { track(number, receipt, in: term) }
+        inFlightCount += receipts.count
         queue.removeFirst(receipts.count)
       }
     }
 
     private mutating func track(_ number: UInt64, _ receipt: ProposalReceipt, in term: Term) {
       proposals[number]?.isInFlight = true
-      inFlightCount += 1
-      if case .fast = receipt { proposals[number]?.term = nil } else { proposals[number]?.term = term }
-      // Don't pass a proposal that was forwarded to the leader to `tracker`. The node recognizes such a proposal by its request ID when the
-      // proposal is applied.
-      if case .forwarded = receipt { return }
-      tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
+      proposals[number]?.term = term
+      switch receipt {
+      case .fast(let content):
+        proposals[number]?.term = nil
+        fast[content] = number
+      // The node recognizes a forwarded proposal by its request ID when the proposal is applied.
+      case .forwarded: break
+      case .appended, .replaced: tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
+      }
     }
 
-    /// Requeues the proposals that were lost according to `ready`. A lost proposal can never be applied, so retrying it is safe.
+    /// Follows the proposals through `ready`, and requeues those that were lost. A lost proposal can never be applied, so retrying it is
+    /// safe. A fast proposal that lost only its index is not requeued, because Raft has already submitted it on the classic track.
     mutating func update(from ready: Ready) {
+      for handover in ready.fastHandovers {
+        guard let number: UInt64 = fast.removeValue(forKey: handover.content), proposals[number] != nil else { continue }
+        track(number, handover.receipt, in: handover.term)
+      }
+      for outcome in ready.fastOutcomes {
+        switch outcome {
+        case .committed(let content, _): fast[content] = nil
+        case .unknown(let content, _):
+          if let number: UInt64 = fast.removeValue(forKey: content) { remove(number)?.resume(throwing: ServerError.outcomeUnknown) }
+        case .reproposed: break
+        }
+      }
       if tracked.isEmpty { return }
       for (key, outcome) in tracker.outcomes(in: ready) {
         guard let number: UInt64 = tracked.removeValue(forKey: key), proposals[number] != nil else { continue }

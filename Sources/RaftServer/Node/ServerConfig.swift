@@ -38,12 +38,8 @@
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
-      // These fast-track options are on by default because a node that uses them can still interoperate with nodes of every release. Don't
-      // enable an option here if it would break that compatibility.
-      raft.appendsEagerly = true
-      raft.avoidsStalls = true
-      raft.votesByContentID = true
-      raft.mergesMessages = true
+      // A tuned node can still interoperate with nodes of every release. Don't enable a setting here if it would break that compatibility.
+      raft.tune()
       raft.checkQuorum = true
       raft.preVote = true
       raft.stepDownOnRemoval = true

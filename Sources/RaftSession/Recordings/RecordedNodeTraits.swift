@@ -52,6 +52,7 @@ struct RecordedNodeTraits: Sendable {
     settings.avoidsStalls = config.avoidsStalls
     settings.votesByContentID = config.votesByContentID
     settings.mergesMessages = config.mergesMessages
+    settings.boundsProposals = config.boundsProposals
     settings.messageBytesMax = config.sizePerMessageMax
     return settings
   }

@@ -24,12 +24,20 @@ package enum ScenarioSettings {
       "yields", { $0.yieldsUnderContention }, { $0.yieldsUnderContention = $1 },
       "Proposers switch to the classic track while their proposals collide."),
     .flag(
+      "tuned", { $0.options == .tuned }, { $0.options = $1 ? .tuned : FastTrackOptions() },
+      "The next five settings together, as on real nodes."),
+    .partOfTuned(
       "eager", { $0.appendsEagerly }, { $0.appendsEagerly = $1 }, "The leader appends a fast proposal at once, without waiting for votes."),
-    .flag("avoid-stalls", { $0.avoidsStalls }, { $0.avoidsStalls = $1 }, "A proposer that lags or was removed uses the classic track."),
-    .flag("votes-by-id", { $0.votesByContentID }, { $0.votesByContentID = $1 }, "Fast votes carry a content ID instead of the value."),
-    .flag(
+    .partOfTuned(
+      "avoid-stalls", { $0.avoidsStalls }, { $0.avoidsStalls = $1 }, "A proposer that lags or was removed uses the classic track."),
+    .partOfTuned(
+      "votes-by-id", { $0.votesByContentID }, { $0.votesByContentID = $1 }, "Fast votes carry a content ID instead of the value."),
+    .partOfTuned(
       "merge-messages", { $0.mergesMessages }, { $0.mergesMessages = $1 },
       "A node merges messages of the same kind that it sends to the same peer at once."),
+    .partOfTuned(
+      "bound-proposals", { $0.boundsProposals }, { $0.boundsProposals = $1 },
+      "A fast proposal that loses its index continues on the classic track, and an unanswered one expires."),
     .flag("recorded", { $0.isRecorded }, { $0.isRecorded = $1 }, "The run comes from recordings of real nodes."),
     .recordedIDs,
     .number("election", 2...1000, { $0.electionTicks }, { $0.electionTicks = $1 }, units: ticks, "The election timeout, in ticks."),
@@ -168,6 +176,13 @@ extension ClusterOption {
         set(&settings, reader.take("on") || !reader.take("off") ? value : !value)
       },
       text: { get($0) == value ? name : nil })
+  }
+
+  /// One of the flags that `tuned` stands for. It is not written if `tuned` is.
+  fileprivate static func partOfTuned(_ name: String, _ get: @escaping Getter<Bool>, _ set: @escaping Setter<Bool>, _ help: String)
+    -> ClusterOption
+  {
+    flag(name, { get($0) && $0.options != .tuned }, set, help)
   }
 
   fileprivate static func number<Number: FixedWidthInteger & Sendable>(

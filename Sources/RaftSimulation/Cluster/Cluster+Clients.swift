@@ -20,7 +20,8 @@ extension Cluster {
     if draft.facts.count == count { noteForwarding(of: .propose, at: position) }
   }
 
-  /// Retries a proposal that got no response. Only measurement code calls this; no `Input` triggers it.
+  /// Proposes a payload without recording a request, as a retry or as background load. Only measurement code calls this; no `Input`
+  /// triggers it.
   package mutating func proposeAgain(_ data: [UInt8], at id: NodeID) {
     guard let position = position(of: id), nodes[position].isAlive else { return }
     eventCount += 1

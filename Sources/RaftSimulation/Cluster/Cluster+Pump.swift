@@ -31,6 +31,7 @@ extension Cluster {
       let earlyMessages = inspect(position) { $0.messagesBeforeDurable } ?? []
       let ready = nodes[position].raft!.raw.ready()
       collectDecisions(at: position)
+      noteHandovers(in: ready, at: position)
       noteCampaign(at: position)
       checkLeaderAppend(ready.entries, at: position)
       if writesAsynchronously(position) {
@@ -179,6 +180,10 @@ extension Cluster {
     else { return }
     collectDecisions(at: position)
     draft.add(.successorDemoted(nodes[position].id, successor: successor))
+  }
+
+  mutating func noteHandovers(in ready: Ready, at position: Int) {
+    for handover in ready.fastHandovers { draft.add(.handedOver(nodes[position].id, handover)) }
   }
 
   /// Moves the node's recorded decisions into the current event.

@@ -51,7 +51,7 @@ extension Cluster {
     // remain until the log grows past its index. If a proposer is still waiting for such an entry to commit, the check below reports that
     // the cluster is not settled.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
-    if knowsUndecided || !raft.replica.slots.isEmpty { return false }
+    if knowsUndecided || !raft.replica.freshSlotEntries.isEmpty { return false }
     return reach(of: id).allSatisfy { other in
       let isMember = config.voters.contains(other) || config.learners.contains(other)
       // Do not wait for a node with a stalled disk, which cannot catch up until the disk is explicitly resumed.

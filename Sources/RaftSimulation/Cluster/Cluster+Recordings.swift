@@ -168,6 +168,7 @@ extension Cluster {
   }
 
   private mutating func handleRecordedReady(_ ready: Ready, at position: Int) {
+    noteHandovers(in: ready, at: position)
     noteCampaign(at: position)
     checkLeaderAppend(ready.entries, at: position)
     let isAsync = nodes[position].recorded?.config?.asyncStorageWrites == true

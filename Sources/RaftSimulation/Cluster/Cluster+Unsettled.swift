@@ -13,7 +13,7 @@ extension Cluster {
     if leader.replica.transferee != noNode {
       reasons.append("\(nodeName(id)) is transferring leadership to \(nodeName(leader.replica.transferee))")
     }
-    if let held = leader.replica.slots.entries.first { reasons.append("\(nodeName(id)) has not decided index \(held.index)") }
+    if let held = leader.replica.freshSlotEntries.first { reasons.append("\(nodeName(id)) has not decided index \(held.index)") }
     for other in reach(of: id) where config.voters.contains(other) || config.learners.contains(other) {
       if let node = node(other), let reason = lag(of: node, behind: leader) { reasons.append("\(nodeName(other)) \(reason)") }
     }

@@ -101,6 +101,25 @@ extension Mutant {
     Mutant(
       rule: "R6", .mergesAcrossTerms, nodes: 3, "messages from different terms are merged",
       "an old acknowledgement counts for a new leader's entry, which is committed without a quorum"),
+    Mutant(
+      rule: "E4", .loserAimsAgain, nodes: 3, verdict: .livenessOnly, "a proposal that lost its index targets another one",
+      "a distant proposer keeps losing while the leader is busy"),
+    Mutant(
+      rule: "E4", .proposalsNeverExpire, nodes: 3, verdict: .safeWhereSearched, "a proposal is resent for as long as a partition lasts",
+      "a write is applied long after its client gave up (this is still linearizable)"),
+    Mutant(
+      rule: "E4", .expiredProposalHandedOver, nodes: 3, "a proposal that expires is submitted again on the classic track",
+      "one proposal commits at two indexes"),
+    Mutant(
+      rule: "E5", .staleSlotsCountAsFresh, nodes: 3, verdict: .safeWhereSearched, "a node votes for self-approved entries of any age",
+      "a write is applied long after its client gave up (this is still linearizable)"),
+    Mutant(
+      rule: "R2, E5", .staleSlotOverwritten, nodes: 3, "a new proposal replaces a stale self-approved entry",
+      "the new leader misses a report of a fast-committed value"),
+    Mutant(
+      rule: "E5", .minorityRecovered, nodes: 3, verdict: .safeWhereSearched,
+      "a new leader recovers a value that only a minority of its voters report",
+      "a write is applied long after its client gave up (this is still linearizable)"),
   ]
 
   static let reportGuards = [

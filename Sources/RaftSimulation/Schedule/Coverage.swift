@@ -62,6 +62,7 @@ extension Coverage {
       case .applicationHeld(_, true): count(.heldApplication)
       case .refused(let node, _), .denied(let node, _): countDrop(record.input, at: node, in: cluster)
       case .compacted: count(.compaction)
+      case .handedOver: count(.reproposal)
       case .readAnswered: count(cluster.settings.readsByLease ? .leaseRead : .read)
       case .applied(_, _, .duplicate): count(.duplicateRequest)
       default: break

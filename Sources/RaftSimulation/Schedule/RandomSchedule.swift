@@ -73,7 +73,9 @@ public struct RandomSchedule: Sendable {
     justCommittedFast = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
-    if cluster.settings.avoidsStalls, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) { failure = wrong }
+    if cluster.settings.avoidsStalls || cluster.settings.boundsProposals, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) {
+      failure = wrong
+    }
     if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }
   }
 }

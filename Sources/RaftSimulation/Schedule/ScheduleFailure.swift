@@ -16,6 +16,10 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   /// Fast Raft stalled where classic Raft did not: under the same faults, the fast proposal still had no outcome one election timeout after
   /// classic Raft had committed the value.
   case stalled(value: String)
+  /// The leader appended `count` empty entries for proposals, which is more than the proposals made can account for.
+  case flooded(count: Int)
+  /// The log of an idle cluster grew although every proposal should have expired (rules E4, E5). `value` is the new entry's tag.
+  case revived(value: String)
 
   public var description: String {
     switch self {
@@ -26,6 +30,8 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
     case .wrongOutcome(let node, let index):
       "\(nodeName(node)) reported an outcome for index \(index) that does not match what was committed (rule L1)"
     case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
+    case .flooded(let count): "the leader appended \(count) no-ops, which is more than the proposals can account for"
+    case .revived(let value): "the leader of an idle cluster appended \(value) after every proposal should have expired (rules E4, E5)"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }

@@ -45,7 +45,7 @@ package struct SlotDeadlineChecker: Sendable {
     if leadership.transferee != noNode { return nil }
     var watch = watches[id] ?? Watch(term: replica.term)
     if watch.term != replica.term { watch = Watch(term: replica.term) }
-    let held = replica.slots.entries.map { $0.index } + leadership.fast.possibleEntries.tallies.map { $0.index }
+    let held = replica.freshSlotEntries.map { $0.index } + leadership.fast.possibleEntries.tallies.map { $0.index }
     var ticks: [LogIndex: Int] = [:]
     for index in held where index > replica.log.lastIndex { ticks[index] = (watch.ticks[index] ?? 0) + 1 }
     watch.ticks = ticks

@@ -14,7 +14,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case gap
   /// A node received a fast proposal for an index at which it already held a self-approved entry (rule R2).
   case contention
-  /// A proposal was retried at a new index because another value took its original index (rule L1).
+  /// A proposal was retried, at a new index or on the classic track, because another value took its index (rules L1, E4).
   case reproposal
   /// A fast proposal was rejected, or used the classic track, because too many fast proposals were outstanding (rule L5).
   case windowFull
@@ -116,7 +116,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
     case .overdueDecision: "indexes decided because they were overdue"
     case .gap: "slots filled above a gap"
     case .contention: "slots that another proposal had taken"
-    case .reproposal: "proposals retried at a new index"
+    case .reproposal: "proposals retried after losing an index"
     case .windowFull: "proposals beyond the window"
     case .uncommittedFull: "proposals dropped at the uncommitted size limit"
     case .inflightFull: "followers with a full in-flight window"

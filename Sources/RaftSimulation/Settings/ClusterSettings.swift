@@ -66,6 +66,8 @@ public struct ClusterSettings: Hashable, Sendable {
   public var votesByContentID: Bool = false
   /// Whether nodes merge the messages of one `Ready` (`Config.mergesMessages`).
   public var mergesMessages: Bool = false
+  /// Whether a fast proposal targets only one index, and expires (`Config.boundsProposals`, rules E4 and E5).
+  public var boundsProposals: Bool = false
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.

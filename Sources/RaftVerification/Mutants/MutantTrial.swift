@@ -91,6 +91,8 @@ extension ScheduleFailure {
     case .overdue: "undecided"
     case .wrongOutcome: "wrong outcome"
     case .stalled: "stalled"
+    case .flooded: "no-ops"
+    case .revived: "revived"
     }
   }
 }

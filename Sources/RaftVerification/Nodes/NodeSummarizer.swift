@@ -61,7 +61,7 @@ struct NodeSummarizer {
       isApplying: !node.waitingApplies.isEmpty, hasOwnVote: replica.campaignVote(of: replica.id) == true,
       hasDurableVote: disk.vote != nil, vote: replica.vote, firstIndex: Int(replica.log.firstIndex),
       lastIndex: Int(replica.log.lastIndex), commit: Int(replica.log.committed), fast: Int(replica.log.fast),
-      slotBits: replica.slots.entries.reduce(0) { $0 | 1 << UInt32($1.index) }, values: values,
+      slotBits: replica.freshSlotEntries.reduce(0) { $0 | 1 << UInt32($1.index) }, values: values,
       snapshotIndex: Int((try? replica.log.storage.snapshot())?.index ?? 0), compactionIndexMax: Int(node.compactionIndexMax),
       incomingBits: bits(of: replica.tracker.config.voters.incoming), outgoingBits: bits(of: replica.tracker.config.voters.outgoing),
       stage: change?.stage(of: replica, nodeCount: nodeCount) ?? .after,

@@ -27,7 +27,8 @@ struct NodeSummary: Sendable {
   let lastIndex: Int
   let commit: Int
   let fast: Int
-  /// A bitmask of the log indexes at which the node holds a self-approved entry.
+  /// A bitmask of the log indexes at which the node holds a self-approved entry. Stale entries (rule E5) are left out, because another
+  /// proposal for such an index still has an effect.
   let slotBits: UInt32
   /// The proposed values that the node holds, or knows other nodes to hold.
   let values: ValueSet

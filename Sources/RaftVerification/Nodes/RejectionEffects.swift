@@ -10,7 +10,8 @@ struct RejectionEffects: Sendable {
   struct Effect: Sendable {
     let index: Int
     let value: Int
-    /// True if the proposer reports that its value was committed at `index`. False if it retries the value at another index.
+    /// True if the proposer reports that its value was committed at `index`. False if it gives up the index, to retry the value at
+    /// another one or on the classic track (rule E4).
     let isCommitted: Bool
   }
 
@@ -47,8 +48,8 @@ struct RejectionEffects: Sendable {
   /// Finds out how a proposer of `entry` would react to a rejection, by delivering it to a scratch node. A rejection can reveal that the
   /// entry is already committed.
   ///
-  /// - Returns: True if the proposer reports a commit, false if it retries at another index, and nil if it keeps waiting or reports the
-  ///   outcome as unknown.
+  /// - Returns: True if the proposer reports a commit, false if it gives up the index, and nil if it keeps waiting or reports the outcome
+  ///   as unknown.
   private static func conclusion(from rejection: Message, about entry: Entry, config: Config, broken: BrokenRules) -> Bool? {
     var config: Config = config
     (config.id, config.applied) = (rejection.to, 0)

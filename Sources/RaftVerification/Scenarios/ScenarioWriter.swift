@@ -153,7 +153,7 @@ extension ScenarioWriter {
   /// Ticks the leader until its decision timeout expires.
   private mutating func decide(_ id: NodeID) -> Bool {
     guard let before = node(id)?.replica.log.lastIndex else { return false }
-    let wasDecided = node(id)?.replica.slots.isEmpty == true
+    let wasDecided = node(id)?.replica.freshSlotEntries.isEmpty == true
     for _ in 0...4 where node(id)?.replica.log.lastIndex == before && !wasDecided { apply(.tick(id)) }
     return true
   }

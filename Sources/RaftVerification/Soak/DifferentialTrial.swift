@@ -5,10 +5,14 @@ import RaftSimulation
 /// Runs the same random faults and proposals with and without the fast track, in simulated time. Whenever classic Raft commits a proposal,
 /// the fast-track cluster must also commit it, or report its outcome as unknown, at most one election timeout later.
 ///
-/// The faults are injected before the compared proposals and are never healed. Two cases are not compared:
+/// The faults are injected before the compared proposals and are not healed during the comparison. Two cases are not compared:
 /// - The clusters have different leaders, so the same faults have different effects.
-/// - The link from the leader to the proposer is cut. A proposer may retry a fast proposal at another index only after learning that
-///   another value took the original index (rule L1), whereas a classic proposal needs no reply.
+/// - The proposer cannot learn what is committed. A fast proposal may leave its index only after its proposer has learned that another
+///   value took that index (rule L1), whereas a classic proposal needs no reply.
+///
+/// With `boundsProposals` (rules E4, E5), some trials have a distant proposer or a steadily busy leader, and a proposer counts as informed
+/// if it can ask any node that follows the leader. The number of no-ops is bounded, and some trials end by checking that abandoned
+/// proposals don't return.
 public struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
   public private(set) var failure: ScheduleFailure?
@@ -24,7 +28,7 @@ public struct DifferentialTrial: Sendable {
   /// Runs the trial for a seed.
   ///
   /// - Precondition: `nodeCount` is at least 2.
-  public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .all, mutants: [Mutant] = []) {
+  public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .tuned, mutants: [Mutant] = []) {
     randomness = Randomness(seed: seed)
     var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
     // Without pre-vote and CheckQuorum, a partitioned node would depose the leader, and most trials could not be compared.
@@ -38,9 +42,21 @@ public struct DifferentialTrial: Sendable {
     let client: NodeID = follower()
     apply(.campaign(1))
     wait(milliseconds: 100)
+    if isBounded && draw(below: 3) == 0 { moveAway(client) }
     for _ in 0..<draw(below: 6) { disturb(around: client) }
+    if isBounded && draw(below: 4) == 0 { cutFromLeader(client) }
+    if isBounded && draw(below: 4) == 0 { keepLeaderBusy() }
     compare(proposers: [client] + (0..<draw(below: 3)).map { _ in anyNode() })
+    guard isBounded, failure == nil else { return }
+    if draw(below: 4) == 0 { abandonProposals() }
+    // A no-op fills an index that a proposal left unused: its own, or one that was kept free for it while it was forwarded.
+    if failure == nil && fast.noopCount > 2 * valueCount { failure = .flooded(count: fast.noopCount) }
   }
+
+  private var isBounded: Bool { fast.cluster.settings.boundsProposals }
+
+  /// The election timeout in microseconds.
+  private var timeout: UInt64 { UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds }
 
   /// Returns the text of a scenario file that reproduces the fast-track cluster's run.
   public func scenarioText(title: String) -> String {
@@ -55,12 +71,11 @@ public struct DifferentialTrial: Sendable {
     var compared: [String] = []
     for node in proposers {
       let believed: NodeID? = classic.cluster.running(node)?.replica.leader
-      let hearsLeader: Bool = leader.map { !fast.cluster.network.isCut(Link(from: $0, to: node)) } ?? false
-      let isComparable: Bool = hearsLeader && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
+      let isInformed: Bool = leader.map { learnsOfCommits(node, from: $0) } ?? false
+      let isComparable: Bool = isInformed && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
       let value: String = propose(at: node)
       if isComparable { compared.append(value) }
     }
-    let timeout: UInt64 = UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds
     let values: [String] = compared
     classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
     let deadlines: [(value: String, time: UInt64)] = values.compactMap { value in classic.resolvedAt[value].map { (value, $0 + timeout) } }
@@ -70,6 +85,41 @@ public struct DifferentialTrial: Sendable {
     guard failure == nil, terms == [classic.leaderTerm, fast.leaderTerm] else { return }
     comparedCount = deadlines.count
     failure = deadlines.first { fast.resolvedAt[$0.value] ?? .max > $0.time }.map { .stalled(value: $0.value) }
+  }
+
+  /// Whether a node hears from the leader or, with `boundsProposals`, can ask another node that receives the leader's log.
+  private func learnsOfCommits(_ node: NodeID, from leader: NodeID) -> Bool {
+    let network: Network = fast.cluster.network
+    func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !network.isCut(Link(from: from, to: to)) }
+    func isMember(_ other: NodeID, at viewer: NodeID) -> Bool { fast.cluster.running(viewer)?.replica.tracker.progress[other] != nil }
+    if reaches(leader, node) { return true }
+    return isBounded
+      && nodes.contains { other in
+        other != node && fast.cluster.running(other) != nil && isMember(other, at: leader) && isMember(other, at: node)
+          && reaches(node, other) && reaches(other, node) && reaches(leader, other) && reaches(other, leader)
+          && !network.blocked.contains { $0.link == Link(from: leader, to: other) }
+      }
+  }
+
+  /// Isolates a follower with two proposals in flight, and has the leader take the first one's index. Once every proposal has expired and
+  /// every self-approved entry is stale, heals the network and sometimes transfers leadership. The log must then get no further value.
+  private mutating func abandonProposals() {
+    let node: NodeID = follower()
+    fast.loadInterval = nil
+    fast.apply(.cut(nodes.filter { $0 != node }.flatMap { Link.both(node, $0) }))
+    for proposer in [node, node, fast.cluster.leader ?? 1] {
+      valueCount += 1
+      fast.apply(.propose(node: proposer, value: "v\(valueCount)"))
+    }
+    let end: UInt64 = fast.cluster.time + 3 * timeout + 2 * fast.cluster.settings.tickMicroseconds
+    fast.play(for: 4 * timeout) { $0.cluster.time >= end }
+    fast.dropMessages(exceptTo: noNode)
+    fast.isIdle = true
+    fast.apply(.heal)
+    fast.play(for: timeout) { $0.cluster.time >= end + timeout / 2 }
+    if draw(below: 2) == 0 { fast.apply(.transfer(to: node)) }
+    fast.play(for: timeout) { $0.cluster.time >= end + timeout }
+    failure = fast.failure
   }
 }
 
@@ -112,6 +162,30 @@ extension DifferentialTrial {
     }
   }
 
+  /// Puts 20 to 80 ms between a node and all others.
+  private mutating func moveAway(_ node: NodeID) {
+    let links: [Link] = nodes.filter { $0 != node }.flatMap { Link.both(node, $0) }
+    apply(.setLatency(links, microseconds: UInt64(20_000 + draw(below: 60_000))))
+  }
+
+  /// Cuts the link from the leader to a node, and commits a value that the node does not learn of. Sometimes that leader is a new one, so
+  /// the node still follows the former leader.
+  private mutating func cutFromLeader(_ node: NodeID) {
+    let former: NodeID = classic.cluster.leader ?? 1
+    let leader: NodeID = draw(below: 2) == 0 ? former : anyNode()
+    guard leader != node else { return }
+    apply(.cut([Link(from: leader, to: node)]))
+    if leader == former { propose(at: leader) } else { apply(.transfer(to: leader)) }
+    wait(milliseconds: draw(below: 150))
+  }
+
+  /// Makes the leader propose every 5 to 20 ms from now on.
+  private mutating func keepLeaderBusy() {
+    let interval: UInt64 = UInt64(5_000 + draw(below: 15_000))
+    (classic.loadInterval, fast.loadInterval) = (interval, interval)
+    wait(milliseconds: draw(below: 100))
+  }
+
   private var nodes: [NodeID] { (1...fast.cluster.settings.nodeCount).map { NodeID($0) } }
 
   private mutating func draw(below bound: Int) -> Int {
@@ -146,46 +220,5 @@ extension DifferentialTrial {
   private mutating func wait(milliseconds: Int) {
     classic.play(for: UInt64(milliseconds) * 1000)
     fast.play(for: UInt64(milliseconds) * 1000)
-  }
-}
-
-/// A cluster that runs in simulated time. For each proposal, it records when the proposal committed or its outcome was reported as unknown.
-private struct TimedCluster: Sendable {
-  private(set) var cluster: Cluster
-  private(set) var inputs: [Input] = []
-  private(set) var resolvedAt: [String: UInt64] = [:]
-  private(set) var failure: ScheduleFailure?
-  private var values: [ContentID: String] = [:]
-  /// The simulated time up to which the cluster has run. This can be later than `cluster.time`, which stops at the last event.
-  private var horizon: UInt64 = 0
-
-  init(_ settings: ClusterSettings) { cluster = Cluster(settings: settings) }
-
-  var leaderTerm: Term { cluster.leader.flatMap { cluster.running($0)?.replica.term } ?? 0 }
-
-  var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }
-
-  mutating func apply(_ input: Input) {
-    inputs.append(input)
-    let commitCount: Int = cluster.commits.records.count
-    let record: EventRecord = cluster.apply(input)
-    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map { $0.tag }
-    for case .decision(_, let decision) in record.facts {
-      if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
-      if case .proposalSettled(.unknown(let content, _)) = decision, let value: String = values[content] { resolved.append(value) }
-    }
-    for value in resolved where resolvedAt[value] == nil { resolvedAt[value] = cluster.time }
-    if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
-  }
-
-  mutating func dropMessages(exceptTo node: NodeID) {
-    for item in cluster.network.messages where item.message.to != node { apply(.drop(item.number)) }
-  }
-
-  mutating func play(for microseconds: UInt64, until isDone: (TimedCluster) -> Bool = { _ in false }) {
-    horizon += microseconds
-    while failure == nil && !isDone(self) && min(cluster.network.nextDeliverable?.dueAt ?? .max, cluster.nextTickAt) <= horizon {
-      apply(cluster.nextDueInput)
-    }
   }
 }

@@ -25,6 +25,7 @@ public struct FullTrace: Hashable, Sendable {
     let heading = TraceValue([
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
       "voters": TraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
+      "bounded": settings.boundsProposals ? .truth(true) : nil,
     ])
     lines = [heading] + buffer.take().map { $0.value }
   }

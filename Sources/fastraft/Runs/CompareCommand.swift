@@ -11,9 +11,12 @@ struct Compare: ParsableCommand {
     abstract: "Compare classic Raft with the fast track and its variants, using the same seeds, networks and loss rates.",
     discussion: """
       Simulates five nodes with S1 as the leader. First each follower proposes on its own, then the leader does, and then all followers \
-      propose at once. The row "follower" pools the results of the four followers. The rows "classic" and "fast" are classic Raft and Fast \
-      Raft. In the variant "eager", the leader appends a proposal without waiting for votes, unlike in the published protocol. The variant \
-      "tuned" also adds stall avoidance, votes by content ID and merged messages.
+      propose at once. The row "follower" pools the results of the four followers. In the row "busy", one client writes back to back at \
+      the leader, and each follower makes one proposal per seed that collides with those writes.
+
+      The rows "classic" and "fast" are classic Raft and Fast Raft. In the variant "eager", the leader appends a proposal without waiting \
+      for votes, unlike in the published protocol. The variant "tuned" also adds stall avoidance, votes by content ID, merged messages \
+      and bounded proposals. The last two columns name the proposer that fares worst, and give its mean wait relative to classic Raft.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
       reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
@@ -75,7 +78,7 @@ struct Compare: ParsableCommand {
     } else {
       let plans = NetworkPlan.all.filter { network == nil || $0.name == network }
       let rows: [TrackComparison] = plans.flatMap { plan -> [TrackComparison] in
-        let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node)
+        let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node) + [.busy]
         let byLoss: [[TrackComparison]] = (losses ?? []).map {
           TrackComparison.measure(workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds)
         }

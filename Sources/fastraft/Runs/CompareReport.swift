@@ -33,7 +33,7 @@ enum CompareReport {
       let own: [TrackComparison] = rows.filter { $0.plan == plan }
       let (single, summary): ([TrackComparison], [TrackComparison]) = (own.filter(isOneNode), own.filter { !isOneNode($0) })
       try Output.line("\(plan.title): milliseconds and message delays, median/99th percentile")
-      var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes"]]
+      var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
       for row in summary {
         for mode in TrackMode.allCases {
           let condition: [String] = mode == .classic ? [row.workload.name, loss(row)] : ["", ""]
@@ -103,7 +103,13 @@ enum CompareReport {
       [figures.delaysAtLeader, figures.delaysAtProposer, figures.delaysEverywhere].map { $0.map { number($0.median) } ?? "-" }
         .joined(separator: " "),
       "\(Int((figures.fastShare * 100).rounded()))%", number(figures.messagesPerEntry), "\(Int(figures.bytesPerEntry.rounded()))",
+      figures.worstProposer?.node ?? "-", figures.worstProposer.map { hundredths($0.ratio) } ?? "-",
     ]
+  }
+
+  private static func hundredths(_ value: Double) -> String {
+    let count: Int = Int((value * 100).rounded())
+    return "\(count / 100).\(count % 100 / 10)\(count % 10)"
   }
 
   private static func pair(_ spread: TrackFigures.Spread?) -> String {

@@ -19,6 +19,9 @@ struct ScreenOptions: ParsableArguments {
   @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
+  @Flag(name: .long, help: "Use the fast track with the optional settings of real nodes, instead of the paper's rules.")
+  var tuned: Bool = false
+
   @Flag(
     name: .long,
     help: """
@@ -31,12 +34,18 @@ struct ScreenOptions: ParsableArguments {
   @OptionGroup var audience: PresentationOptions
 
   /// Whether any option for a new cluster was given.
-  var describesCluster: Bool { nodes != nil || seed != nil || classic }
+  var describesCluster: Bool { nodes != nil || seed != nil || classic || tuned }
+
+  func validate() throws {
+    if tuned && classic { throw ValidationError("--tuned cannot be combined with --classic") }
+  }
 
   /// Returns the settings for a new cluster. Options that were not given are taken from the configuration file.
   func settings(_ configuration: Configuration) -> ClusterSettings {
-    ClusterSettings(
+    var settings: ClusterSettings = ClusterSettings(
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)
+    if tuned { settings.options = .tuned }
+    return settings
   }
 
   private static func nodeCount(_ text: String) throws -> Int {

@@ -6,6 +6,7 @@ import Testing
   private static func config(_ id: NodeID, fast: Bool, life: UInt64 = 0) -> Config {
     var config = Config(id: id)
     config.enableFastPath = fast
+    if fast { config.tune() }
     config.seed = id.value + 100 * life
     return config
   }

@@ -71,6 +71,7 @@ struct FuzzEpisode {
       config.avoidsStalls = seed % 3 == 0
       config.votesByContentID = seed % 5 < 2
       config.mergesMessages = seed % 7 < 3
+      config.boundsProposals = seed % 11 < 5
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }

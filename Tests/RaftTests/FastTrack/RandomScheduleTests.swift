@@ -54,6 +54,7 @@ struct Chaos {
       $0.avoidsStalls = seed % 7 >= 5
       $0.votesByContentID = (seed + $0.id.value / 3) % 11 >= 6
       $0.mergesMessages = seed % 13 >= 7
+      $0.boundsProposals = (seed + $0.id.value / 3) % 17 >= 11
       $0.sizePerMessageMax = sizeMax
     }
     script.cluster.skipsInvalidConfChanges = true

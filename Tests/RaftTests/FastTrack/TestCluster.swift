@@ -7,6 +7,9 @@ struct TestCluster {
   var applied: [[Entry]] = []
   var readStates: [[ReadState]] = []
   var outcomes: [[FastOutcome]] = []
+  var handovers: [FastHandover] = []
+  /// Called with each `Ready` and the ID of its node.
+  var onReady: (NodeID, Ready) -> Void = { _, _ in }
   var decisions: [[Decision]] = []
   /// The snapshot requests that leaders have made. They are recorded but not served.
   var snapshotRequests: [SnapshotRequest] = []
@@ -77,6 +80,8 @@ struct TestCluster {
     let isAsync = nodes[position].replica.config.asyncStorageWrites
     readStates[position] += ready.readStates
     outcomes[position] += ready.fastOutcomes
+    handovers += ready.fastHandovers
+    onReady(nodes[position].replica.id, ready)
     if let request = ready.snapshotRequest { snapshotRequests.append(request) }
     if isAsync {
       for message in ready.messages { try handle(message, position) }

@@ -56,6 +56,27 @@ import Testing
     #expect(try await outcome.value == .lost)
   }
 
+  @Test("A fast proposal is followed across its handover to the classic track") func handedOver() async throws {
+    let node = try node {
+      ($0.enableFastPath, $0.yieldsUnderContention) = (true, false)
+      $0.tune()
+    }
+    func append(_ data: [UInt8], at index: LogIndex) async throws -> [Message] {
+      let entry = Entry(
+        term: 1, index: index, insertedBy: .leader, content: ContentID(node: 2, incarnation: 1, sequence: index), data: data)
+      try await node.step(
+        Message(kind: .append, to: 1, from: 2, term: 1, logTerm: 1, index: index - 1, entries: [entry], commit: index, fastPath: true))
+      return try await drain(node)
+    }
+    _ = try await append([], at: 2)
+    let outcome = Task { try await node.commit([7]) }
+    await wait { await node.waitingOutcomeCount == 1 }
+    #expect(try await drain(node).contains { $0.kind == .fastProposal && $0.index == 3 })
+    #expect(try await append([8], at: 3).filter { $0.kind == .propose }.map { $0.entries.map(\.data) } == [[[7]]])
+    _ = try await append([7], at: 4)
+    #expect(try await outcome.value == .committed(4))
+  }
+
   @Test("A forwarded proposal is matched by payload, and its outcome is unknown after a timeout") func forwarded() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))

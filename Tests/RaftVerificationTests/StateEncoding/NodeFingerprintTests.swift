@@ -22,6 +22,9 @@ import Testing
     let samples = stride(from: 0, to: nodes.count, by: max(nodes.count / 40, 1)).map { nodes[$0] }
     var values = FoundValues(skipping: [])
     values.search(String?("stopped") as Any)
+    var fresh = FreshSlots()
+    fresh.refresh(2, ticks: 1)
+    values.search(fresh)
     for node in samples { values.search(node) }
     var met: Set<String> = []
     for field in StoredField.all(of: NodeState.self, isFlattened: { Self.flattenedTypes.contains(typeName($0)) }) {

@@ -5,7 +5,7 @@ enum NotInNodeFingerprint {
     "raft.previousSoftState": settled, "raft.previousHardState": settled, "raft.stepsOnAdvance": settled,
     "raft.replica.messages": settled, "raft.replica.messagesAfterAppend": settled,
     "raft.replica.readStates": settled, "raft.replica.fastOutcomes": settled,
-    "raft.replica.snapshotRequest": settled,
+    "raft.replica.fastHandovers": settled, "raft.replica.snapshotRequest": settled,
     "raft.replica.log.readPause": "no disk fails to read there",
     "raft.replica.messageCountLast": room, "raft.replica.messageAfterAppendCountLast": room,
     "raft.replica.postponedReads": "a copy of the node serves each read",
@@ -27,7 +27,7 @@ enum NotInNodeFingerprint {
     "raft.replica.proposer.node": "the node's own name, which its settings have too",
 
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,
-    "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients,
+    "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients, "raft.replica.proposer.lost": clients,
     "raft.replica.proposer.sequence": "set by the search before each step that may need a name",
   ]
 

@@ -46,6 +46,12 @@ struct StateEncodingTests {
     return watch
   }
 
+  private static var freshSlot: FreshSlots {
+    var fresh = FreshSlots()
+    fresh.refresh(2, ticks: 1)
+    return fresh
+  }
+
   private static var lossyLinks: LinkTable<Int> {
     var losses = LinkTable(repeating: 0)
     losses[Link(from: 1, to: 2)] = 30
@@ -55,7 +61,7 @@ struct StateEncodingTests {
   /// Values that rarely or never occur in runs of correct nodes.
   private nonisolated(unsafe) static let rareValues: [Any] = [
     String?("stopped") as Any, CrashPoint?(.beforeWrite) as Any, Snapshot?(Snapshot(index: 3, term: 1)) as Any,
-    passedProposals, lossyLinks, [NodeSetting(.preVote, 1), NodeSetting(.inflightBytes, 5)],
+    passedProposals, freshSlot, FreshSlots(), lossyLinks, [NodeSetting(.preVote, 1), NodeSetting(.inflightBytes, 5)],
     ConfState?(ConfState()) as Any, UInt32(7), EntryKind.confChange,
     SlotWrite.insert(Entry(index: 9)), CampaignVotes(),
   ]

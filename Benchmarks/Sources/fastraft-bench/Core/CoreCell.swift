@@ -6,7 +6,7 @@ struct CoreCell {
   var payloadBytes: Int
   var proposesAtLeader: Bool
   var isFast: Bool
-  /// Whether the nodes enable the optional settings: eager append, stall avoidance, votes by content ID and merged messages.
+  /// Whether the nodes enable the optional settings (`Config.tune()`).
   var isTuned: Bool = false
 
   var name: String {

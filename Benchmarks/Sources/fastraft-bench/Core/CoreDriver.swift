@@ -19,7 +19,7 @@ struct CoreDriver<Store: MeasuredStorage> {
     for id in voters {
       var config = Config(id: id, electionTicks: 10, heartbeatTicks: 1, sizePerMessageMax: 1 << 20, inflightMessagesMax: 4096)
       config.enableFastPath = isFast
-      (config.appendsEagerly, config.avoidsStalls, config.votesByContentID, config.mergesMessages) = (isTuned, isTuned, isTuned, isTuned)
+      if isTuned { config.tune() }
       config.fastWindow = 4096
       config.fastProposalsMax = 4096
       config.seed = id.value

@@ -308,4 +308,16 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case decidesWithoutPayload
   /// Breaks message merging: messages from different terms are merged into one.
   case mergesAcrossTerms
+  /// Breaks E4: a proposal that lost its index targets another one instead of continuing on the classic track.
+  case loserAimsAgain
+  /// Breaks E4: a proposal is retransmitted for as long as its outcome is unknown.
+  case proposalsNeverExpire
+  /// Breaks E4: an expired proposal continues on the classic track, although it is not known to have lost its index.
+  case expiredProposalHandedOver
+  /// Breaks E5: a node votes for its stale self-approved entries, and a leader chooses its own.
+  case staleSlotsCountAsFresh
+  /// Breaks E5, R2: a new proposal replaces a stale self-approved entry.
+  case staleSlotOverwritten
+  /// Breaks E5: a new leader recovers a value that only a minority of its voters report.
+  case minorityRecovered
 }

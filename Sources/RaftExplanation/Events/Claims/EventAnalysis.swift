@@ -196,6 +196,18 @@ struct EventAnalysis {
   }
 }
 
+extension [Fact] {
+  /// Whether a clock ticked in the event. A proposal whose outcome becomes unknown in such an event has expired (rule E4).
+  var hasTick: Bool {
+    contains { fact in
+      switch fact {
+      case .ticked, .recorded(_, .ticked): true
+      default: false
+      }
+    }
+  }
+}
+
 extension EventRecord {
   /// The message whose delivery started the event.
   var delivered: InFlightMessage? { if case .delivered(let item)? = facts.first { item } else { nil } }

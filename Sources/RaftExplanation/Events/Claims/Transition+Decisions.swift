@@ -103,13 +103,22 @@ extension Transition {
           return entries.first { $0.index == index }?.content ?? ContentID.none == report.content
         }
     case .recoveryEnded(let index, let grants):
-      return !answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) } && now(id) { $0.leadership?.fast.noop == index }
+      let reported: [Entry] = answers.filter { grants.contains($0.voter) }.flatMap { $0.entries } + (before.node(id)?.slotEntries ?? [])
+      let reports: [ContentID] = reported.filter { $0.index == index }.map { $0.content }
+      let isMinority: Bool = reports.allSatisfy { content in 2 * reports.count { $0 == content } <= grants.count }
+      let isReported: Bool = answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) }
+      return (after.settings.boundsProposals ? isMinority : !isReported) && now(id) { $0.leadership?.fast.noop == index }
     case .fastTrackOpened(let commit, let barrier): return barrier <= commit && now(id) { $0.log.committed >= commit }
     case .fastTrackClosed: return ever(id) { $0.fastTrackClosedReason != nil } || after.commits.lastIndex > before.commits.lastIndex
     case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
     case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
-    case .proposalSettled(.unknown(_, let index)):
-      return after.nodes.contains { $0.firstLogIndex > index }
+    case .proposalSettled(.unknown(let content, let index)):
+      guard record.facts.hasTick else { return after.nodes.contains { $0.firstLogIndex > index } }
+      var tickCount: Int = 1
+      for case .clockRan(id, let ticks) in record.facts { tickCount = ticks }
+      return was(id) { node in
+        node.proposer.pending.contains { $0.entry.content == content && $0.age + tickCount >= 2 * node.config.electionTicks }
+      }
     case .snapshotRestored(let position, let rebased):
       return message?.snapshot?.index == position.index
         && rebased != was(id) { $0.log.termOrZero(at: position.index) == position.term || $0.log.committed >= position.index }
@@ -201,7 +210,7 @@ extension Transition {
   private func decides(_ leader: Replica, _ cause: DecisionCause, votes: Int) -> Bool {
     switch cause {
     case .quorum(let quorum): votes >= quorum && ever(leader.id) { $0.decisionQuorum(voters: $0.tracker.voterNodes.count) == quorum }
-    case .overdue(0): leader.config.appendsEagerly || leader.config.avoidsStalls
+    case .overdue(0): leader.config.appendsEagerly || leader.config.avoidsStalls || leader.config.boundsProposals
     case .overdue(let ticks): ticks >= leader.config.fastDecisionTicks && message == nil
     case .classicFollows: now(leader.id) { $0.log.lastIndex > leader.log.lastIndex + 1 || $0.config.uncommittedEntriesSizeMax > 0 }
     case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false

@@ -202,6 +202,7 @@ extension EventWording {
     case .transferGivenUp(let node, let successor, let ticks):
       let why: String = "A leader accepts no proposals during a transfer, so it waits at most one election timeout."
       return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))", why)
+    case .handedOver(let node, let handover): return handedOver(node, handover)
     case .successorDemoted(let node, let successor):
       return abandons(node, successor, ", which is no longer a voter", "Only a voter can be elected.")
 

@@ -41,10 +41,21 @@ extension EventWording {
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
       .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
+    case .unknown(let content, let index) where facts.hasTick:
+      line(node, "gives up on its proposal \(explainer.quoted(content)) for index \(index) after two election timeouts", .refused, .e4)
+        .because("\(nodeName(node)) reports the outcome as unknown, and does not send the proposal again.")
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
         .because("A snapshot contains the result of the entries, but not the entries themselves.")
     }
+  }
+
+  func handedOver(_ node: NodeID, _ handover: FastHandover) -> Line {
+    let value: String = explainer.value(of: Entry(content: handover.content, data: handover.payload)).quoted
+    var action: String = "proposes \(value) again"
+    if case .forwarded(let leader) = handover.receipt { action = "forwards \(value) to \(nodeName(leader))" }
+    return line(node, "\(action) on the classic track, because another value won index \(handover.lostIndex)", .neutral, .e4)
+      .because("The leader orders classic proposals, so the value does not have to compete for another index.")
   }
 
   func slotFilled(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ lastTerm: Term, _ term: Term) -> Line {

@@ -1,0 +1,71 @@
+import Raft
+import RaftSimulation
+
+/// A cluster that runs in simulated time. For each proposal, it records when the proposal committed or its outcome was reported as unknown.
+struct TimedCluster: Sendable {
+  private(set) var cluster: Cluster
+  private(set) var inputs: [Input] = []
+  private(set) var resolvedAt: [String: UInt64] = [:]
+  private(set) var failure: ScheduleFailure?
+  /// The number of empty entries that leaders appended at the indexes of fast proposals, or below them.
+  private(set) var noopCount: Int = 0
+  /// The microseconds between the leader's own proposals, or nil if it makes none.
+  var loadInterval: UInt64?
+  /// Whether every proposal should have expired by now, so that a leader has no reason to append one.
+  var isIdle: Bool = false
+  private var values: [ContentID: String] = [:]
+  /// The simulated time up to which the cluster has run. This can be later than `cluster.time`, which stops at the last event.
+  private var horizon: UInt64 = 0
+  private var nextLoadAt: UInt64 = 0
+
+  init(_ settings: ClusterSettings) { cluster = Cluster(settings: settings) }
+
+  var leaderTerm: Term { cluster.leader.flatMap { cluster.running($0)?.replica.term } ?? 0 }
+
+  var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }
+
+  mutating func apply(_ input: Input) {
+    inputs.append(input)
+    let commitCount: Int = cluster.commits.records.count
+    let record: EventRecord = cluster.apply(input)
+    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map { $0.tag }
+    for case .decision(let node, let decision) in record.facts {
+      if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
+      if case .proposalSettled(.unknown(let content, _)) = decision, let value: String = values[content] { resolved.append(value) }
+      noteAppend(decision, by: node)
+    }
+    for value in resolved where resolvedAt[value] == nil { resolvedAt[value] = cluster.time }
+    if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
+  }
+
+  /// Counts no-ops, and checks that an idle cluster appends only what an election requires: the values that a majority reports, and the
+  /// new leader's no-op.
+  private mutating func noteAppend(_ decision: Decision, by node: NodeID) {
+    let index: LogIndex
+    switch decision {
+    case .decided(let place, let content, _, _, _, _, _):
+      if values[content] == nil { noopCount += 1 }
+      index = place
+    case .appended(let place, _, _, .proposal), .recovered(let place, _, _, _, byMajority: false): index = place
+    default: return
+    }
+    guard isIdle, failure == nil, let entry: Entry = cluster.running(node)?.replica.log.entry(at: index) else { return }
+    failure = .revived(value: EntryValue(entry).tag)
+  }
+
+  mutating func dropMessages(exceptTo node: NodeID) {
+    for item in cluster.network.messages where item.message.to != node { apply(.drop(item.number)) }
+  }
+
+  mutating func play(for microseconds: UInt64, until isDone: (TimedCluster) -> Bool = { _ in false }) {
+    horizon += microseconds
+    while failure == nil && !isDone(self) && min(cluster.network.nextDeliverable?.dueAt ?? .max, cluster.nextTickAt) <= horizon {
+      if let loadInterval, cluster.time >= nextLoadAt, let leader: NodeID = cluster.leader {
+        nextLoadAt = cluster.time + loadInterval
+        apply(.propose(node: leader, value: "b\(cluster.requests.count)"))
+      } else {
+        apply(cluster.nextDueInput)
+      }
+    }
+  }
+}

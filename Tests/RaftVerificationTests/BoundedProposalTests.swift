@@ -1,0 +1,111 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import Testing
+
+/// Each story is also run with the four earlier settings alone, to show that it needs `bound-proposals`.
+@Suite("Every fast proposal commits or expires (E4, E5)") struct BoundedProposalTests {
+  private static let unbounded = "eager avoid-stalls votes-by-id merge-messages"
+
+  /// Runs a story. The first proposal of a yielding node goes through the leader, so every story makes a warm-up proposal.
+  private func run(_ settings: String, _ lines: String) throws -> Run {
+    var run = Run(settings: try ScenarioSettings.parse("cluster \(settings)"))
+    for line in "campaign 1; settle; \(lines)".split(separator: "; ") { try run.perform(line: String(line)) }
+    return run
+  }
+
+  private func noopCount(_ cluster: Cluster) -> Int { cluster.commits.records.count { $0.entry.data.isEmpty } }
+
+  private func count(_ tag: String, in cluster: Cluster) -> Int { cluster.commits.records.count { $0.tag == tag } }
+
+  @Test("A learner that still follows the former leader commits its value", arguments: ["", "yields"])
+  func formerLeader(yields: String) throws {
+    let lines = "propose 6 w; settle; cut 2>6; transfer 2; play until committed 3 no-op at 1; propose 6 x; play 500"
+    let tuned = try run("nodes=5 learners=1 prevote checkquorum tuned \(yields)", lines).cluster
+    #expect(count("x", in: tuned) == 1 && noopCount(tuned) == 2)
+    #expect(count("x", in: try run("nodes=5 learners=1 prevote checkquorum \(Self.unbounded) \(yields)", lines).cluster) == 0)
+  }
+
+  /// The milliseconds until S3, 40 ms away, learns that its value is committed while the leader writes 3,600 values a second. Nil after
+  /// 400 ms.
+  private func waitUnderLoad(_ settings: String) throws -> (milliseconds: UInt64?, noopCount: Int) {
+    var cluster = try run("nodes=3 jitter=0 latency=5ms \(settings)", "propose 3 w; settle; latency 1-3 40; latency 2-3 40").cluster
+    let start = cluster.time
+    var (loadCount, proposedAt): (UInt64, UInt64?) = (0, nil)
+    while cluster.time < start + 450_000 {
+      while loadCount < 1 + (cluster.time - start) * 36 / 10_000 {
+        loadCount += 1
+        cluster.apply(.propose(node: 1, value: "b\(loadCount)"))
+      }
+      if proposedAt == nil && cluster.time >= start + 50_000 {
+        proposedAt = cluster.time
+        cluster.apply(.propose(node: 3, value: "x"))
+      }
+      cluster.apply(cluster.nextDueInput)
+      guard let proposedAt, let frontier = cluster.running(3)?.replica.log.frontier else { continue }
+      if cluster.commits.records.contains(where: { $0.index <= frontier && $0.request == RequestID(client: 3, number: 2) }) {
+        return ((cluster.time - proposedAt) / 1000, noopCount(cluster))
+      }
+    }
+    return (nil, noopCount(cluster))
+  }
+
+  @Test("A distant follower of a busy leader waits at most twice as long as in classic Raft") func busyLeader() throws {
+    let classic = try #require(try waitUnderLoad("classic").milliseconds)
+    for settings in ["tuned", "tuned yields"] {
+      let tuned = try waitUnderLoad(settings)
+      #expect(tuned.milliseconds ?? .max <= 2 * classic && tuned.noopCount == 1, "\(settings): \(tuned), classic \(classic)")
+    }
+    #expect(try waitUnderLoad(Self.unbounded).milliseconds == nil)
+  }
+
+  @Test(
+    "An abandoned write does not overwrite an acknowledged one",
+    arguments: [
+      "propose 3 w; settle; isolate 3; put 3 k old; play 600; put 1 k new; play 3000; heal; play 600",
+      "crash 2; crash 3; put 1 k old; put 1 k old; put 1 k old; put 1 k old; crash 1; drop all; restart 2; restart 3; campaign 2; settle; "
+        + "put 2 k new; settle; restart 1; play 300",
+    ], ["", "yields"])
+  func abandoned(lines: String, yields: String) throws {
+    func value(_ settings: String) throws -> String? {
+      try run("nodes=3 prevote checkquorum \(settings) \(yields)", lines).cluster.node(1)?.application.value(of: "k")
+    }
+    #expect(try value("tuned") == "new" && value(Self.unbounded) == "old")
+  }
+
+  @Test("A former leader's truncated entries cause no no-ops when it proposes or leads again", arguments: ["", "transfer 1; settle; "])
+  func truncated(transfer: String) throws {
+    let puts = String(repeating: "put 1 k old; ", count: 30)
+    let lines = "isolate 1; \(puts)campaign 2; settle; drop all; heal; settle; \(transfer)put 1 k new; play 300"
+    let cluster = try run("nodes=3 tuned", lines).cluster
+    #expect(cluster.commits.records.count == noopCount(cluster) + 1 && noopCount(cluster) == (transfer.isEmpty ? 2 : 3))
+    #expect(cluster.isSettled && cluster.node(3)?.application.value(of: "k") == "new")
+  }
+
+  @Test("A seed that found a retry to the former leader passes") func foundSeed() {
+    #expect(SoakSeed(seed: 7_205_675, eventCount: 20, options: FastTrackOptionTests.unbounded).failure != nil)
+    #expect(SoakSeed(seed: 7_205_675, eventCount: 20, options: .tuned).failure == nil)
+  }
+
+  @Test(
+    "The comparison with classic Raft catches the mutants of rules E4 and E5",
+    arguments: [
+      ("loserAimsAgain", "no outcome"), ("loserAimsAgain", "no-ops"), ("proposalsNeverExpire", "should have expired"),
+      ("expiredProposalHandedOver", "does not match"), ("staleSlotsCountAsFresh", "should have expired"),
+      ("minorityRecovered", "should have expired"),
+    ])
+  func mutants(name: String, failure: String) throws {
+    let mutant = try #require(Mutant.named(name))
+    let seed = try #require(
+      (UInt64(1)...300).first {
+        DifferentialTrial(seed: $0, nodeCount: 3, mutants: [mutant]).failure?.description.contains(failure) == true
+      })
+    #expect(DifferentialTrial(seed: seed, nodeCount: 3).failure == nil)
+  }
+
+  @Test("A search catches a node that overwrites a stale slot") func staleSlotOverwritten() throws {
+    let mutant = try #require(Mutant.named("staleSlotOverwritten"))
+    #expect(MutantTrial.search(mutant, statesMax: 40_000)?.hasPrefix("leader-completeness") == true)
+  }
+}
