@@ -25,12 +25,12 @@ import Testing
   }
 
   @Test("A tuned proposer that collides with a busy leader waits at most twice as long as in classic Raft", arguments: [3, 4, 5])
-  func busyLeader(nodeCount: Int) throws {
+  func busyLeader(nodeCount: Int) {
     let rows = (UInt64(1)...2).map {
       TrackComparison(plan: .random(seed: $0, nodeCount: nodeCount), workload: .busy, lossPermille: 0, seeds: 1...1, rounds: 1)
     }
     #expect(rows.allSatisfy { $0[.tuned].committedCount == nodeCount - 1 && $0[.classic].worstProposer == nil })
-    let worst = try #require(rows.compactMap { $0[.tuned].worstProposer?.ratio }.max())
+    let worst = rows.compactMap { $0[.tuned].worstProposer?.ratio }.max() ?? 0
     #expect(worst > 1.2 && worst <= 2)
   }
 }

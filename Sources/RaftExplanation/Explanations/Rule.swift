@@ -1,6 +1,6 @@
 /// The protocol rules that explanations cite. Fast Raft's rules are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity, and
-/// E1, E4 and E5 for optional settings. Classic Raft's rules are named as in the Raft paper, the thesis and etcd/raft. A cluster without the fast track
-/// cites only the named rules.
+/// E1, E4 and E5 for optional settings. Classic Raft's rules are named as in the Raft paper, the thesis and etcd/raft. A cluster without
+/// the fast track cites only the named rules.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The numbered rules of Fast Raft.
   // swift-format-ignore

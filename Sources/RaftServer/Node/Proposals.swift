@@ -18,8 +18,8 @@
     private var queue: [UInt64] = []
     /// The deadline of each proposal, in ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
-    /// The request number of each proposal on the fast track.
-    private var fast: [ContentID: UInt64] = [:]
+    /// The request number of each proposal on the fast track, and the term in which it was made.
+    private var fast: [ContentID: (number: UInt64, term: Term)] = [:]
     /// Tracks the proposals that this node appended as the leader.
     private var tracker: ProposalTracker = ProposalTracker()
     /// The request number of each tracked proposal, keyed by the number that `tracker` assigned to it.
@@ -72,7 +72,7 @@
       switch receipt {
       case .fast(let content):
         proposals[number]?.term = nil
-        fast[content] = number
+        fast[content] = (number, term)
       // The node recognizes a forwarded proposal by its request ID when the proposal is applied.
       case .forwarded: break
       case .appended, .replaced: tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
@@ -83,14 +83,20 @@
     /// safe. A fast proposal that lost only its index is not requeued, because Raft has already submitted it on the classic track.
     mutating func update(from ready: Ready) {
       for handover in ready.fastHandovers {
-        guard let number: UInt64 = fast.removeValue(forKey: handover.content), proposals[number] != nil else { continue }
+        guard let number: UInt64 = fast.removeValue(forKey: handover.content)?.number, proposals[number] != nil else { continue }
         track(number, handover.receipt, in: handover.term)
       }
       for outcome in ready.fastOutcomes {
         switch outcome {
         case .committed(let content, _): fast[content] = nil
-        case .unknown(let content, _):
-          if let number: UInt64 = fast.removeValue(forKey: content) { remove(number)?.resume(throwing: ServerError.outcomeUnknown) }
+        case .unknown(let content, let index):
+          guard let (number, term) = fast.removeValue(forKey: content) else { continue }
+          if index <= ready.snapshot?.index ?? 0 {
+            remove(number)?.resume(throwing: ServerError.outcomeUnknown)
+          } else {
+            // A proposal that expired during an election or a disk stall may still be applied, so wait as for a forwarded one.
+            proposals[number]?.term = term
+          }
         case .reproposed: break
         }
       }

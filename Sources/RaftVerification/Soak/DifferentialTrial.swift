@@ -111,14 +111,13 @@ public struct DifferentialTrial: Sendable {
       valueCount += 1
       fast.apply(.propose(node: proposer, value: "v\(valueCount)"))
     }
-    let end: UInt64 = fast.cluster.time + 3 * timeout + 2 * fast.cluster.settings.tickMicroseconds
-    fast.play(for: 4 * timeout) { $0.cluster.time >= end }
+    fast.playOn(for: 3 * timeout + 2 * fast.cluster.settings.tickMicroseconds)
     fast.dropMessages(exceptTo: noNode)
     fast.isIdle = true
     fast.apply(.heal)
-    fast.play(for: timeout) { $0.cluster.time >= end + timeout / 2 }
+    fast.playOn(for: timeout / 2)
     if draw(below: 2) == 0 { fast.apply(.transfer(to: node)) }
-    fast.play(for: timeout) { $0.cluster.time >= end + timeout }
+    fast.playOn(for: timeout / 2)
     failure = fast.failure
   }
 }

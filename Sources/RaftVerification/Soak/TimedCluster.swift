@@ -57,6 +57,12 @@ struct TimedCluster: Sendable {
     for item in cluster.network.messages where item.message.to != node { apply(.drop(item.number)) }
   }
 
+  /// Runs for a time that is counted from the last event, even if an earlier run stopped before its horizon.
+  mutating func playOn(for microseconds: UInt64) {
+    horizon = cluster.time
+    play(for: microseconds)
+  }
+
   mutating func play(for microseconds: UInt64, until isDone: (TimedCluster) -> Bool = { _ in false }) {
     horizon += microseconds
     while failure == nil && !isDone(self) && min(cluster.network.nextDeliverable?.dueAt ?? .max, cluster.nextTickAt) <= horizon {

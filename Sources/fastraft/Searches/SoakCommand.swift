@@ -15,9 +15,10 @@ struct Soak: ParsableCommand {
       Each seed has its own mix of faults. At the end all faults stop, and every proposal must be committed. A failing schedule is shrunk \
       and saved as a scenario file that you can open with fastraft.
 
-      With --tuned, or both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. If classic Raft \
-      commits a proposal, the fast track must also commit it, or report its outcome as unknown, at most one election timeout later. With \
-      --tuned, this includes busy leaders and distant proposers. No-ops must then be few, and an idle cluster's log must stop growing.
+      With --tuned, or both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. If classic \
+      Raft commits a proposal, the fast track must also commit it, or report its outcome as unknown, at most one election timeout later. \
+      With --tuned, this includes busy leaders, distant proposers, and proposers whose link from the leader is cut. There may then be at \
+      most two no-ops for each proposal, and an idle cluster's log must stop growing.
 
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 

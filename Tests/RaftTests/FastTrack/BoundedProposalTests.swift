@@ -127,7 +127,7 @@ import Testing
     var script = try script()
     try script.propose("2x", to: .b)
     try script.restart(.b)
-    try script.append(term: 1, through: 1, to: .b)
+    try script.step(Message(kind: .heartbeat, from: .a, term: 1), at: .b)
     try script.propose("2y", "3x", to: .b)
     #expect(lastVote(of: .b, in: script) == "3x")
     try script.campaign(.c)

@@ -41,7 +41,7 @@ extension EventWording {
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
       .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
-    case .unknown(let content, let index) where facts.hasTick:
+    case .unknown(let content, let index) where settings.boundsProposals && facts.hasTick:
       line(node, "gives up on its proposal \(explainer.quoted(content)) for index \(index) after two election timeouts", .refused, .e4)
         .because("\(nodeName(node)) reports the outcome as unknown, and does not send the proposal again.")
     case .unknown(let content, let index):
