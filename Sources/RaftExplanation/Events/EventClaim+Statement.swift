@@ -113,6 +113,7 @@ extension Fact {
     case .transferGivenUp(let node, let to, let ticks):
       Statement("transferGivenUp", ["node": .node(node), "to": .node(to), "ticks": .count(ticks)])
     case .successorDemoted(let node, let successor): Statement("successorDemoted", ["node": .node(node), "successor": .node(successor)])
+    case .handedOver(let node, let handover): Statement("handedOver", ["node": .node(node), "index": .number(handover.lostIndex)])
     case .denied(let node, _): Statement("denied", ["node": .node(node)])
     case .refused(let node, _): Statement("refused", ["node": .node(node)])
     case .impossible: Statement("impossible")
