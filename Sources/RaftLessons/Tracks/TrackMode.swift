@@ -6,6 +6,6 @@ public enum TrackMode: String, Hashable, Sendable, CaseIterable {
   case fast
   /// Fast Raft with eager append (rule E1).
   case eager
-  /// Fast Raft with all of the optional settings (rules E1 to E3, and merged messages).
+  /// Fast Raft with the optional settings of `Config.tune()`.
   case tuned
 }

@@ -28,7 +28,7 @@ struct FastTallyBuilder {
       $0.kind == .fastVote && $0.to == leader.id && !$0.reject && $0.term == leader.term
     }
     let counted: [FastTally] = raft.fastStatus.tallies
-    let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.slots.entries).map { $0.index })
+    let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.freshSlotEntries).map { $0.index })
     let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.frontier }.map {
       FastTally(index: $0, voterCount: leader.tracker.config.voters.incoming.voters.count)
     }
