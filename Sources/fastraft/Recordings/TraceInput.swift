@@ -34,7 +34,7 @@ final class TraceInput {
 
   deinit { for source in sources { close(source.descriptor) } }
 
-  var title: String { sources.prefix(3).map(\.name).joined(separator: " ") + (sources.count > 3 ? " and \(sources.count - 3) more" : "") }
+  var title: String { reader.title }
   var hasOpenPipe: Bool { sources.contains { $0.isPipe && !$0.isClosed } }
 
   /// Whether a file was written to so recently that its writer may still be running.
@@ -88,23 +88,10 @@ final class TraceInput {
   /// - Parameter isComplete: Whether the input has ended. If so, an unterminated last line is parsed too.
   /// - Returns: The runs, and the reader's warnings.
   func check(isComplete: Bool) throws -> (runs: [TraceRun], warnings: [String]) {
-    var reader: TraceReader = reader
-    if isComplete { for file in sources.indices { reader.finish(file: file) } }
-    if isComplete && reader.damagedCount > reader.eventCount, let first = reader.problems.first {
-      throw Failure.unusable(
-        first + (reader.damagedCount > 1 ? "; \(reader.damagedCount) lines are damaged, too many to check the rest" : ""))
-    }
-    let more: Int = reader.damagedCount - reader.problems.count
-    var warnings: [String] = reader.problems + reader.unknownEvents
-    if more > 0 { warnings.append("\(more) more lines are damaged") }
-    warnings += reader.cutOffLines.map { "\($0): the last line is incomplete and was ignored" }
-    do throws(TraceError) { return (try reader.runs(isComplete: isComplete), warnings) } catch { throw Failure.unusable(error.description) }
+    do throws(TraceError) { return try reader.checked(isComplete: isComplete) } catch { throw Failure.unusable(error.description) }
   }
 
-  var noEvents: Failure {
-    .unusable(
-      "\(title): is not a node recording, and has no trace events; expected lines such as @raft {\"node\": 1, \"event\": \"crash\"}")
-  }
+  var noEvents: Failure { .unusable(reader.noEvents.description) }
 }
 
 extension TraceInput {

@@ -1,0 +1,40 @@
+extension TraceReader {
+  /// The names of the first few files.
+  public var title: String {
+    source.files.prefix(3).joined(separator: " ") + (source.files.count > 3 ? " and \(source.files.count - 3) more" : "")
+  }
+
+  /// The error for input that has ended without a run.
+  public var noEvents: TraceError {
+    TraceError(
+      "\(title): is not a node recording, and has no trace events; expected lines such as @raft {\"node\": 1, \"event\": \"crash\"}")
+  }
+
+  /// Whether the beginning of a file has a trace event, valid or not.
+  public static func isTrace(_ bytes: [UInt8]) -> Bool {
+    var reader: TraceReader = TraceReader(files: [""])
+    do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return false }
+    reader.finish()
+    return reader.eventCount + reader.damagedCount > 0
+  }
+
+  /// Checks the trace that has been read so far.
+  ///
+  /// - Parameter isComplete: Whether the input has ended. If so, an unterminated last line is read too.
+  /// - Returns: The runs, which may be none, and the reader's warnings.
+  /// - Throws: If the trace is unusable.
+  public func checked(isComplete: Bool) throws(TraceError) -> (runs: [TraceRun], warnings: [String]) {
+    var reader: TraceReader = self
+    if isComplete { for file in source.files.indices { reader.finish(file: file) } }
+    if isComplete && reader.damagedCount > reader.eventCount, let first = reader.problems.first {
+      throw TraceError(first + (reader.damagedCount > 1 ? "; \(reader.damagedCount) lines are damaged, too many to check the rest" : ""))
+    }
+    return (try reader.runs(isComplete: isComplete), reader.warnings)
+  }
+
+  private var warnings: [String] {
+    let more: Int = damagedCount - problems.count
+    return problems + unknownEvents + (more > 0 ? ["\(more) more lines are damaged"] : [])
+      + cutOffLines.map { "\($0): the last line is incomplete and was ignored" }
+  }
+}
