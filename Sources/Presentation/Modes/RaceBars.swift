@@ -66,7 +66,8 @@ struct RaceBars {
   /// Formats a bar as one numbered block per message delay. The bar is hatched instead if its proposal is pending or had to wait for a
   /// timer.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
-    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(min(length(progress), longest) * columns / longest, 1), columns)
+    let width: Int =
+      unit == .delays && progress.delays == nil ? columns : min(max(min(length(progress), longest) * columns / longest, 1), columns)
     if length(progress) > longest && columns > 6 {
       let style = Style(progress.wait == nil ? role : .dim)
       return StyledText(String(repeating: glyphs.barHalf, count: columns - 5), style) + StyledText(glyphs.show(" … "), .text, .bold)
@@ -84,7 +85,9 @@ struct RaceBars {
       let number: String = isDivided ? "\(block)" : ""
       let prefix: String = isDivided ? number + " " : ""
       let labels: [String] = (block == count ? [prefix + "committed", prefix + glyphs.tick] : []) + [number]
-      text.append((labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), block == count ? .committedFast : role, [.bold, .reverse])
+      text.append(
+        (labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), block == count ? .committedFast : role,
+        [.bold, .reverse])
       if block < count { text.append(" ") }
     }
     return text

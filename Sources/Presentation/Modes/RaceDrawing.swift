@@ -48,7 +48,8 @@ struct RaceDrawing {
     var heights: [RaceMode.View: Int] = [:]
     var spare: Int = area.height - 6
     for view in [chosen] + [.logs, .clusters, .messages].filter({ $0 != chosen && possible.contains($0) }) {
-      let least: Int = view == .logs ? nodeCount + 3 + (mode.race.fast.cluster.network.cutLinks.isEmpty ? 0 : 1) : view == .clusters ? 14 : 12
+      let least: Int =
+        view == .logs ? nodeCount + 3 + (mode.race.fast.cluster.network.cutLinks.isEmpty ? 0 : 1) : view == .clusters ? 14 : 12
       guard view == chosen || least + 2 <= spare else { break }
       (heights[view], spare) = (least, spare - least)
     }
@@ -180,7 +181,8 @@ struct RaceDrawing {
 
   private mutating func drawLogs(_ title: String, _ run: Run, in rect: Rect) {
     let view: ClusterView = run.clusterView(
-      indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast), history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
+      indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast),
+      history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
     let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
     LogsDrawing(view: view, selectedNode: mode.selectedNode, allowsTermColours: false).draw(in: room, on: &canvas)
   }
@@ -191,7 +193,8 @@ struct RaceDrawing {
     var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
     if rows.isEmpty {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      let plan: String = mode.script.hasPendingSteps ? "Both clusters will repeat your run" : "\(nodeName(mode.selectedNode)) will propose in both clusters"
+      let plan: String =
+        mode.script.hasPendingSteps ? "Both clusters will repeat your run" : "\(nodeName(mode.selectedNode)) will propose in both clusters"
       lines = [StyledText("Press \(start) or \(step) to start. \(plan).")]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {

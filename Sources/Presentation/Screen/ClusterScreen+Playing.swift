@@ -74,7 +74,8 @@ extension ClusterScreen {
       case .tick(nil)?: run.cluster.nextTickAt
       default: nil
       }
-    return Pace.Stretch(from: time, to: due ?? time, messages: run.cluster.network.messages, tickMicroseconds: run.settings.tickMicroseconds)
+    return Pace.Stretch(
+      from: time, to: due ?? time, messages: run.cluster.network.messages, tickMicroseconds: run.settings.tickMicroseconds)
   }
 
   private mutating func advanceScene(milliseconds: Int) -> Bool {

@@ -184,7 +184,8 @@ package enum Components {
   static let all: [ComponentKind] = [
     BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, GlossaryOverlay.kind, HelpOverlay.kind,
     InspectorOverlay.kind, ClientHistoryOverlay.kind,
-    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, NodeMenuOverlay.kind, PartitionOverlay.kind, PromptOverlay.kind,
+    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, NodeMenuOverlay.kind, PartitionOverlay.kind,
+    PromptOverlay.kind,
     ConfirmationOverlay.kind,
     RaceMode.kind,
     RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,

@@ -39,7 +39,9 @@ extension ScreenLayout {
     }
     hints = free.takeBottom(1)
     notice = free.takeBottom(1)
-    if needs.isPresenting && !(needs.hasLesson && kind == .compact) { banner = free.takeTop(size.height >= (needs.hasLesson ? 40 : 30) ? 3 : 1) }
+    if needs.isPresenting && !(needs.hasLesson && kind == .compact) {
+      banner = free.takeTop(size.height >= (needs.hasLesson ? 40 : 30) ? 3 : 1)
+    }
     if needs.enlargesMessages {
       timeline = free.takeBottom(1)
       headline = free.takeBottom(2)

@@ -15,7 +15,8 @@ struct Pace: Sendable {
     init(from start: UInt64, to end: UInt64, messages: [InFlightMessage], tickMicroseconds: UInt64) {
       var (rate, hasMotion): (Double, Bool) = (Double(tickMicroseconds) / Pace.tickMilliseconds, false)
       for message in messages where !message.isHeld && message.dueAt > max(start, message.sentAt) {
-        rate = min(rate, Double(message.dueAt - message.sentAt) / (message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds))
+        rate = min(
+          rate, Double(message.dueAt - message.sentAt) / (message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds))
         hasMotion = true
       }
       (self.start, self.end, microsecondsPerMillisecond, self.hasMotion) = (start, max(start, end), rate, hasMotion)

@@ -73,7 +73,8 @@ struct ClusterDrawing {
           if let last, abs(point.x - last.x) < 2 && point.y == last.y { continue }
           last = point
           guard (item.lane.distance(of: point) < reached) == isBehind else { continue }
-          canvas.put(isBright ? "•" : "·", Style(isBright ? message.content.role : .dim), column: point.x - room.x, in: room.row(point.y - room.y))
+          canvas.put(
+            isBright ? "•" : "·", Style(isBright ? message.content.role : .dim), column: point.x - room.x, in: room.row(point.y - room.y))
         }
       }
     }

@@ -90,7 +90,8 @@ struct TokenLayout {
         prepare(&item, text)
         guard item.stops.count >= (margin == 0 || text == forms.last ? 1 : Self.stopCountMin) else { continue }
         let order: [Int] = item.stops.indices.sorted { (abs($0 - item.goal), $0) < (abs($1 - item.goal), $1) }
-        guard let stop = order.lazy.map({ item.stops[$0] }).first(where: { item.lane.distance(of: $0) >= least && isFree($0, margin: margin) })
+        guard
+          let stop = order.lazy.map({ item.stops[$0] }).first(where: { item.lane.distance(of: $0) >= least && isFree($0, margin: margin) })
         else { continue }
         item.rect = stop
         return items.append(item)

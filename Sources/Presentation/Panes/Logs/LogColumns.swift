@@ -74,7 +74,8 @@ struct LogColumns {
 
     mutating func column(_ position: Int, level: Int) -> Column {
       let density: Density = densities[level]
-      let labels = self.labels[density.valueLength] ?? ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
+      let labels =
+        self.labels[density.valueLength] ?? ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
       self.labels[density.valueLength] = labels
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
       let blocks: [LogBlock] = view.nodes.map {

@@ -149,7 +149,8 @@ struct LogsDrawing {
     let forms: [String] = (hasEnd ? ["snapshot up to index \(last)", "snapshot to \(last)"] : []) + ["snapshot", "snap", "sn."]
     let style: Style = node.isRunning ? Style(.dim, .reverse) : Style(.crashed)
     canvas.buffer.fill(block, style)
-    canvas.buffer.write(StyledText(forms.first { $0.count <= block.width } ?? "", style), row: block.height / 2, aligned: .center, in: block)
+    canvas.buffer.write(
+      StyledText(forms.first { $0.count <= block.width } ?? "", style), row: block.height / 2, aligned: .center, in: block)
   }
 
   /// The header's mark for the indexes that are scrolled out of view on the right, if there are any.

@@ -129,7 +129,8 @@ struct VotesDrawing {
       let role: StyleRole = tally.purpose.role(rivalRank: option.rivalRank)
       var text: StyledText = StyledText(option.label + " ", role, .bold)
       if options.count <= 3 { for node in view.nodes { text += mark(option.marks[node.id], role: role) } }
-      let count: String = options.count == 1 ? " \(option.count) of \(option.marks.count)" : options.count <= 3 ? " \(option.count)" : "has \(option.count)"
+      let count: String =
+        options.count == 1 ? " \(option.count) of \(option.marks.count)" : options.count <= 3 ? " \(option.count)" : "has \(option.count)"
       parts.append(text + StyledText(count, .text, .bold))
     }
     // There may not be room for every quorum threshold, so show the unmet ones first. The tally's last threshold normally determines the
