@@ -1,5 +1,6 @@
 import ArgumentParser
 import Presentation
+import Raft
 import RaftSession
 import RaftSimulation
 import RaftVerification
