@@ -7,10 +7,8 @@ public struct MessageToken: Hashable, Sendable {
   /// The number of other messages on the link, not counting heartbeats.
   public var otherCount: Int = 0
 
-  /// What the token says: a word, or the verb and the value if `isWordy`, followed by the number of other messages.
-  public func text(isWordy: Bool) -> String { (isWordy ? message.content.summary : message.content.word) + countText }
-
-  public var countText: String { otherCount > 0 ? "+\(otherCount)" : "" }
+  /// The text that follows the token's word if there are other messages, such as ` +1`.
+  public var countText: String { otherCount > 0 ? " +\(otherCount)" : "" }
 }
 
 extension ClusterView {

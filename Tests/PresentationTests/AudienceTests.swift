@@ -11,9 +11,11 @@ import Testing
     #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
-  @Test("In presenter mode, a race shows either its messages or its logs") func raceDiagrams() throws {
+  @Test("In presenter mode, a race shows its clusters, its messages or its logs") func raceDiagrams() throws {
     let driver = try ScreenDriver()
     driver.type("vFL")
+    #expect(driver.picture(100, 30).ranges(of: "║ LEADER  ║").count == 2)
+    driver.type("E")
     #expect(driver.picture(100, 30).contains("S2→all propose") && !driver.picture(100, 30).contains("x t1"))
     driver.type("E")
     #expect(driver.picture(100, 30).contains("x t1"))
@@ -21,14 +23,14 @@ import Testing
 
   @Test("Both diagrams of a race start at the last proposal, also after a leader change") func inStep() throws {
     let driver = try ScreenDriver()
-    driver.type("vFpLKLPLpL")
+    driver.type("vFEpLKLPLpL")
     #expect(driver.picture(100, 30).ranges(of: "S2 proposes u").count == 2)
   }
 
   @Test("The tally that confirmed a read is not changed by later responses", arguments: [1, 2]) func readStays(node: Int) throws {
     let driver = try ScreenDriver()
     for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { driver.command(line) }
-    #expect(driver.shows("3 acks to confirm the read ✓"))
+    #expect(driver.shows("enough acks to confirm the read ✓"))
   }
 
   @Test("A value has its own colour, also in ASCII and across spans", arguments: [GlyphSet.unicode, .ascii])

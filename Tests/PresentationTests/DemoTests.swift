@@ -35,7 +35,6 @@ import Testing
     #expect(try ShareToken.open(try ShareToken(run).text).run.settings.dropsWhenDown == drops)
     guard !drops else { return }
     driver.command("deliver 1>3")
-    driver.type("E")
     let rows = lines(driver)
     let order = ["S3 waited", "S3 restarts", "S1→S3 append x (late)"].compactMap { text in rows.firstIndex { $0.contains(text) } }
     #expect(order.count == 3 && order == order.sorted())
@@ -76,7 +75,7 @@ import Testing
 
   @Test("the logs mark hidden indexes, keep the newest value whole, and draw a snapshot as one block") func logs() throws {
     let writes = (1...14).map { "propose 1 \"set x=\($0)\"\nsettle\n" }.joined()
-    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\n\(writes)compact 1 13")
+    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\n\(writes)compact 1 to 13")
     #expect(driver.shows("←1-") && driver.shows("set x=14 t1 ✓") && driver.shows("snapshot up to index 13"))
     driver.type("3<")
     #expect(driver.shows("13-15→"))
@@ -118,6 +117,6 @@ import Testing
   @Test("one long wait leaves the race's other bars and its logs readable") func longWait() {
     let driver = ScreenDriver.opening()
     driver.type("Fp\nLLKp\nL")
-    #expect(driver.shows("3 committed") && driver.shows("waited") && driver.picture(120, 36).ranges(of: "x t1 ✓").count >= 8)
+    #expect(driver.shows("3 committed") && driver.shows("waited") && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)
   }
 }

@@ -56,7 +56,7 @@ import Testing
     for _ in 0..<3 { application.handle(.character("L")) }
     let page = picture(&application, width, height)
     #expect(page.contains(/report 2 x +·  ●  ●  ·  · +kept/) && page.contains(/empty +·  ·  ·  ·  ◆/), "\(page)")
-    #expect(page.contains("2 equal reports to force the choice ✓"))
+    #expect(page.contains("enough equal reports to force the choice ✓"))
   }
 
   @Test("A candidate's own slot counts as its report") func ownReport() throws {
@@ -112,6 +112,7 @@ import Testing
     let next = application.run.cursor
     #expect(next > texts && picture(&application).contains("2 of"))
     application.handle(.enter)
+    while application.run.cursor == next && application.wakeAfterMilliseconds != nil { _ = application.elapse(milliseconds: 1) }
     #expect(application.run.cursor == next + 1, "one event at a time")
     application.handle(.enter)
     #expect(picture(&application).contains("3 of"))

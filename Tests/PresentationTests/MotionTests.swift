@@ -28,8 +28,8 @@ import Testing
       pictures.append(moving.picture(120, 36))
     }
     #expect(Set(pictures).count > 4 && pictures.last == after)
-    // Only the message in flight is animated. The logs do not change until the last frame.
-    let logs = pictures.map { $0.split(separator: "\n")[2..<8].joined() }
+    // Only the messages in flight are animated. The logs do not change until the last frame.
+    let logs = pictures.map { $0.split(separator: "\n")[2..<8].map { $0.dropFirst(47) }.joined() }.map { String($0) }
     #expect(Set(logs.dropLast()).count == 1 && logs.last != logs.first)
   }
 

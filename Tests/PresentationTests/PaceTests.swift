@@ -1,4 +1,5 @@
 import Presentation
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -34,12 +35,16 @@ import Testing
     }
   }
 
-  @Test("heartbeats neither take over the headline nor push the commit out of the diagram") func heartbeats() {
+  @Test("heartbeats neither take over the headline nor push the commit out of the diagram") func heartbeats() throws {
     let driver = playingProposal()
     driver.type("]]]]]")
     driver.wait(8000)
     #expect(driver.application.run.cursor > 3000)
-    #expect(driver.shows("S1 commits x FAST, 2 delays") && driver.shows("learns that index 2 is committed."))
+    var run = driver.application.run
+    run.seek(to: try #require(run.records(1...run.cursor).last { !$0.isRoutine }).number)
+    let headline = try #require(run.headline(run.clusterView()))
+    #expect(run.cursor < 100 && driver.shows(headline.lead))
+    #expect(driver.shows("S1 commits x FAST, 2 delays"))
     driver.type(" hl")
     #expect(driver.shows("S1 commits x FAST, 2 delays"))
   }

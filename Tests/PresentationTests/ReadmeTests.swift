@@ -29,7 +29,7 @@ import UserFiles
 
     /// Presses the keys that produce this README picture, and exports the screen as SVG.
     func svg(theme: Theme) throws -> String? {
-      let driver = try ScreenDriver()
+      let driver = self == .messages ? try ScreenDriver() : ScreenDriver.opening()
       switch self {
       case .demo: return try Self.demo(theme: theme)
       case .fastCommit:
@@ -60,7 +60,7 @@ import UserFiles
 
     /// Returns an animation of a fast commit, with one message delivery per frame.
     private static func demo(theme: Theme) throws -> String {
-      var run = try ScreenDriver().application.run
+      var run = ScreenDriver.opening().application.run
       var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
       func capture(_ milliseconds: Int) {
         var screen = ClusterScreen(run: run)

@@ -13,6 +13,7 @@ import UserFiles
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
     // Other overlays and modes.
+    case nodeMenu
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented,
       comparison, explore, opening, pasted, clients
@@ -30,6 +31,7 @@ import UserFiles
       case .contention, .leaderKilled, .recovery: [(200, 60)]
       case .fastCommit, .diagramInTime, .partition, .noLeader, .start, .violated, .classic, .barrier, .nineNodes, .longValues, .wideValues:
         [(120, 36)]
+      case .nodeMenu: [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
         .pasted, .clients:
@@ -102,6 +104,9 @@ import UserFiles
     case .split: driver.type("|")
     case .legend: driver.type("I")
     case .gallery: driver.type("O")
+    case .nodeMenu:
+      _ = driver.picture(120, 36)
+      driver.press(.mouse(MouseEvent(.press(.left), at: Point(x: 23, y: 3))))
     case .start: try driver.application.load(scenario: try #require(BuiltInScenario.named("fast-commit")).text, from: "fast-commit")
     case .tally:
       driver.type("P5l")
@@ -281,7 +286,7 @@ import UserFiles
     #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓" && driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { driver.command("propose leader another-long-value") }
     driver.command("settle")
-    #expect(driver.block(1, 11) == "anoth…t1✓")
+    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.block(1, 9) == "anoth…✓")
   }
 
   @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {

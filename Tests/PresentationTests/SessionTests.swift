@@ -72,7 +72,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["loss 1>2 30", "latency 1>2 250", "cut 1>2 MsgApp", "loss 3>4 10"] { driver.command(line) }
     driver.type("c")
-    #expect(driver.shows("S1   ·    ~→"))
+    #expect(driver.shows("S1    ·   ~→"))
     #expect(driver.shows("S1>S2: drops 30% of messages, takes 250 ms, blocks MsgApp"))
     driver.type("jj")
     #expect(!driver.shows("S1>S2: drops"))
@@ -339,13 +339,13 @@ import Testing
 
   @Test("playback runs at the chosen speed, and any jump pauses it")
   func play() throws {
-    let driver = try ScreenDriver()
-    driver.type(" ")
-    #expect(driver.application.wakeAfterMilliseconds == 200)
+    let (driver, faster) = (try ScreenDriver(), try ScreenDriver())
     let before = driver.application.run.cursor
-    let hasMoved = driver.application.elapse(milliseconds: 1000)
-    #expect(hasMoved)
-    #expect(driver.application.run.cursor == before + 5)
+    driver.type(" ")
+    faster.type("] ")
+    driver.wait(4000)
+    faster.wait(2000)
+    #expect(driver.application.run.cursor > before && driver.application.run.cursor == faster.application.run.cursor)
     driver.type("h")
     #expect(driver.application.wakeAfterMilliseconds == nil)
   }

@@ -41,7 +41,7 @@ import Testing
   @Test(arguments: Kind.allCases) func playing(kind: Kind) throws {
     var screen = try screen(kind)
     type(" ", on: &screen)
-    let hasMoved = screen.elapse(milliseconds: 200)
+    let hasMoved = screen.elapse(milliseconds: screen.wakeAfterMilliseconds ?? 0)
     #expect(hasMoved && screen.cursor == 2)
   }
 

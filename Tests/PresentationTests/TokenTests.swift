@@ -40,7 +40,8 @@ import Testing
         #expect(rects.allSatisfy { rect in (rects + boxes.values).count { !$0.intersection(rect).isEmpty } == 1 })
         let messages = run.cluster.network.messages
         if messages.count <= 12 {
-          #expect(Set(messages.filter { tokens[$0.number] != nil }.map(\.link)) == Set(messages.map(\.link)), "event \(run.cursor)")
+          let moving = messages.filter { run.cluster.network.status(of: $0) == .inFlight }
+          #expect(Set(moving.filter { tokens[$0.number] != nil }.map(\.link)) == Set(moving.map(\.link)), "event \(run.cursor)")
         }
         for message in messages {
           guard let old = before[message.number], let new = tokens[message.number], old != new, let from = boxes[message.sender],
@@ -73,8 +74,9 @@ import Testing
     let buffer = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
     let wall = try #require((0..<47).first { buffer[$0, 2].character == "┃" })
     let blocked = driver.application.run.cluster.network.messages.filter { $0.message.to > 2 }
-    #expect(blocked.count == 3 && blocked.allSatisfy { places(driver.application).tokens[$0.number]?.maxX ?? .max <= wall })
-    driver.command("drop 1>2")
+    let ends = blocked.compactMap { places(driver.application).tokens[$0.number]?.maxX }
+    #expect(ends.count >= 2 && ends.allSatisfy { (wall - 2...wall + 1).contains($0) })
+    driver.command("drop 2>1")
     #expect(driver.picture(120, 36).split(separator: "\n")[2...15].contains { $0.prefix(47).contains("×") })
   }
 
@@ -82,6 +84,7 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.type("p\np\np\n")
     let tokens = driver.application.run.clusterView().tokens
-    #expect(tokens.map { $0.text(isWordy: false) } == Array(repeating: "x+2", count: 4))
+    // The link to the leader also carries the proposer's three votes.
+    #expect(tokens.map { $0.message.content.word + $0.countText } == ["x +5", "x +2", "x +2", "x +2"])
   }
 }

@@ -216,7 +216,7 @@ import Testing
   @Test("at 80x24 a race shows both lanes, who is ahead and each reason in full")
   func smallRace() throws {
     let driver = try ScreenDriver()
-    driver.type("FpLPL")
+    driver.type("FEpLPL")
     let text = driver.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("commits: fast 3/3, classic 3/3   overall, classic leads by"))
@@ -225,7 +225,7 @@ import Testing
     driver.type("a")
     #expect(driver.picture(80, 24).contains("Message delays until") && driver.shows("FAST by 1 delay"))
     driver.type("ag")
-    #expect(driver.picture(80, 24).contains("will propose in both clusters"))
+    #expect(driver.picture(80, 24).contains("Press Space or l to start."))
     driver.type("LLL")
     #expect(driver.picture(80, 24).split(separator: "\n")[2..<14] == text.split(separator: "\n")[2..<14])
   }

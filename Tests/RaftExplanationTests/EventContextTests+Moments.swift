@@ -122,7 +122,7 @@ extension EventContextTests {
     // Why a message is lost, and how the protocol recovers.
     Case(
       lines: "campaign 1; settle; transfer 3; crash 3; tick 2", line: "MsgTimeoutNow",
-      present: ["S3 is down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
+      present: ["S3 was down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
     Case(
       lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat",
       present: ["is lost on a blocked link", "The link is cut, or blocks this kind of message."],

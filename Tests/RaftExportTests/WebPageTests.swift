@@ -49,7 +49,7 @@ extension Trait where Self == ConditionTrait {
       let headline = try #require(shown["headline"] as? Int)
       if let lead = run.headline(view)?.lead { #expect((parts[headline] as? [String])?[1] == lead) }
       let statuses = objects(shown["rows"]).flatMap { $0["ends"] as? [[Any]] ?? [] }.map { $0[1] as? String }
-      #expect(statuses.count { $0 != "received" && $0 != "lost" } == view.messages.count, "event \(number)")
+      #expect(statuses.count { !["received", "lost", "waited"].contains($0) } == view.messages.count, "event \(number)")
     }
   }
 
@@ -174,13 +174,15 @@ extension Trait where Self == ConditionTrait {
       element("li[data-event='\(commit)']").click();
       seen.push(text("#headline"), text("[data-node=S1]"), text("[data-node=S2]"), text("#votes"), text("#diagram"));
       element("#play").click();
-      setTimeout(() => report([...seen, text("#place")]), 2000);
+      setTimeout(() => seen.push(element("#cluster").innerHTML), 1000);
+      setTimeout(() => report([...seen, element("#cluster").innerHTML, text("#place")]), 1200);
       """
     let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
     #expect(seen[0] == "event \(election) of \(run.eventCount)" && seen[1].hasPrefix("event 2 of"))
     #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track."))
     #expect(seen[3].contains("LEADER") && seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("( x )"))
-    #expect(seen[5].contains("4 equal votes to commit fast ✓") && seen[6].contains("S3→all propose x, index 2"))
-    #expect(seen[7].hasPrefix("event \(commit + 2) of"))
+    #expect(seen[5].contains("enough equal votes to commit fast ✓") && seen[6].contains("S3→all propose x, index 2"))
+    // Playing has gone on from the commit, and the tokens move.
+    #expect(seen[7] != seen[8] && Int(seen[9].split(separator: " ")[1]) ?? 0 > commit)
   }
 }

@@ -48,7 +48,7 @@ extension HeadlineText {
     let milestones: [MilestoneKind] = run.record(of: run.cursor)?.milestones ?? []
     if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
     if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
-    if context.ui.isAutoplayOn { return "" }
+    if context.ui.isPlaying { return "" }
     if !run.isAtHead { return run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       return "Press \(keys.name(of: .forward)) to deliver the next message."

@@ -36,8 +36,8 @@ struct RenderContext: Sendable {
     var lessonProgress = LessonProgress()
     /// Whether a lesson is playing the events that lead to its next page.
     var isLessonPlaying = false
-    /// Whether autoplay is on.
-    var isAutoplayOn = false
+    /// Whether the run is playing, or autoplay is on.
+    var isPlaying = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
     /// The screen elements that the lesson's text refers to.

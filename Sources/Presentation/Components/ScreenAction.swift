@@ -32,6 +32,8 @@ enum ScreenAction: Sendable {
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)
+  /// Offer the actions of the selected node, if the source has any.
+  case openNodeMenu
   /// Select a message and focus the messages pane.
   case selectMessage(MessageNumber)
   /// Focus a pane.

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Presenter mode, for showing the screen to an audience: a banner for each event, and a list of recent key presses.
+/// Presenter mode, for showing the screen to an audience: a stage with one sentence, and a list of recent key presses.
 struct Presenter: Hashable, Sendable {
   /// A key press and its label.
   struct ShownKey: Hashable, Sendable {
@@ -16,7 +16,7 @@ struct Presenter: Hashable, Sendable {
 
   static let opener = KeyBinding(
     [.character("v")], .present, .program, "present",
-    "Toggle presenter mode, which shows the keys you press and a banner for each event.")
+    "Toggle presenter mode, which shows a large cluster, one sentence and the keys you press.")
 
   var isOn = false
   /// The most recent keys, oldest first.

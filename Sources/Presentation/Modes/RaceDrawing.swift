@@ -49,13 +49,13 @@ struct RaceDrawing {
     var spare: Int = area.height - 6
     for view in [chosen] + [.logs, .clusters, .messages].filter({ $0 != chosen && possible.contains($0) }) {
       let least: Int =
-        view == .logs ? nodeCount + 3 + (mode.race.fast.cluster.network.cutLinks.isEmpty ? 0 : 1) : view == .clusters ? 14 : 12
+        view == .logs ? nodeCount + 3 + (mode.race.fast.cluster.network.cutLinks.isEmpty ? 0 : 1) : view == .clusters ? 14 : 9
       guard view == chosen || least + 2 <= spare else { break }
       (heights[view], spare) = (least, spare - least)
     }
     // The bars keep their share whatever they hold, so that the clusters don't move.
     var free: Rect = area
-    drawBars(in: free.takeBottom(max(6 + spare * 2 / 3, 5)))
+    drawBars(in: free.takeBottom(6 + min(max(spare, 0), 4) + max(spare - 4, 0) / 2))
     let order: [RaceMode.View] = RaceMode.View.allCases.filter { heights[$0] != nil }
     for view in order.dropFirst().reversed() { draw(view, in: free.takeBottom(heights[view] ?? 0)) }
     draw(order[0], in: free)

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Lists the course's lessons and scenarios, with the selected one's full description below.
+/// Lists the course's lessons and scenarios with their descriptions.
 struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allKeyHints =
@@ -15,9 +15,8 @@ struct GalleryOverlay: ListComponent {
     "Browse the built-in scenarios and lessons."
   ) { _ in [.open(GalleryOverlay())] }
 
-  /// The number of rows reserved for the selected item's description.
-  private static let detailRows = 3
-  private static let nameColumnsMax: Int = 48
+  /// A longer name gets a line of its own.
+  private static let nameColumns: Int = 32
 
   var cursor = ListCursor()
   private var filter = ListFilter()
@@ -51,35 +50,37 @@ struct GalleryOverlay: ListComponent {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let rows = min(context.course.all.count, max(rect.height - Self.detailRows - 5, 1))
-    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(150, rect.width), height: rows + Self.detailRows + 3)
-    let list = room.rows(0, count: rows)
+    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(170, rect.width), height: rect.height - 2)
     let items = items(context)
-    canvas.list(Self.lines(items, width: list.width, context, canvas.glyphs), cursor, in: list)
-    canvas.write(StyledText(String(repeating: canvas.glyphs.timelineLine, count: room.width), .border), row: rows, in: room)
     guard items.indices.contains(cursor.selected) else { return }
-    let detail = canvas.glyphs.show(StyledText(items[cursor.selected].summary, .text)).wrapped(toColumns: max(room.width, 1))
-    for (row, line) in detail.prefix(Self.detailRows).enumerated() { canvas.write(line, row: rows + 1 + row, in: room) }
-  }
-
-  /// Formats rows such as `lesson 12  the-fast-track  ✓  The fast track`.
-  private static func lines(_ items: [Course.Item], width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
-    let columns = min(context.course.all.map { $0.name.columns }.max() ?? 0, nameColumnsMax)
-    let room = max(width - columns - 20, 8)
-    return items.map { item in
-      let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
-      let kind = StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
-      let name = StyledText(item.name.cut(toColumns: columns, ellipsis: glyphs.ellipsis).padded(toColumns: columns + 2), .text, .bold)
-      return kind + name + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
-        + StyledText(brief(item, width: room), .dim)
+    let glyphs: GlyphSet = canvas.glyphs
+    func lines(_ position: Int) -> [StyledText] { Self.lines(items[position], width: room.width, context, glyphs) }
+    // Scroll only as far as it takes to show the selected item.
+    var (first, used): (Int, Int) = (cursor.selected, lines(cursor.selected).count)
+    while first > 0, used + lines(first - 1).count <= room.height { (first, used) = (first - 1, used + lines(first - 1).count) }
+    var (next, row): (Int, Int) = (first, 0)
+    while next < items.count, next == cursor.selected || row + lines(next).count <= room.height {
+      let block: [StyledText] = lines(next)
+      for (offset, line) in block.enumerated() { canvas.write(line, row: row + offset, in: room) }
+      canvas.hit(room.rows(row, count: block.count), .choice(next))
+      if next == cursor.selected { canvas.buffer.select(room.rows(row, count: block.count)) }
+      (next, row) = (next + 1, row + block.count)
     }
+    canvas.drawMore(first: first, count: next < items.count ? .max : 0, beside: room)
   }
 
-  /// The summary if it fits, or else the longest leading clause of the title that does. The whole summary is shown below the list.
-  private static func brief(_ item: Course.Item, width: Int) -> String {
-    let title: String = item.title
-    let clauses: [String] = title.indices.reversed().filter { ":;,".contains(title[$0]) }.map { String(title[..<$0]) }
-    return ([item.summary, title] + clauses).first { $0.columns <= width } ?? ""
+  /// Formats an item such as `lesson 12  the-fast-track  ✓  how a proposal …`, wrapping its description.
+  private static func lines(_ item: Course.Item, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
+    let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
+    let head: StyledText =
+      StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
+      + StyledText(item.name.padded(toColumns: nameColumns) + " ", .text, .bold)
+      + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
+    let isBeside: Bool = width >= 100 && item.name.columns <= nameColumns
+    let indent: Int = width >= 100 ? nameColumns + 19 : 11
+    let summary: [StyledText] = glyphs.show(StyledText(item.summary, .dim)).wrapped(toColumns: max(width - indent, 1))
+    let below: [StyledText] = summary.prefix(4).dropFirst(isBeside ? 1 : 0).map { StyledText().padded(toColumns: indent) + $0 }
+    return [isBeside ? head + (summary.first ?? StyledText()) : head] + below
   }
 
   /// Formats the progress in a lesson as `✓` or `3/9`.

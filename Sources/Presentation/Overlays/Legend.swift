@@ -54,6 +54,7 @@ package enum Legend {
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
         LegendEntry("×", "A lost message. Votes pane: the voter is down or cut off.", Style(.linkCut)),
         LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
+        LegendEntry("↓", sign: "waited", "Waited for a restart or a healed link. It goes on in a later row.", Style(.linkCut)),
         LegendEntry("■", "A message that is held until you release it."),
         LegendEntry("delay 2", sign: "delay", "Two message delays have passed since a request or timeout.", Style(.dim)),
         LegendEntry("⋮", "Older rows are hidden here.", Style(.dim)),

@@ -115,7 +115,7 @@ struct LessonPane: Component, Hashable {
       ]
     }
     switch press.action {
-    case .playPause where context.ui.isAutoplayOn: return nil
+    case .playPause where context.ui.isPlaying: return nil
     case .choose where nextPage != nil:
       // Show the rest of the text before moving on.
       scrolling.line = nextPage ?? 0

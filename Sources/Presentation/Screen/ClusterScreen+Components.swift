@@ -26,7 +26,7 @@ extension ClusterScreen {
       context.ui.liveLines = live.lines
       context.ui.trackChoices = live.trackChoices(in: run, startingWith: focus.node)
     }
-    context.ui.isAutoplayOn = playback.autoplay.isOn
+    context.ui.isPlaying = playback.play.isPlaying || playback.autoplay.isOn
     context.ui.isLessonPlaying = lesson.playhead != nil
     context.ui.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(source.bookmark) == true
     if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
@@ -108,6 +108,7 @@ extension ClusterScreen {
     case .applySolution(let way, let opening): applySolution(way, opening: opening)
     case .follow(let found): follow(found)
     case .select(let node): focus.node = node
+    case .openNodeMenu: if !isReadOnly { open(NodeMenuOverlay(focus.node, in: run)) }
     case .selectMessage(let number):
       panes.messages.select(number)
       focus.pane = .messages

@@ -129,7 +129,7 @@ struct ViewEncoder {
     return JSONText.array([
       "\(message.from)", "\(message.to)", message.flight.jsonOrNull { "\($0.lowerBound)" },
       message.flight.jsonOrNull { "\($0.upperBound)" }, message.status.word.json, message.content.ink.rawValue.json,
-      (message.isRoutine ? "" : token.text(isWordy: false)).json,
+      (message.isRoutine ? "" : message.content.word + token.countText).json,
     ])
   }
 

@@ -184,7 +184,7 @@ function drawGroup(row, view, xOf, y) {
     lines.push(path(`${row.ink} line ${isReceived ? "" : "dashed"}`, `M${hub} ${y}H${x}`));
     if (row.reply) marks.push(arrowhead(row.ink, hub, y, side > 0 ? Math.PI : 0, received.some((other) => Math.sign(other - hub) === side)));
     if (status === "lost") marks.push(cross(x, y));
-    else if (["blocked", "waited"].includes(status)) marks.push(label("conflict bold middle halo", x, y, "ø"));
+    else if (["blocked", "waited"].includes(status)) marks.push(label("conflict bold middle halo", x, y, status === "waited" ? "↓" : "ø"));
     else if (status === "arrival unknown") marks.push(label(`${row.ink} bold middle halo`, x, y, "?"));
     else if (status === "held") marks.push(label(`${row.ink} middle`, x, y, "■"));
     else marks.push(row.reply ? dot(row.ink, x, y, isReceived) : arrowhead(row.ink, x, y, side > 0 ? 0 : Math.PI, isReceived));
@@ -231,7 +231,7 @@ function drawMessages(view) {
   const hidden = inFlight + held + blocked - statuses.filter((status) => !["received", "lost", "waited"].includes(status)).length;
   show(element("#messages-title"), `Messages: ${inFlight || "none"} in flight`,
     held > 0 && `, ${held} held`, blocked > 0 && `, ${blocked} blocked`, hidden > 0 && ` (${hidden} not shown)`);
-  const rare = Object.entries({ lost: "×", blocked: "ø", held: "■" }).filter(([status]) => statuses.includes(status));
+  const rare = Object.entries({ lost: "×", blocked: "ø", waited: "↓", held: "■" }).filter(([status]) => statuses.includes(status));
   show(element("#messages-key"), "● sender  ▶ received  ○ ▷ in flight", rare.map(([status, mark]) => `  ${mark} ${status}`));
 }
 

@@ -26,6 +26,7 @@ struct ClusterDrawing {
     if let caption = wave.text(width: rect.width - 5) {
       key.append(StyledText(caption, .text))
     } else {
+      if view.messages.contains(where: { $0.status == .blocked }) { key.append(StyledText("ø", .linkCut) + StyledText(" blocked", .dim)) }
       if view.messages.contains(where: { $0.isRoutine }) { key.append(StyledText("●", .message) + StyledText(" heartbeat", .dim)) }
       if view.nodes.contains(where: { $0.timer != nil }) { key.append(StyledText("━━", .text) + StyledText(" ticks to election", .dim)) }
       key.append(StyledText("▸ selected", .dim))
@@ -55,7 +56,12 @@ struct ClusterDrawing {
     }
     for cut in cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
     for item in tokens.items {
-      canvas.buffer.write(item.text, row: 0, in: item.rect)
+      if let symbol = item.symbol {
+        let style = Style(.linkCut, item.token.message.isRoutine ? .bold : [.bold, .reverse])
+        canvas.put(symbol, style, column: item.rect.width / 2, in: item.rect)
+      } else {
+        canvas.buffer.write(item.text, row: 0, in: item.rect)
+      }
       canvas.hit(item.rect, .message(item.token.message.number))
     }
     return tokens.hiddenCount

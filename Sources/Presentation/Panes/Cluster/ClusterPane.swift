@@ -14,11 +14,9 @@ struct ClusterPane: Component {
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
-    case .node(let node):
-      guard let run = context.source.run, !context.ui.isQuestionOpen else { return [.select(node)] }
-      return [.select(node), .open(NodeMenuOverlay(node, in: run))]
-    case .message(let number): return [.selectMessage(number)]
-    default: return []
+    case .node(let node): context.ui.isQuestionOpen ? [.select(node)] : [.select(node), .openNodeMenu]
+    case .message(let number): [.selectMessage(number)]
+    default: []
     }
   }
 

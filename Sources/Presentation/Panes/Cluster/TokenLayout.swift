@@ -16,6 +16,8 @@ struct TokenLayout {
     let lane: TokenLane
     var text = StyledText()
     var rect: Rect = .empty
+    /// The symbol that replaces the token once it is lost or can go no further.
+    var symbol: String?
     fileprivate var stops: [Rect] = []
     /// The position in `stops` that the simulated time asks for.
     fileprivate var goal: Int = 0
@@ -99,7 +101,7 @@ struct TokenLayout {
     }
     // Rather than hide a token whose new text fits only further back, let it go back.
     if previous != nil { return place(item, notBefore: nil) }
-    if item.token.message.status.isPending { hiddenCount += 1 + item.token.otherCount }
+    if item.token.message.status != .blocked && item.token.message.status != .lost { hiddenCount += 1 + item.token.otherCount }
   }
 
   private func isFree(_ rect: Rect, margin: Int, ignoring own: Int? = nil) -> Bool {
@@ -110,28 +112,25 @@ struct TokenLayout {
 
   private func prepare(_ item: inout Item, _ text: StyledText) {
     let message: MessageView = item.token.message
-    (item.text, item.stops) = (text, item.lane.stops(width: text.columns))
-    let goal: Int = Int((message.progress(at: time) * Double(max(item.stops.count - 1, 0))).rounded())
-    item.goal = min(goal, lastReachableStop(of: item))
+    let stops: [Rect] = item.lane.stops(width: text.columns)
+    (item.text, item.stops) = (text, reachable(stops, by: message))
+    item.goal = min(Int((message.progress(at: time) * Double(max(stops.count - 1, 0))).rounded()), max(item.stops.count - 1, 0))
   }
 
-  /// A message stops at the wall of a partition, halfway along a link that is cut or holds it, or in front of a node that is down.
-  private func lastReachableStop(of item: Item) -> Int {
-    let (message, last): (MessageView, Int) = (item.token.message, max(item.stops.count - 1, 0))
+  /// A message stops at the wall of a partition, before the middle of a link that is cut or holds it, or in front of a node that is down.
+  private func reachable(_ stops: [Rect], by message: MessageView) -> [Rect] {
     if view.network.isPartitioned(between: message.from, and: message.to), let side = geometry.side(of: message.from) {
-      return item.stops.lastIndex { $0.intersection(side) == $0 } ?? 0
+      return stops.filter { $0.x >= side.x - 1 && $0.maxX <= side.maxX + 1 }
     }
     let isReceiverUp: Bool = view.nodes.contains { $0.id == message.to && $0.isRunning }
-    return message.status == .held || (message.status == .blocked && isReceiverUp) ? last * 2 / 5 : last
+    return message.status == .held || (message.status == .blocked && isReceiverUp) ? Array(stops.prefix(stops.count * 2 / 5 + 1)) : stops
   }
 
-  /// Replaces a token that has been lost, or can go no further, by the symbol that the sequence diagram uses.
+  /// Uses the same symbols as the sequence diagram.
   private mutating func markIfStopped(_ position: Int) {
     let item: Item = items[position]
-    let hasStopped: Bool = item.token.message.status == .blocked && item.goal == lastReachableStop(of: item)
-    guard hasStopped || item.token.message.status == .lost else { return }
-    let symbol: String = glyphs.show(hasStopped ? "ø" : "×").padded(toColumns: item.rect.width, .center)
-    items[position].text = StyledText(symbol, .linkCut, item.token.message.isRoutine ? .bold : [.bold, .reverse])
+    if item.token.message.status == .lost { items[position].symbol = "×" }
+    if item.token.message.status == .blocked && item.goal == item.stops.count - 1 { items[position].symbol = "ø" }
   }
 
   /// The ways to write a token, longest first.
@@ -144,7 +143,11 @@ struct TokenLayout {
     let receiver: String = message.content.kind.isResponse ? "" : view.name(of: message.to).cut(toColumns: 4, ellipsis: glyphs.ellipsis)
     func form(_ text: String, to name: String = "") -> String { item.lane.pointsLeft ? name + arrow + text : text + arrow + name }
     let sentence: String = message.content.summary.cut(toColumns: 14, ellipsis: glyphs.ellipsis) + token.countText
-    let forms: [String] = (isWordy ? [" \(form(sentence)) "] : []) + [form(word, to: receiver), form(word), form("", to: receiver), arrow]
+    // A message that will not arrive stays short, so that it gets close to what stops it.
+    let forms: [String] =
+      message.status == .blocked || message.status == .lost
+      ? [form(word), arrow]
+      : (isWordy ? [" \(form(sentence)) "] : []) + [form(word, to: receiver), form(word), form("", to: receiver), arrow]
     return forms.map { StyledText(glyphs.show($0), message.content.role, [.bold, .reverse]) }
   }
 }

@@ -57,13 +57,19 @@ struct LogsDrawing {
 
     // Use spare rows for the legend first, then for a taller header, and then for spacing between the nodes.
     var spare: Int = rect.height - Self.height(for: view)
+    var notes: [StyledText] = Self.notes(view)
+    let wrapped: [StyledText] = notes.flatMap {
+      $0.columns > rect.width ? canvas.glyphs.show($0).wrapped(toColumns: rect.width, hangingIndent: 3) : [$0]
+    }
+    if wrapped.count - notes.count <= spare { (spare, notes) = (spare - wrapped.count + notes.count, wrapped) }
     let hasKey: Bool = spare >= 1
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
     // Where there is room, blocks are three rows high.
     let margin: Int = spare >= 3 * gapCount + 2 * Self.wallCount(view) + 5 && rect.width >= 70 && view.nodes.count > 1 ? 1 : 0
     let step: Int = margin > 0 ? 4 : spare >= 2 * gapCount + 5 ? 3 : spare >= gapCount + 3 ? 2 : 1
     spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount + 2 * margin * (1 + Self.wallCount(view))
-    let columns = LogColumns(view, width: table.width - labelWidth - laterText.columns, isLarge: margin > 0, glyphs: canvas.glyphs)
+    // Keep a column free for the pointer after a highlighted block.
+    let columns = LogColumns(view, width: table.width - labelWidth - max(laterText.columns, 1), isLarge: margin > 0, glyphs: canvas.glyphs)
     // An imported trace has no "delays" row in its header, and has a "committed" row only if the cluster runs classic Raft.
     let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : view.fastTrack == .unsupported ? 1 : 0)
     drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: table, on: &canvas)
@@ -71,7 +77,7 @@ struct LogsDrawing {
 
     var line: Int = headerHeight + margin + (spare >= 5 ? 1 : 0)
     var nodes: ArraySlice<NodeView> = view.nodesBySide[...]
-    var footer: [StyledText] = Self.notes(view) + (hasKey ? [key(width: rect.width, canvas.glyphs)] : [])
+    var footer: [StyledText] = notes + (hasKey ? [key(width: rect.width, canvas.glyphs)] : [])
     let rowCount: Int = rect.height - line - Self.wallCount(view)
     if nodes.count > rowCount {
       // Scroll to keep the selection visible.
@@ -120,9 +126,11 @@ struct LogsDrawing {
   private func drawBlocks(of position: Int, _ columns: LogColumns, labelWidth: Int, in area: Rect, on canvas: inout Canvas) {
     let (node, row): (NodeView, Rect) = (view.nodes[position], area.row(area.height / 2))
     canvas.hit(area, .node(node.id))
+    drawSnapshot(of: node, columns, in: area.columns(labelWidth), on: &canvas)
     var x: Int = labelWidth
     for column in columns.columns {
-      let text: StyledText = column.blocks[position].text(width: column.width, isRunning: node.isRunning, coloursByTerm: coloursByTerm)
+      var text: StyledText = column.blocks[position].text(width: column.width, isRunning: node.isRunning, coloursByTerm: coloursByTerm)
+      if node.cells[column.position].state == .compacted { text = StyledText() }
       if area.height > 1, var style = text.spans.first?.style {
         style.attributes.remove(.underline)
         canvas.buffer.fill(area.columns(x, count: column.width), style)
@@ -134,7 +142,6 @@ struct LogsDrawing {
       }
       x += column.width + 1
     }
-    drawSnapshot(of: node, columns, in: area.columns(labelWidth), on: &canvas)
     if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
     if isFocused && node.id == selectedNode { canvas.buffer.select(row.columns(1, count: node.name.columns)) }
   }

@@ -56,7 +56,8 @@ struct SequenceDrawing {
     let hidden: Int = view.messages.count - shown.count { $0.status.isPending }
     var parts: [String] = ["● sender", "▶ received", "○ ▷ in flight"]
     if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
-    if shown.contains(where: { $0.status == .blocked || $0.status == .waited }) { parts.append("ø blocked") }
+    if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
+    if shown.contains(where: { $0.status == .waited }) { parts.append("↓ waited") }
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
     if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("numbers = delays") }
@@ -172,7 +173,8 @@ struct SequenceDrawing {
     case .received: isReply ? "●" : arrowhead(pointsLeft: pointsLeft, isFilled: true)
     case .inFlight: isReply ? "○" : arrowhead(pointsLeft: pointsLeft, isFilled: false)
     case .held: "■"
-    case .blocked, .waited: "ø"
+    case .blocked: "ø"
+    case .waited: "↓"
     case .lost: "×"
     case .unknown: "?"
     }
