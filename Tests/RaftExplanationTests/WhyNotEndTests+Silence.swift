@@ -41,7 +41,7 @@ extension WhyNotEndTests {
       present: ["S2: MsgAppResp #15 from S2 to S1", "S3 is down"]),
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; deliver all; crash 3", subject: .elect(2),
-      present: ["S3: MsgVoteResp #15 from S3 to S2 (vote granted) is in flight"], absent: ["S3 was down"]),
+      present: ["S3: MsgVoteResp #15 from S3 to S2 (vote granted) is in flight"], absent: ["S3 is down"]),
     Case(
       lines: "campaign 1; settle; read 1 k; deliver 1>2 MsgHeartbeat; crash 2", subject: .read(1),
       present: ["MsgHeartbeatResp #15 from S2 to S1 is in flight"],
