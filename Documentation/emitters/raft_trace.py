@@ -1,19 +1,32 @@
 """Prints events for fastraft open. Call these functions while holding the node's lock."""
 
+import enum
 import itertools
 import json
+import os
 import sys
 import threading
+import time
+
+# Where events go. None means standard output, or standard error if RAFT_TRACE=stderr.
+output = None
 
 _lock = threading.Lock()
 _numbers = itertools.count(1)
 
 
 def trace(node, event, **fields):
-    line = json.dumps({"node": node, "event": event, **fields}, default=str)
+    if isinstance(fields.get("role"), enum.Enum):
+        fields["role"] = fields["role"].name
+    now = round(time.time() * 1000, 3)
+    line = json.dumps(
+        {"node": node, "event": event, "time": now, **fields}, default=str
+    )
+    usual = sys.stderr if os.environ.get("RAFT_TRACE") == "stderr" else sys.stdout
+    stream = output or usual
     with _lock:
-        sys.stdout.write(f"@raft {line}\n")
-        sys.stdout.flush()
+        stream.write(f"@raft {line}\n")
+        stream.flush()
 
 
 def trace_log(node, first_index, entries):

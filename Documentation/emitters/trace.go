@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"sync/atomic"
+	"time"
 )
 
 // Fields holds an event's fields. A map keeps zeros, which omitempty would drop.
@@ -13,7 +14,7 @@ var lastMessageID int64
 
 // Trace prints one event for fastraft open. Call it while holding the node's lock.
 func Trace(node int, event string, fields Fields) {
-	line := Fields{"node": node, "event": event}
+	line := Fields{"node": node, "event": event, "time": float64(time.Now().UnixNano()/1000) / 1000}
 	for key, value := range fields {
 		line[key] = value
 	}

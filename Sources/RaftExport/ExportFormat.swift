@@ -30,15 +30,15 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// Exports a trace from another Raft implementation. Formats with a size limit cover the events that lead up to `step`, unless `first` is
-  /// given.
+  /// Exports a trace from another Raft implementation, up to `step`. Formats with a size limit cover the last of those events, unless
+  /// `first` is given.
   public func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
     switch self {
-    case .jsonl: ExportedText(ForeignRunExport(run).jsonLines)
-    case .shiviz: ExportedText(ForeignRunExport(run).shiViz)
-    case .mermaid: ForeignRunExport(run).mermaid(from: first, to: step)
+    case .jsonl: ExportedText(ForeignRunExport(run, to: step).jsonLines)
+    case .shiviz: ExportedText(ForeignRunExport(run, to: step).shiViz)
+    case .mermaid: ForeignRunExport(run, to: step).mermaid(from: first)
     case .html: ForeignRunPage.export(run, title: title, step: step)
-    case .trace: ExportedText(ForeignRunExport(run).sourceLines)
+    case .trace: ExportedText(ForeignRunExport(run, to: step).sourceLines)
     }
   }
 }

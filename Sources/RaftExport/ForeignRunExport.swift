@@ -10,10 +10,12 @@ struct ForeignRunExport {
 
   private let run: TraceRun
   private let names: [String]
+  private let last: Int
 
-  init(_ run: TraceRun) { (self.run, names) = (run, run.nodeNames) }
+  /// - Parameter last: The last event to export.
+  init(_ run: TraceRun, to last: Int) { (self.run, names, self.last) = (run, run.nodeNames, last) }
 
-  private var steps: Range<Int> { 1..<run.stepCount + 1 }
+  private var steps: Range<Int> { 1..<last + 1 }
 
   private func name(_ node: NodeID) -> String { names[Int(node) - 1] }
 
@@ -32,7 +34,7 @@ struct ForeignRunExport {
 
   var jsonLines: String {
     let header: String = JSONText.object([
-      ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray { $0.json }), ("events", "\(run.stepCount)"),
+      ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray { $0.json }), ("events", "\(last)"),
     ])
     return steps.reduce(into: header + "\n") { (text: inout String, step: Int) in
       let (line, place): (TraceEventLine, (file: String, line: Int)) = (run.line(of: step), run.location(of: step))
@@ -70,7 +72,7 @@ struct ForeignRunExport {
     return text
   }
 
-  func mermaid(from first: Int?, to last: Int) -> ExportedText {
+  func mermaid(from first: Int?) -> ExportedText {
     let first: Int = first ?? max(last - Self.mermaidStepCount + 1, 1)
     var text: String = "sequenceDiagram\n"
     for (position, name) in names.enumerated() { text += "  participant N\(position + 1) as \(MermaidText.escaped(name))\n" }

@@ -41,7 +41,7 @@ struct Subcommands: ParsableCommand {
   }
 
   /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token, a lesson name without
-  /// the `lesson` subcommand, and a capitalized subcommand.
+  /// the `lesson` subcommand, a trace without `open`, and a capitalized subcommand.
   ///
   /// - Throws: ``Failure`` with a suggestion, if the first argument is probably a typo.
   private static func interpreting(_ typed: [String]) throws -> [String] {
@@ -64,7 +64,7 @@ struct Subcommands: ParsableCommand {
     if isFile ? isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
       return ["lesson"] + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
-    if isFile { return arguments }
+    if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
     if let match: String = Keyword.match(word, in: subcommands + scenarios) {
       arguments[position] = match
     } else if let suggestion: String = Keyword.suggestion(for: word, in: subcommands + scenarios + lessons) {

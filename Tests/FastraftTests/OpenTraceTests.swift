@@ -29,6 +29,9 @@ struct OpenTraceTests {
     try files.write(Self.leader, to: "n0.frlog")
     #expect(try Fastraft.run(["open", "n0.frlog", "--plain"], in: files.directory).output.contains("0 is the leader in term 1"))
     #expect(try Fastraft.run(["export", "n0.frlog", "--format", "text"], in: files.directory).output.contains("LEADER"))
+    #expect(try Fastraft.run(["n0.frlog", "--check"], in: files.directory).output.contains("no violation found"))
+    try files.write(Self.leader + Self.rival, to: ".both")
+    #expect(try Fastraft.run(["export", ".both", "--format", "trace", "--to", "1"], in: files.directory).output == Self.leader)
     try FileManager.default.moveItem(at: files.file("n0.frlog"), to: files.file("n0.log"))
     try files.write(Self.rival, to: "n1.log")
     let result = try Fastraft.run(["open", files.directory.path, "--check", "--json"])
@@ -59,11 +62,71 @@ struct OpenTraceTests {
         Trace(0, "state", Fields{"commit": 1})
       }
       """, to: "main.go")
+    try expectFigure8(runGo(in: files))
+  }
+
+  private func runGo(in files: TemporaryFiles) throws -> Invocation.Result {
     var environment = ProcessInfo.processInfo.environment
-    environment["GOCACHE"] = files.file("cache").path
+    environment["RAFT_TRACE"] = "1"
+    if environment["HOME"] == nil { environment["GOCACHE"] = files.file("cache").path }
     let go = try #require(Self.program("go"))
-    try expectFigure8(
-      Invocation(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory).run())
+    return try Invocation(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory)
+      .run()
+  }
+
+  @Test("The lab's emitter traces messages, state, applies and restarts", .enabled(if: program("go") != nil, "go is not installed"))
+  func lab() throws {
+    let files = try TemporaryFiles()
+    try files.write(
+      try SourceTree.text("Documentation/emitters/lab_trace.go").replacing("package raft", with: "package main"), to: "trace.go")
+    try files.write(
+      """
+      package main
+
+      type Entry struct { Term int; Command interface{} }
+      type ApplyMsg struct { CommandValid bool; Command interface{}; CommandIndex int }
+      type Args struct { Term, PrevLogIndex int; Entries []Entry }
+      type Reply struct { Term int; Success bool }
+      type Raft struct { mu TracedMutex; peers []*TracedEnd; role string; term, commit int; log []Entry; applyCh chan ApplyMsg }
+      type End struct { ch chan int; to int }
+
+      var nodes [2]*Raft
+      var network = make(chan int)
+
+      func (e *End) Call(_ string, args, reply interface{}) bool { nodes[e.to].TracedCall(args.([]byte), reply.(*[]byte)); return true }
+
+      func (rf *Raft) traceState() TraceState { return TraceState{Role: rf.role, Term: rf.term, Vote: -1, Commit: rf.commit, Log: rf.log} }
+
+      func (rf *Raft) change(body func()) { rf.mu.Lock(); body(); rf.mu.Unlock() }
+
+      func (rf *Raft) AppendEntries(args *Args, reply *Reply) { rf.change(func() { rf.log = args.Entries; *reply = Reply{1, true} }) }
+
+      func Make(me int, applyCh chan ApplyMsg) *Raft {
+        rf := &Raft{role: "follower", term: 1}
+        defer rf.trace([]*End{{network, 0}, {network, 1}}, me, &applyCh)()
+        rf.applyCh = applyCh
+        return rf
+      }
+
+      func main() {
+        applied := make(chan ApplyMsg)
+        nodes[0], nodes[1] = Make(0, applied), Make(1, applied)
+        rf := nodes[0]
+        rf.change(func() { rf.role, rf.log = "leader", []Entry{{1, "x"}} })
+        rf.peers[1].Call("Raft.AppendEntries", &Args{1, 0, rf.log}, &Reply{})
+        rf.change(func() { rf.commit = 1 })
+        rf.applyCh <- ApplyMsg{true, "x", 1}
+        <-applied
+        Make(1, applied).change(func() {})
+      }
+      """, to: "main.go")
+    let result = try runGo(in: files)
+    let check = try Fastraft.run(["open", "--plain"], input: result.output)
+    for words in [
+      "0 receives AppendEntriesReply (yes, term 1) from node 1", "0 applies ‘x’ at index 1", "Node 1 has no entry 1 after a restart",
+    ] {
+      #expect(check.output.contains(words), "\(result) \(check)")
+    }
   }
 
   @Test(
@@ -73,12 +136,15 @@ struct OpenTraceTests {
     let script = """
       from raft_trace import *
       trace_log("a", 1, [(1, b"bytes")])
-      trace("a", "state", role="leader", term=2, vote="a", commit=0)
+      trace("a", "state", role=enum.IntEnum("Role", ["LEADER"]).LEADER, term=2, vote="a", commit=0)
       trace("b", "receive", id=trace_send("a", "b", "AppendEntries", term=2, prevIndex=0, entries=1))
       trace("a", "state", commit=1)
       """
     let (python, directory) = (try #require(Self.program("python3")), SourceTree.root.appending(path: "Documentation/emitters"))
     try expectFigure8(Invocation(program: python, arguments: ["-B", "-c", script], directory: directory).run())
+    let redirected = "import sys, raft_trace; raft_trace.output = sys.stderr; raft_trace.trace(1, 'crash')"
+    let result = try Invocation(program: python, arguments: ["-B", "-c", redirected], directory: directory).run()
+    #expect(result.output.isEmpty && result.errors.hasPrefix(#"@raft {"node": 1, "event": "crash", "time": "#))
   }
 }
 

@@ -40,6 +40,18 @@ struct TraceScreenTests {
   ])
   func travel(keys: String, step: Int) throws { #expect(try screen(Self.twoLeaders, keys: keys).cursor == step) }
 
+  @Test("A failed test opens at its failure, before its nodes are shut down") func failure() throws {
+    let text = """
+      @raft {"node":0,"event":"state","role":"candidate","term":1}
+          config.go:7: expected one leader, got none
+      @raft {"node":0,"event":"crash"}
+      --- FAIL: TestElection (5s)
+      """
+    #expect(try screen(text).cursor == 2)
+    #expect(try picture(screen(text)).contains("The test failed: config.go:7: expected one leader, got none"))
+    #expect(try picture(screen(text, keys: "w")).contains("At the end there is no leader."))
+  }
+
   @Test("The inspector shows unknown fields") func inspector() throws {
     #expect(try picture(screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood  cheerful"))
   }

@@ -104,6 +104,11 @@ private struct Respeller {
     try LessonPlayback(try Lesson.parse("# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n" + body, file: "l"), file: "l")
   }
 
+  @Test func aQuotedLessonIsRead() throws {
+    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | Text.", file: "l")
+    #expect(lesson.title == "T" && lesson.pages.map(\.title) == ["P"] && lesson.pages[0].items.count == 2)
+  }
+
   @Test func aClaimInAQuestionIsChecked() throws {
     let rest = " leads {S1, S2}. Who is next?\ncampaign 2\nsettle\n| Done."
     #expect(try play("? leader: {S1|leader}" + rest).stops[0].question?.text == "S1 leads {S1, S2}. Who is next?")

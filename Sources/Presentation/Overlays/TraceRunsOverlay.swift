@@ -1,7 +1,7 @@
 import RaftTraces
 import TerminalUI
 
-/// Lists the runs in a trace file, such as one per test, and shows whether each has a violation.
+/// Lists the runs in a trace file, such as one per test, and shows whether each has a violation or a failed test.
 struct TraceRunsOverlay: ListComponent {
   static let place: String = "the list of runs"
   static let allKeyHints: [KeyHintSpec] =
@@ -13,7 +13,8 @@ struct TraceRunsOverlay: ListComponent {
   init(_ trace: TraceSource) {
     rows = trace.runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
       let verdict: StyledText =
-        run.firstViolation.map { StyledText("breaks \($0.rule.rawValue)", .error) } ?? StyledText("no violation", .dim)
+        run.firstViolation.map { StyledText("breaks \($0.rule.rawValue)", .error) }
+        ?? (run.hasFailed ? StyledText("test failed", .error) : StyledText("no violation", .dim))
       return StyledText("\(number + 1)  " + (run.title ?? run.location(of: 1).file).padded(toColumns: 32, ellipsis: "…") + "  ") + verdict
     }
     cursor = ListCursor(selected: trace.bookmark.branch)

@@ -14,7 +14,7 @@ struct ScreenContent: Sendable {
 }
 
 extension ClusterScreen {
-  /// Creates a screen at the first violation in a trace, or at its end if there is none.
+  /// Creates a screen at the first violation in a trace, or else where its test failed, or else at its end.
   ///
   /// - Precondition: There is at least one run.
   public init(

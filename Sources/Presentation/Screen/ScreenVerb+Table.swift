@@ -50,7 +50,7 @@ extension ScreenVerb {
     numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
       guard let runs = screen.trace?.runs else { return }
       guard (1...runs.count).contains(number) else { return screen.problem("expected a run from 1 to \(runs.count)") }
-      screen.go(to: Bookmark(branch: number - 1, event: runs[number - 1].firstViolation?.step ?? .max))
+      screen.go(to: Bookmark(branch: number - 1, event: runs[number - 1].openingStep))
     }.inTraces,
     naming("save FILE", help: "Save this branch as a scenario file.") { $0.save(to: $1) }.inSimulations,
     ScreenVerb(usage: "theme NAME", help: "Switch to another theme.") { screen, name in

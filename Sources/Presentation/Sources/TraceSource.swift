@@ -32,9 +32,9 @@ final class TraceSource: EventSource {
   /// - Parameter bookmark: If nil, the source opens at the event that most needs attention.
   init(_ runs: [TraceRun], file: String, isLive: Bool, at bookmark: Bookmark? = nil) {
     (self.runs, self.file, self.isLive) = (runs, file, isLive)
-    let failed = runs.firstIndex { $0.firstViolation != nil }
+    let failed = TraceRun.firstTroubled(in: runs)
     let number = min(max(bookmark?.branch ?? failed ?? .max, 0), runs.count - 1)
-    let event = min(max(bookmark?.event ?? runs[number].firstViolation?.step ?? .max, 0), runs[number].stepCount)
+    let event = min(max(bookmark?.event ?? runs[number].openingStep, 0), runs[number].stepCount)
     self.bookmark = Bookmark(branch: number, event: event)
     isFollowing = bookmark == nil || (failed == nil && number == runs.count - 1 && event == runs[number].stepCount)
   }
@@ -135,6 +135,6 @@ extension TraceSource {
     if trace.nodeCount == 0 || trace.firstViolation?.rule == .linearizable {
       return "Press \(keys.name(of: .clientHistory)) to see the clients' operations."
     }
-    return trace.firstViolation.map { _ in "This is the first step that violates a rule. Press \(keys.name(of: .why)) for details." }
+    return trace.openingNotice.map { "\($0) Press \(keys.name(of: .why)) for details." }
   }
 }

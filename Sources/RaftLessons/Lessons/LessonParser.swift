@@ -41,9 +41,11 @@ struct LessonParser {
   /// The line being read or checked.
   private(set) var lineNumber: Int = 0
 
-  mutating func read(_ rawLine: String) throws(CommandSyntaxError) {
+  mutating func read(_ quotedLine: String) throws(CommandSyntaxError) {
     lineNumber += 1
-    let line: Scalars = Scalars(SourceText.trimmed(rawLine).unicodeScalars)
+    // A lesson may be pasted from an email that quotes it.
+    let line: Scalars = Scalars(SourceText.trimmed(quotedLine).unicodeScalars).drop { $0 == ">" || SourceText.isSpace($0) }
+    let rawLine: String = SourceText.string(line)
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))

@@ -1,3 +1,5 @@
+import Raft
+
 /// A check that could not run.
 public struct SkippedCheck: Hashable, Sendable {
   public let rule: TraceRule
@@ -21,17 +23,29 @@ extension Replay {
     let votes: [String] = hasVotes ? [] : need(reported.contains(.vote), "state.vote") + terms
     let grants: [String] = need(hasGrants, "send.granted")
     let restarts: [String] = need(reported.contains(.restart), "restart")
+    let hasMatches: Bool = messages.messages.contains { $0.requestReceivedAt != nil }
+    let replies: [String] = need(hasMatches, "send and receive of requests and replies")
+    let applies: [String] = need(nodes.contains { $0.lines.contains { $0.kind == .apply } }, "apply")
     let needs: [(TraceRule, [String])] = [
       (.durableVote, votes + grants + restarts), (.upToDateVote, votes + logs), (.truncateOnConflict, logs + (hasAppends ? [] : terms)),
       (.commitOwnTerm, leaders + terms + logs + commits), (.commitMatchedEntries, commits + (hasAppends ? [] : leaders + logs)),
+      (.commitWithinLog, logs + commits),
+      (.onlyLeaderAppends, need(reported.contains(.role), "state.role") + terms + need(reported.contains(.send), "send")),
+      (.rejectOldTerm, replies + terms), (.matchPrevious, replies + terms + logs), (.storeEntries, replies + terms + logs),
+      (.adoptTerm, replies + terms), (.clearVote, replies + votes + logs), (.grantVote, replies + votes + logs), (.lowerNextIndex, replies),
+      (.snapshotForward, need(reported.contains(.snapshot) || reported.contains(.log) && !messages.kinds.contains(.snapshot), "snapshot")),
+      (.applyCommitted, applies + commits), (.applyInOrder, applies),
       (.electionQuorum, leaders + grants), (.commitQuorum, leaders + terms + logs + commits), (.termsIncrease, terms), (.oneVote, votes),
       (.oneLeader, leaders), (.leaderAppendOnly, need(reported.contains(.role), "state.role") + terms + logs), (.logMatching, logs),
       (.leaderCompleteness, leaders + terms + logs + commits), (.committedEntries, logs + commits),
       (.appliedValues, need(reported.contains(.appliedValues), "apply.value")),
     ]
     return needs.compactMap { (rule: TraceRule, missing: [String]) -> SkippedCheck? in
-      if isFast && [.commitOwnTerm, .commitMatchedEntries, .commitQuorum].contains(rule) {
+      if isFast && [.commitOwnTerm, .commitMatchedEntries, .commitQuorum, .commitWithinLog, .applyCommitted].contains(rule) {
         return SkippedCheck(rule: rule, reason: "Fast Raft has different commit rules")
+      }
+      if isFast && missing.first == replies.first && !replies.isEmpty {
+        return SkippedCheck(rule: rule, reason: "Fast Raft answers requests differently")
       }
       let distinct: [String] = missing.indices.filter { missing.firstIndex(of: missing[$0]) == $0 }.map { missing[$0] }
       return missing.isEmpty ? nil : SkippedCheck(rule: rule, reason: "needs " + distinct.joined(separator: ", "))
@@ -53,6 +67,7 @@ extension Replay {
       let silent: [Node] = allNodes.filter { !self[$0].reported.contains(kind) }
       return reported.contains(kind) && !silent.isEmpty ? "No \(word) is reported by \(silent.map(name).joined(separator: ", "))." : nil
     }
+    notes = events.notes + notes
     let forgetful: [Node] = allNodes.filter(omitsLogAfterRestart)
     if !forgetful.isEmpty {
       let names: String = forgetful.map(name).joined(separator: ", ")

@@ -25,8 +25,17 @@ struct Elections: Sendable {
     replay.forEachLine { node, line in
       guard let term = Self.termLed(by: node, at: line, replay), term != latest[Int(node)] else { return }
       latest[Int(node)] = term
-      guard ledTerms.insert([Int(node), term]).inserted else { return }
       let history: NodeHistory = replay[node]
+      let isSend: Bool = history.lines[line].kind == .send
+      guard !ledTerms.contains([Int(node), term]) else { return }
+      if isSend && Self.isSentByFollower(node, at: line, term: term, replay) {
+        latest[Int(node)] = nil
+        return findings.add(.onlyLeaderAppends, at: history.lines[line].position, node: node) {
+          "\(replay.subject(node)) sent an append in term \(term), although it is a \(history[line].role?.rawValue ?? "") in that term."
+            + (self[term].map { " The leader is \(replay.name($0.node)) (\(replay.place($0.position)))." } ?? "")
+        }
+      }
+      ledTerms.insert([Int(node), term])
       let end: NodeState = history[replay.window(of: node, from: line).lines.upperBound]
       // In Fast Raft, a new leader appends recovered entries in the same step in which it wins the election, so use the log as it is at
       // the end of that step.
@@ -34,8 +43,8 @@ struct Elections: Sendable {
       let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
       if !invariants.elect(NodeID(node + 1), in: Term(term)), let other = self[term] {
         findings.add(.oneLeader, at: election.position, node: node) {
-          "\(replay.subject(node)) became leader in term \(term), but \(replay.name(other.node)) is the leader of that term "
-            + "(\(replay.place(other.position)))."
+          "\(replay.subject(node)) \(isSend ? "sent an append" : "became leader") in term \(term), but \(replay.name(other.node)) is the "
+            + "leader of that term (\(replay.place(other.position)))."
         }
       }
       if byTerm[term] == nil { byTerm[term] = all.count }
@@ -64,53 +73,21 @@ struct Elections: Sendable {
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A node is assumed to have voted for the leader unless the trace lists every message that
-  /// the node sent and none of those messages could be a vote for that leader.
-  func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
-    guard replay.messages.kinds.contains(.voteResponse) else { return }
-    var grants: Set<[Int]> = []
-    for message in replay.messages.messages where (message.kind == .voteResponse && message.details.granted != false) || message.kind == nil
-    {
-      grants.insert([Int(message.from), Int(message.to), message.details.term ?? -1])
+  /// Whether the trace shows that the sender of an append is not the leader of its term, and does not become it.
+  private static func isSentByFollower(_ node: Node, at line: Int, term: Int, _ replay: Replay) -> Bool {
+    let history: NodeHistory = replay[node]
+    guard history[line].term == term, history[line].role == .follower || history[line].role == .candidate,
+      !history.reported.contains(.gap)
+    else { return false }
+    // A leader may step down within its term, after it has built the append.
+    if (max(line - 1000, 0)..<line).reversed().lazy.prefix(while: { history[$0].term ?? term >= term }).contains(where: {
+      history[$0].term == term && history[$0].role == .leader
+    }) {
+      return false
     }
-    for election in all {
-      let history: NodeHistory = replay[election.node]
-      func mayHaveVoted(_ voter: Node) -> Bool {
-        voter == election.node || replay[voter].reported.intersection([.send, .gap]) != .send
-          || [election.term, -1].contains { grants.contains([Int(voter), Int(election.node), $0]) }
-      }
-      guard let verdict = replay.quorum(of: election.node, around: election.line, mayHaveVoted), !verdict.isReached else { continue }
-      findings.add(.electionQuorum, verdict.certainty, at: history.lines[election.line].position, node: election.node) {
-        "\(replay.subject(election.node)) became leader in term \(election.term) with the votes of at most \(verdict.text)"
-      }
-    }
-  }
-}
-
-extension Replay {
-  struct QuorumVerdict {
-    var isReached: Bool
-    var certainty: Finding.Certainty
-    /// How many of the voters were counted, worded as the end of a sentence, such as `2 of 5 voters.`
-    var text: String
-  }
-
-  /// Checks whether the nodes that satisfy `isIncluded` form a quorum under any membership that `node` may have been using around `line`.
-  /// Returns nil if its membership is unknown.
-  func quorum(of node: Node, around line: Int, _ isIncluded: (Node) -> Bool) -> QuorumVerdict? {
-    let history: NodeHistory = self[node]
-    guard let (membership, isReported) = membership(of: history[line]) else { return nil }
-    if membership.hasQuorum(isIncluded) { return QuorumVerdict(isReached: true, certainty: .warning, text: "") }
-    let first: Int = history.nearest(.receive, from: line, direction: -1) ?? line - 1
-    let isReached: Bool = (max(first - 1, 0)...window(of: node, from: line).lines.upperBound).contains { other in
-      history[other].membership.map { memberships[Int($0)].hasQuorum(isIncluded) } ?? false
-    }
-    let counts: [String] = [membership.voters, membership.outgoing].filter { !$0.isEmpty }.map {
-      "\($0.count(where: isIncluded)) of \($0.count)"
-    }
-    let text: String = counts.joined(separator: " voters and ") + (counts.count > 1 ? " outgoing voters." : " voters.")
-    return QuorumVerdict(
-      isReached: isReached, certainty: isReported ? .violation : .warning,
-      text: text + (isReported ? "" : " This assumes that every node is a voter; report a config event to make it certain."))
+    let window: NodeHistory.Window = history.window(from: line, isInOrder: false, isComplete: replay.isComplete)
+    let next: Int = history.nearest(.state, from: line, direction: 1) ?? line
+    if history[line].role == .candidate && (window.isCutShort || next == line) { return false }
+    return !(line...max(next, window.lines.upperBound)).contains { history[$0].role == .leader && history[$0].term == term }
   }
 }

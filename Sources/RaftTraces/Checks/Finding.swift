@@ -2,10 +2,12 @@
 public struct Finding: Hashable, Sendable {
   public enum Certainty: String, Hashable, Sendable {
     case violation
-    /// Whether the step is a violation depends on information that the trace lacks, such as the cluster's membership.
+    /// The step departs from Raft but did no harm in this run, or the trace lacks what is needed to be sure.
     case warning
     /// A correct implementation can also behave this way, so the finding is reported only if a violation follows it.
     case suspicion
+    /// A likely reason why the cluster makes no progress. No rule is broken.
+    case hint
   }
 
   public let rule: TraceRule
@@ -35,6 +37,10 @@ struct Findings {
     earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
   }
 
+  var hasViolation: Bool { earliest.contains { $0.certainty == .violation } }
+
+  var hasHint: Bool { earliest.contains { $0.certainty == .hint } }
+
   /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.
   var sorted: [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
@@ -42,6 +48,9 @@ struct Findings {
     func rank(_ finding: Finding) -> (Int, Int, String) {
       (finding.step, TraceRule.allCases.firstIndex(of: finding.rule) ?? 0, finding.certainty.rawValue)
     }
-    return earliest.filter { $0.certainty != .suspicion || $0.step < first }.sorted { rank($0) < rank($1) }
+    return earliest.filter { (finding: Finding) -> Bool in
+      if finding.certainty == .warning { return !violations.contains { $0.rule == finding.rule } }
+      return finding.certainty != .suspicion || finding.step < first
+    }.sorted { rank($0) < rank($1) }
   }
 }

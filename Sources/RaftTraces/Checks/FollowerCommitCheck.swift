@@ -1,3 +1,5 @@
+import Raft
+
 /// Checks that a follower commits only entries that are known to match its leader's.
 struct FollowerCommitCheck {
   /// Tracks how far a follower's log is known to match its leader's, based on the appends that it has received.
@@ -19,17 +21,36 @@ struct FollowerCommitCheck {
     guard !replay.isFast else { return }
     for node in replay.allNodes {
       let history: NodeHistory = replay[node]
-      var (match, highest): (Match, Int) = (Match(), 0)
+      var (match, highest, mayAwaitSnapshot): (Match, Int, Bool) = (Match(), 0, false)
       for line in history.lines.indices.dropFirst() {
         let state: NodeState = history[line]
         if state.incarnation != history[line - 1].incarnation { match = Match() }
-        if history.lines[line].kind == .receive { receive(node, line, into: &match) }
+        if history.lines[line].kind == .receive {
+          receive(node, line, into: &match)
+          mayAwaitSnapshot = mayAwaitSnapshot || (replay.message(node, at: line)?.kind ?? .snapshot) == .snapshot
+        }
+        if history.lines[line].kind == .snapshot { mayAwaitSnapshot = false }
         if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
         // Check a commit index only if it is the node's highest so far, because a node may restart with any of its earlier commit indexes.
         guard let commit = state.commit, commit > highest else { continue }
         highest = commit
+        if !mayAwaitSnapshot { checkWithinLog(commit, node, line, &findings) }
         if history[line - 1].commit != nil || match.index != nil { check(commit, node, line, match, &findings) }
       }
+    }
+  }
+
+  private func checkWithinLog(_ commit: Int, _ node: Node, _ line: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    guard history.reported.contains(.entryTerms) || history.reported.contains(.log) && replay.reported.contains(.entryTerms),
+      let last = replay.logs.lastIndex(of: history[line].log), last < commit,
+      // Without messages or snapshot events, the node may have installed a snapshot.
+      history.reported.contains(.receive) || replay.reported.contains(.snapshot) || history[line].role == .leader,
+      replay.holds(node, after: line, { replay.logs.log($0.log, lacks: commit) && $0.commit ?? 0 >= commit }),
+      !(line...replay.window(of: node, from: line).lines.upperBound).contains(where: { replay.message(node, at: $0)?.kind == .snapshot })
+    else { return }
+    findings.add(.commitWithinLog, at: history.lines[line].position, node: node, index: commit) {
+      "\(replay.subject(node)) advanced its commit index to \(commit), but its log \(last == 0 ? "is empty" : "ends at index \(last)")."
     }
   }
 

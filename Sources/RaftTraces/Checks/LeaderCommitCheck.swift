@@ -76,6 +76,7 @@ struct LeaderCommitCheck {
       if voter == node || (first < reach.count && reach[first].position < position) { return true }
       let history: NodeHistory = replay[voter]
       let state: NodeState = history[history.line(at: Int(position))]
+      if state.isDown && history.changesLogWhenDown { return true }
       return history.reported.contains(.gap) || !state.log.hasKnownEnd || state.log.tip.flatMap { replay.logs.entry(of: $0).term } == nil
     }
     guard let verdict = replay.quorum(of: node, around: line, mayHaveStored), !verdict.isReached else { return }

@@ -1,18 +1,17 @@
-/// Checks that terms never decrease, and looks for acknowledged entries that a restart has lost.
+import Raft
+
+/// Checks that terms never decrease.
 struct TermCheck {
   let replay: Replay
 
   func run(_ findings: inout Findings) {
-    for node in replay.allNodes {
-      checkTerms(of: node, &findings)
-      checkLogSurvives(of: node, &findings)
-    }
+    for node in replay.allNodes { checkTerms(of: node, &findings) }
   }
 
   private func checkTerms(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     // `floor` is the lowest term that the node may legally be in. A restart may lose a term that the node never sent to anyone, so it
-    // lowers `floor` to `revealed`, the highest term in a message that the node sent.
+    // lowers `floor` to `revealed`, the highest term in a message that may have reached another node.
     var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
     for line in history.lines.indices.dropFirst() {
       let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
@@ -31,30 +30,8 @@ struct TermCheck {
       // than the node's current term if writes are asynchronous.
       let isSilent: Bool =
         message.kind == .preVote || message.kind == .preVoteResponse || (message.kind == nil && message.details.term == nil)
-      let shown: Int = isSilent ? 0 : min(term, message.details.term ?? term)
+      let shown: Int = isSilent || !history.isHeard(at: line) ? 0 : min(term, message.details.term ?? term)
       if shown > revealed.term { revealed = (shown, line) }
-    }
-  }
-
-  /// Looks for entries that a node had when it accepted an append, but lost in a restart. Such a loss is reported only as a suspicion,
-  /// because the node's reply to the append may not have acknowledged its whole log.
-  private func checkLogSurvives(of node: Node, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    var acknowledged: Int?
-    for line in history.lines.indices {
-      if history.lines[line].isReply, replay.message(node, at: line)?.details.success == true { acknowledged = line }
-      guard history.lines[line].kind == .log, let reply = acknowledged else { continue }
-      acknowledged = nil
-      guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
-        replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // Report the entry only if it is missing at every trace line of the node's step. If the entry is present at the first line, then
-        // it survived the restart, and the node may have truncated it later because of a conflict.
-        (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
-      else { continue }
-      findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {
-        "\(replay.subject(node)) has no entry \(last) after a restart. It had that entry when it accepted an append "
-          + "(\(replay.place(history.lines[reply].position)))."
-      }
     }
   }
 }

@@ -10,13 +10,6 @@ struct VoteCheck {
     var isCompared: Bool = false
   }
 
-  private struct LogEnd: Comparable {
-    let term: Int
-    let index: Int
-
-    static func < (left: LogEnd, right: LogEnd) -> Bool { (left.term, left.index) < (right.term, right.index) }
-  }
-
   private struct Campaign: Hashable {
     let node: Node
     let term: Int
@@ -24,6 +17,7 @@ struct VoteCheck {
 
   private let replay: Replay
   private let elections: Elections
+  private let origins: VoteOrigins
   /// For each candidate and term, the end of the most up-to-date log that the candidate may have had when it campaigned.
   private var campaigns: [Campaign: LogEnd] = [:]
   /// Whether the program uses pre-votes but its pre-vote responses cannot be told apart from real votes.
@@ -32,10 +26,9 @@ struct VoteCheck {
   private var ballots: [Int: Ballot] = [:]
   private var lastOutput: Int = 0
 
-  init(replay: Replay, elections: Elections) {
+  init(replay: Replay, elections: Elections, origins: VoteOrigins) {
     (self.replay, self.elections) = (replay, elections)
-    let kinds: Set<MessageKind> = replay.messages.kinds
-    hasHiddenPreVotes = (replay.reported.contains(.preCandidate) || kinds.contains(.preVote)) && !kinds.contains(.preVoteResponse)
+    (self.origins, hasHiddenPreVotes) = (origins, replay.hasHiddenPreVotes)
     for message in replay.messages.messages where message.kind == .vote {
       guard let term = message.details.term, let index = message.details.lastIndex, let last = message.details.lastTerm else { continue }
       note(LogEnd(term: last, index: index), for: Campaign(node: message.from, term: term))
@@ -46,18 +39,13 @@ struct VoteCheck {
         guard let term = history[line].term, term != history[line - 1].term else { continue }
         for other in [line, replay.window(of: node, from: line).lines.upperBound] {
           // Ignore the log if its last entry has the election's term, because that entry was appended after the node campaigned.
-          if let end = end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
+          if let end = replay.end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
         }
       }
     }
   }
 
   private mutating func note(_ end: LogEnd, for campaign: Campaign) { campaigns[campaign] = max(campaigns[campaign] ?? end, end) }
-
-  private func end(of log: NodeLog) -> LogEnd? {
-    guard let index = replay.logs.lastIndex(of: log), let term = log.tip.flatMap({ replay.logs.entry(of: $0).term }) else { return nil }
-    return LogEnd(term: term, index: index)
-  }
 
   mutating func run(_ findings: inout Findings) {
     for node in replay.allNodes {
@@ -95,6 +83,7 @@ struct VoteCheck {
     let raise: Int? = later.first { history[$0].term != term }
     if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
     if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
+    if origins.lineKeepingVote(of: node, in: term) == line { return }
     if window.isCutShort && (ballots[term] != nil || vote == before.vote) { return }
     cast(for: candidate, term: term, node, line, isGrant: false, &findings)
   }
@@ -113,8 +102,10 @@ struct VoteCheck {
   private mutating func checkSend(_ node: Node, _ line: Int, _ findings: inout Findings) {
     let state: NodeState = replay[node][line]
     guard let message = replay.message(node, at: line), message.kind == .vote || message.kind == .voteResponse,
-      let term = message.details.term ?? (replay.isInOrder ? state.term : nil)
+      let stated = replay.term(answeredBy: message) ?? (replay.isInOrder ? state.term : nil)
     else { return }
+    let isUnmatchedGrant: Bool = message.details.granted == true && message.kind == .voteResponse && message.requestReceivedAt == nil
+    let term: Int = (isUnmatchedGrant ? replay.staleTerm(of: message) : nil) ?? stated
     let candidate: Node = message.kind == .vote ? node : message.to
     let isConfirmed: Bool = state.term == term && state.vote == .node(candidate)
     // A node can grant a pre-vote without raising its term, so count the response as a real vote only if the voter has reached that term.
@@ -156,12 +147,16 @@ struct VoteCheck {
     // does not always prove a violation.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
-    findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {
+    let isUnheard: Bool = isRestart && former.revealedAt.map { !history.isHeard(at: $0) } ?? false
+    let certainty: Finding.Certainty = isUnheard ? .warning : isCertain ? .violation : .suspicion
+    findings.add(isRestart ? .durableVote : .oneVote, certainty, at: history.lines[line].position, node: node) {
       func name(_ other: Node) -> String { other == node ? "itself" : replay.name(other) }
       let now: String = candidate.map { "voted for \(name($0))" } ?? "has no vote"
       let place: String = replay.place(history.lines[former.revealedAt ?? former.line].position)
       return "\(replay.subject(node)) \(now) in term \(term)\(isRestart ? " after a restart" : ""), although it had voted for "
         + "\(name(former.candidate)) in that term (\(place))."
+        + (isUnheard
+          ? " No node received the message that showed that vote. This is harmless if the test was already killing the node." : "")
     }
   }
 
@@ -185,12 +180,11 @@ struct VoteCheck {
       }
       receive = history.nearest(.receive, from: earlier, direction: -1)
     }
-    let ends: [LogEnd] = moments.compactMap { end(of: history[$0].log) }
+    let ends: [LogEnd] = moments.compactMap { replay.end(of: history[$0].log) }
     guard ends.count == moments.count, let own = ends.min(), own > theirs, own.term < term else { return }
     findings.add(.upToDateVote, at: history.lines[ballot.line].position, node: node, index: own.index) {
-      let candidate: String = theirs.index == 0 ? "is empty" : "ends at index \(theirs.index) in term \(theirs.term)"
-      return "\(replay.subject(node)) voted for \(replay.name(ballot.candidate)) in term \(term), although its own log is more up to date: "
-        + "it ends at index \(own.index) in term \(own.term), and the candidate's \(candidate)."
+      "\(replay.subject(node)) voted for \(replay.name(ballot.candidate)) in term \(term), although its own log is more up to date: "
+        + "it \(own.text), and the candidate's \(theirs.text)."
         + (theirs.index >= own.index ? " The candidate's log is at least as long, but its last term is earlier." : "")
     }
   }

@@ -57,8 +57,9 @@ struct ClientCalls: Sendable {
           if waiting.isEmpty && !answered.contains(report.id) { isWhole = false }
           continue
         }
-        guard !report.hasFailed else { continue }
-        (calls[number].end, calls[number].result) = (position, report.value)
+        let isMiss: Bool = report.isKeyMissing && Self.kind(of: calls[number], replay.events.source.symbols) == .get
+        guard !report.hasFailed || isMiss else { continue }
+        (calls[number].end, calls[number].result) = (position, isMiss ? .some(nil) : report.value)
         answered.insert(report.id)
         open[report.id]?.removeAll { $0 == number }
         if open[report.id]?.isEmpty == true { open[report.id] = nil }
@@ -100,6 +101,7 @@ struct ClientCalls: Sendable {
         earliest = CulpritSearch.culprits(in: history, time: time)
         budget -= 500_000
       }
+      budget = max(budget, -1)
       if budget < 0 && !earliest.isEmpty { break }
     }
     let unchecked: Int = unknown.count { histories[$0] != nil }

@@ -3,6 +3,8 @@ struct EtcdDecoder: Sendable {
   private struct Known: Sendable {
     var state: StateReport?
     var lastIndex: Int?
+    /// Whether the node has restarted, and has not yet loaded its term and vote.
+    var isLoading: Bool = false
     var membership: Membership<Symbol> = Membership(voters: [])
   }
 
@@ -19,13 +21,19 @@ struct EtcdDecoder: Sendable {
     let name: String = record.scanner.string(try record.require(.name, record[.name]))
     let hard: Fields = try record.require(.state, record.object(.state))
     var bodies: [TraceEvent.Body] = []
-    if name == "InitState", nodes.removeValue(forKey: node) != nil { bodies.append(.restart) }
+    if name == "InitState" && nodes[node] != nil {
+      nodes[node] = Known(isLoading: true)
+      bodies.append(.restart)
+    }
     let before: Known = nodes[node] ?? Known()
 
     var now: Known = Known(lastIndex: try record.number(.log))
     now.state = StateReport(
       role: try EventDecoder.role(record), term: try hard.number(.term), vote: symbols.intern(.vote, of: hard),
       commit: try hard.number(.commit))
+    // etcd/raft traces `InitState`, and restores its membership, before it loads its hard state.
+    now.isLoading = before.isLoading && now.state?.term == 0 && (name == "InitState" || name == "ApplyConfChange")
+    if now.isLoading { now.state = nil }
     let halves: [[Symbol]] = try record.list(.conf).map { half in
       record.scanner.children(of: half).map { symbols.intern($0.value, in: record.scanner) }
     }
@@ -55,7 +63,7 @@ struct EtcdDecoder: Sendable {
       (details.prevIndex, details.prevTerm) = (index, logTerm)
       (details.entryCount, details.commit) = (try message.number(.entries), try message.number(.commit))
     case "MsgHeartbeat": details.commit = try message.number(.commit)
-    case "MsgAppResp": details.success = isAccepted
+    case "MsgAppResp": (details.success, details.acknowledgesNothing) = (isAccepted, index ?? 0 == 0)
     case "MsgVote", "MsgPreVote": (details.lastIndex, details.lastTerm) = (index, logTerm)
     case "MsgVoteResp", "MsgPreVoteResp": details.granted = isAccepted
     default: break

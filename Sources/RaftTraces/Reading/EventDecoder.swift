@@ -5,11 +5,35 @@ enum EventDecoder {
   enum Name: String, CaseIterable {
     case state, log, slot, snapshot, send, receive, config, apply, crash, restart, call, `return`, reset, note
 
+    var number: Int { Self.all.firstIndex(of: self) ?? 0 }
+    private static let all: [Name] = allCases
+
+    static func similar(to word: String) -> Name? {
+      let forms: [String: Name] = ["recv": .receive, "rcv": .receive, "applied": .apply]
+      return forms[Keyword.key(word)] ?? Keyword.suggestion(for: word, in: all.map { $0.rawValue }).flatMap { Name(rawValue: $0) }
+    }
+
+    /// Whether an object with a similar name has the fields of this event, and so is a misspelling rather than an event of the user's own.
+    func fits(_ fields: Fields) -> Bool {
+      let needed: [[Field]] =
+        switch self {
+        case .state: [[.role], [.term], [.vote], [.commit]]
+        case .log: [[.entries]]
+        case .slot, .snapshot, .apply: [[.index]]
+        case .send: [[.to]]
+        case .receive, .return: [[.id]]
+        case .call: [[.id, .op]]
+        case .config: [[.voters]]
+        case .crash, .restart, .reset, .note: []
+        }
+      return needed.contains { $0.allSatisfy { fields.raw($0) != nil } }
+    }
+
     /// The information that is lost if an event of this kind is damaged.
     var loss: TraceEvent.Loss? {
       switch self {
-      case .note, .apply: nil
-      case .send, .receive: .message
+      case .note: nil
+      case .send, .receive, .apply: .message
       case .call, .return: .clientOperation
       case .reset: .anything
       case .state, .log, .slot, .snapshot, .config, .crash, .restart: .nodeState
@@ -18,7 +42,10 @@ enum EventDecoder {
   }
 
   private static let names: WordTable<Name> = WordTable(Name.allCases.map { ($0.rawValue, $0) })
-  static let roles: WordTable<TraceRole> = WordTable(TraceRole.allCases.flatMap { [($0.rawValue, $0), ("State" + $0.rawValue, $0)] })
+  private static let roles: WordTable<TraceRole> = WordTable(TraceRole.allCases.map { ($0.rawValue, $0) })
+  private static let deadRoles: [String] = ["dead", "shutdown", "stopped", "killed", "crashed"]
+  /// The letters of an `error` field that reports success.
+  private static let noErrors: [String] = ["", "ok", "success", "none", "nil", "null", "false", "noerror", "errnone", "errok", "statusok"]
 
   static func name(in fields: Fields) -> Name? { fields[.event].flatMap { names[$0, in: fields.scanner] } }
 
@@ -26,7 +53,7 @@ enum EventDecoder {
     if let error = fields.error { throw error }
     guard let name = name(in: fields) else {
       let word: String = fields.scanner.string(try fields.require(.event, fields[.event]))
-      throw LineError("unknown event \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: Name.allCases.map { $0.rawValue }))")
+      throw LineError("unknown event \(SourceText.excerpt(word)); did you mean \"\(Name.similar(to: word)?.rawValue ?? "note")\"?")
     }
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
@@ -34,21 +61,26 @@ enum EventDecoder {
     // An incarnation identifies one lifetime of a node, from start to crash. If the trace gives it as text, use the text's symbol number.
     // Symbols are numbered in order of first appearance, so later incarnations get higher numbers.
     if let span = fields[.incarnation] {
-      event.incarnation = fields.scanner.integer(span) ?? Int(symbols.intern(span, in: fields.scanner).number)
+      event.incarnation = fields.scanner.integer(span).flatMap { Int(exactly: $0) } ?? Int(symbols.intern(span, in: fields.scanner).number)
     }
     return event
   }
 
-  static func microseconds(_ fields: Fields, _ field: Field, unit: Double) -> Int? {
-    guard let span = fields[field], let time = fields.scanner.double(span), abs(time * unit) < Double(TraceLimits.number) else {
+  static func microseconds(_ fields: Fields, _ field: Field, unit: Double) -> Int64? {
+    guard let span = fields[field], let time = fields.scanner.double(span), abs(time * unit) < 0x1p61 else {
       return nil
     }
-    return Int(time * unit)
+    return Int64(time * unit)
   }
 
   private static func body(_ name: Name, _ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> TraceEvent.Body {
     switch name {
     case .state:
+      if let span = roleSpan(fields), roles[span, in: fields.scanner] == nil,
+        deadRoles.contains(where: fields.scanner.text(span).letters.includes)
+      {
+        return .crash
+      }
       let vote: Symbol?? = fields.raw(.vote).map { _ in symbols.intern(.vote, of: fields) }
       return .state(StateReport(role: try role(fields), term: try fields.number(.term), vote: vote, commit: try fields.number(.commit)))
     case .log:
@@ -56,24 +88,29 @@ enum EventDecoder {
       for span in try fields.list(.entries) {
         guard span.kind == .object else { throw LineError("each entry must be an object with \"term\" and an optional \"value\"") }
         let entry: Fields = Fields(fields.scanner, at: span.start)
-        let (value, contentID): (Symbol?, Symbol?) = (symbols.intern(.value, of: entry), symbols.intern(.contentID, of: entry))
+        let (value, contentID): (Symbol?, Symbol?) = (self.value(entry, &symbols), symbols.intern(.contentID, of: entry))
         entries.append(TraceEntry(term: try entry.number(.term), value: value, contentID: contentID))
       }
       _ = try fields.require(.entries, fields.raw(.entries))
+      // A log that begins with a placeholder at index 0 has its real entries in the right places.
+      if try fields.number(.from) == 0, let first = entries.first, first.term == 0 { return .log(from: 1, Array(entries.dropFirst())) }
       return .log(from: try index(.from, fields), entries)
     case .slot: return .slot(index: try index(.index, fields), value: symbols.intern(.value, of: fields))
     case .snapshot:
-      return .snapshot(TraceEntry(term: try fields.number(.term)), index: try fields.require(.index, try fields.number(.index)))
+      let term: Int? = try fields.number(fields[.lastIncludedTerm] == nil ? .term : .lastIncludedTerm)
+      return .snapshot(TraceEntry(term: term), index: try fields.require(.index, try fields.number(.index)))
     case .send:
       let to: Symbol = try fields.require(.to, symbols.intern(.to, of: fields))
       let id: Symbol? = symbols.intern(.id, of: fields)
-      return .send(SendReport(id: id, to: to, type: symbols.intern(.type, of: fields), details: details(fields)))
+      return .send(SendReport(id: id, to: to, type: symbols.intern(.type, of: fields), details: try details(fields, &symbols)))
     case .receive: return .receive(id: try fields.require(.id, symbols.intern(.id, of: fields)))
     case .config:
       _ = try fields.require(.voters, fields.raw(.voters))
       let voters: [Symbol] = try fields.list(.voters).map { symbols.intern($0, in: fields.scanner) }
       return .config(Membership(voters: voters, outgoing: try fields.list(.outgoing).map { symbols.intern($0, in: fields.scanner) }))
-    case .apply: return .apply(index: try index(.index, fields), value: symbols.intern(.value, of: fields))
+    case .apply:
+      if fields.flag(.snapshot) == true { return .applySnapshot(index: try fields.require(.index, try fields.number(.index))) }
+      return .apply(index: try index(.index, fields), value: value(fields, &symbols))
     case .crash: return .crash
     case .restart: return .restart
     case .call: return .call(try client(fields, &symbols))
@@ -85,20 +122,33 @@ enum EventDecoder {
 
   private static func index(_ field: Field, _ fields: Fields) throws(LineError) -> Int {
     let index: Int = try fields.require(field, try fields.number(field))
-    guard index > 0 else { throw LineError("\"\(field)\" must be at least 1, because log indexes begin at 1") }
+    guard index > 0 else { throw LineError("\"\(field.key)\" is below 1, so \(PrintingMistakes.indexesFromZero)") }
     return index
   }
 
+  private static func value(_ fields: Fields, _ symbols: inout SymbolTable) -> Symbol? {
+    symbols.intern(fields.raw(.value) == nil ? .command : .value, of: fields)
+  }
+
+  private static func roleSpan(_ fields: Fields) -> JSONSpan? { fields[.role] ?? fields[.state].flatMap { $0.kind == .object ? nil : $0 } }
+
+  /// Parses a role, which may be decorated as in `Role.LEADER` and `StateLeader`.
   static func role(_ fields: Fields) throws(LineError) -> TraceRole? {
-    guard let span = fields[.role], span.start < span.end else { return nil }
+    guard let span = roleSpan(fields), span.start < span.end else { return nil }
     if let role = roles[span, in: fields.scanner] { return role }
-    let word: String = fields.scanner.string(span)
+    let (word, letters): (String, [UInt8]) = (fields.scanner.string(span), fields.scanner.text(span).letters)
+    if letters.includes("precandidate") { return .preCandidate }
+    let named: [TraceRole] = TraceRole.allCases.filter { letters.includes($0.rawValue) }
+    if named.count == 1 && !letters.includes("not") && !letters.includes("non") { return named[0] }
+    if letters.isEmpty {
+      throw LineError("the role is the number \(SourceText.excerpt(word)); print its name instead: follower, candidate or leader")
+    }
     throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map { $0.rawValue }))")
   }
 
-  /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a field with an unexpected type is
+  /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a number with an unexpected type is
   /// ignored.
-  private static func details(_ fields: Fields) -> SendReport.Details {
+  private static func details(_ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport.Details {
     var details: SendReport.Details = SendReport.Details()
     // Treat term 0 as unknown: no message is sent in it, and Go prints 0 for an unset field.
     details.term = (try? fields.number(.term)).flatMap { $0 == 0 ? nil : $0 }
@@ -107,16 +157,23 @@ enum EventDecoder {
     details.commit = try? fields.number(.commit)
     if fields.raw(.entries) != nil { details.entryCount = (try? fields.number(.entries)) ?? (try? fields.list(.entries))?.count }
     (details.granted, details.success) = (fields.flag(.granted), fields.flag(.success))
+    if details.granted == nil && fields[.granted] != nil { throw LineError("\"granted\" must be true or false") }
+    if details.success == nil && fields[.success] != nil { throw LineError("\"success\" must be true or false") }
+    details.replyTo = symbols.intern(.replyTo, of: fields)
+    details.acknowledgesNothing = (try? fields.number(.index)) == 0
     details.isPreVote = fields.flag(.preVote) == true || fields.flag(.isPreVote) == true
     return details
   }
 
   private static func client(_ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> ClientReport {
-    let hasError: Bool = fields[.error].map { $0.kind != .false && $0.start < $0.end } ?? false
+    let error: [UInt8] = fields[.error].map(fields.scanner.text) ?? []
+    let isErrorCode: Bool = error.contains { $0 &- 0x31 < 9 || $0 >= 0x80 }
+    let hasError: Bool = isErrorCode || !noErrors.contains(String(decoding: error.letters, as: UTF8.self))
     return ClientReport(
       id: try fields.require(.id, symbols.intern(.id, of: fields)), client: symbols.intern(.client, of: fields),
       operation: symbols.intern(.op, of: fields), key: symbols.intern(.key, of: fields),
       value: fields.raw(.value).map { _ in symbols.intern(.value, of: fields) },
-      hasFailed: hasError || fields.flag(.ok) == false || fields.flag(.success) == false)
+      hasFailed: hasError || fields.flag(.ok) == false || fields.flag(.success) == false,
+      isKeyMissing: ["nokey", "nosuchkey", "keynotfound"].contains(where: error.letters.includes))
   }
 }

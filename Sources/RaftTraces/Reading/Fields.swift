@@ -2,19 +2,40 @@
 enum Field: Int, CaseIterable {
   case node, event, time, incarnation, role, term, vote, commit, from, entries, index, value, id, to, type
   case prevIndex, prevTerm, lastIndex, lastTerm, granted, success, preVote, isPreVote, voters, outgoing, client, op, key, text, ok, error
-  case contentID
+  case contentID, replyTo, snapshot, command, lastIncludedTerm
   // Keys that only occur in etcd/raft's state traces.
   case ts, name, nid, state, log, conf, msg, logTerm, reject
+  // Keys that only occur in the records of `go test -json` and Docker.
+  case action, package, test, output, stream
 
-  fileprivate static let table: WordTable<Field> = WordTable(allCases.map { ("\($0)", $0) })
+  /// The keys, in the order of the cases.
+  private static let keys: [String] = [
+    "node", "event", "time", "incarnation", "role", "term", "vote", "commit", "from", "entries", "index", "value", "id", "to", "type",
+    "prevIndex", "prevTerm", "lastIndex", "lastTerm", "granted", "success", "preVote", "isPreVote", "voters", "outgoing", "client", "op",
+    "key", "text", "ok", "error", "contentId", "replyTo", "snapshot", "command", "lastIncludedTerm", "ts", "name", "nid", "state", "log",
+    "conf", "msg", "logTerm", "reject", "action", "package", "test", "output", "stream",
+  ]
+
+  /// The names in the Raft paper and other common ones. They count only if the object lacks the usual key.
+  private static let synonyms: [(String, Field)] = [
+    ("currentTerm", .term), ("votedFor", .vote), ("voteFor", .vote), ("commitIndex", .commit), ("leaderCommit", .commit),
+    ("prevLogIndex", .prevIndex), ("prevLogTerm", .prevTerm), ("lastLogIndex", .lastIndex), ("lastLogTerm", .lastTerm),
+    ("voteGranted", .granted), ("isGranted", .granted), ("succeeded", .success), ("isSuccess", .success), ("lastIncludedIndex", .index),
+    ("commandIndex", .index), ("cmd", .command), ("err", .error),
+  ]
+
+  fileprivate static let table: WordTable<(field: Field, isSynonym: Bool)> = WordTable(
+    allCases.map { ($0.key, ($0, false)) } + synonyms.map { ($0.0, ($0.1, true)) })
+
+  var key: String { Self.keys[rawValue] }
 }
 
 /// A table of keywords that is looked up by hash, without allocating a string. It ignores letter case, hyphens, underscores and spaces.
 struct WordTable<Value: Sendable>: Sendable {
-  private let values: [UInt64: Value]
+  private var values: [UInt64: Value] = [:]
 
   init(_ words: [(String, Value)]) {
-    values = Dictionary(uniqueKeysWithValues: words.map { word, value in (Array(word.utf8).withUnsafeBytes(Self.hash), value) })
+    for (word, value) in words { values[Array(word.utf8).withUnsafeBytes(Self.hash)] = value }
   }
 
   subscript(span: JSONSpan, in scanner: JSONScanner) -> Value? {
@@ -36,6 +57,9 @@ struct WordTable<Value: Sendable>: Sendable {
 /// The recognized fields of one JSON object. Keys that the trace reader does not know are ignored.
 struct Fields {
   private static let count: Int = Field.allCases.count
+  private static let flags: WordTable<Bool> = WordTable([
+    ("true", true), ("yes", true), ("1", true), ("false", false), ("no", false), ("0", false),
+  ])
 
   let scanner: JSONScanner
   /// The byte offset just after the object's closing brace.
@@ -48,7 +72,8 @@ struct Fields {
     self.scanner = scanner
     do throws(LineError) {
       end = try scanner.scan(at: start) { key, value in
-        if let key, let field = Field.table[key, in: scanner] { spans[field.rawValue] = value }
+        guard let key, let (field, isSynonym) = Field.table[key, in: scanner] else { return }
+        if !isSynonym || spans[field.rawValue] == nil { spans[field.rawValue] = value }
       }
     } catch { self.error = error }
   }
@@ -64,26 +89,31 @@ struct Fields {
 
   func object(_ field: Field) -> Fields? { self[field].flatMap { $0.kind == .object ? Fields(scanner, at: $0.start) : nil } }
 
-  func flag(_ field: Field) -> Bool? { self[field].flatMap { $0.kind == .true ? true : $0.kind == .false ? false : nil } }
+  /// Parses a Boolean, which may also be written as 1 or 0, or in quotes.
+  func flag(_ field: Field) -> Bool? {
+    guard let span = self[field] else { return nil }
+    if span.kind == .true || span.kind == .false { return span.kind == .true }
+    return Self.flags[JSONSpan(kind: .string, start: span.start, end: span.end), in: scanner]
+  }
 
   /// Parses a term or a log index. Some programs use -1 for "none yet", so negative numbers become 0.
   func number(_ field: Field) throws(LineError) -> Int? {
     guard let span = self[field] else { return nil }
-    guard let number = scanner.integer(span), number <= TraceLimits.number else {
-      throw LineError("\"\(field)\" must be a whole number below 2^61")
+    guard let number = scanner.integer(span), number <= Int64(TraceLimits.number) else {
+      throw LineError("\"\(field.key)\" must be a whole number below 2^\(TraceLimits.number.trailingZeroBitCount)")
     }
-    return max(number, 0)
+    return Int(max(number, 0))
   }
 
   func require<Value>(_ field: Field, _ value: Value?) throws(LineError) -> Value {
-    guard let value else { throw LineError("this event needs \"\(field)\"") }
+    guard let value else { throw LineError("this event needs \"\(field.key)\"") }
     return value
   }
 
   /// Returns the elements of an array field. A missing or `null` field counts as an empty array.
   func list(_ field: Field) throws(LineError) -> [JSONSpan] {
     guard let span = self[field] else { return [] }
-    guard span.kind == .array else { throw LineError("\"\(field)\" must be a list") }
+    guard span.kind == .array else { throw LineError("\"\(field.key)\" must be a list") }
     return scanner.children(of: span).map { $0.value }
   }
 }

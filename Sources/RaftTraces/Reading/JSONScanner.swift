@@ -1,8 +1,10 @@
 /// Why a line is not a valid event.
 struct LineError: Error {
   let cause: String
+  /// Whether the line is not valid JSON, as happens when two threads print at once. Otherwise the print statement is wrong.
+  let isGarbled: Bool
 
-  init(_ cause: String) { self.cause = cause }
+  init(_ cause: String, isGarbled: Bool = false) { (self.cause, self.isGarbled) = (cause, isGarbled) }
 }
 
 /// The type and byte range of a JSON value within its line.
@@ -41,7 +43,9 @@ struct JSONScanner {
   /// - Returns: The position after the closing bracket or brace.
   @discardableResult
   func scan(at start: Int, depth: Int = 0, _ visit: (_ key: JSONSpan?, _ value: JSONSpan) -> Void) throws(LineError) -> Int {
-    guard depth < TraceLimits.nesting else { throw LineError("the JSON is nested more than \(TraceLimits.nesting) levels deep") }
+    guard depth < TraceLimits.nesting else {
+      throw LineError("the JSON is nested more than \(TraceLimits.nesting) levels deep", isGarbled: true)
+    }
     let isObject: Bool = self[start] != UInt8(ascii: "[")
     let close: UInt8 = isObject ? UInt8(ascii: "}") : UInt8(ascii: "]")
     var position: Int = skippingSpace(start + 1)
@@ -94,7 +98,7 @@ struct JSONScanner {
     return span
   }
 
-  private static func isWordByte(_ byte: UInt8) -> Bool {
+  static func isWordByte(_ byte: UInt8) -> Bool {
     byte &- 0x30 < 10 || (byte | 0x20) &- 0x61 < 26 || byte == 0x2B || byte == 0x2D || byte == 0x2E
   }
 
@@ -110,22 +114,23 @@ struct JSONScanner {
   }
 
   private func expected(_ what: String, at position: Int) -> LineError {
-    LineError(position >= bytes.count ? "the line ends inside its JSON object" : "invalid JSON at byte \(position + 1); expected \(what)")
+    let cause: String = "invalid JSON at byte \(position + 1); expected \(what)"
+    return LineError(position >= bytes.count ? "the line ends inside its JSON object" : cause, isGarbled: true)
   }
 }
 
 extension JSONScanner {
   /// Parses an integer, which may be written as `5`, `5.0` or `"5"`.
-  func integer(_ span: JSONSpan) -> Int? {
+  func integer(_ span: JSONSpan) -> Int64? {
     guard span.kind == .number || span.kind == .string else { return nil }
-    var (value, position): (Int, Int) = (0, span.start)
+    var (value, position): (Int64, Int) = (0, span.start)
     while position < span.end && position - span.start < 18 && bytes[position] &- 0x30 < 10 {
-      value = value * 10 + Int(bytes[position] - 0x30)
+      value = value * 10 + Int64(bytes[position] - 0x30)
       position += 1
     }
     if position == span.end { return position > span.start ? value : nil }
     let text: String = String(decoding: slice(span.start, span.end), as: UTF8.self)
-    return Int(text) ?? Double(text).flatMap { Int(exactly: $0) }
+    return Int64(text) ?? Double(text).flatMap { Int64(exactly: $0) }
   }
 
   func double(_ span: JSONSpan) -> Double? {
@@ -142,7 +147,7 @@ extension JSONScanner {
   private func canonical(_ span: JSONSpan) -> [UInt8] {
     switch span.kind {
     case .string: return [0x22] + unescaped(span) + [0x22]
-    case .number: return integer(span).map { Array(String($0).utf8) } ?? Array(slice(span.start, span.end))
+    case .number: return Self.decimal(Array(slice(span.start, span.end)))
     case .null, .true, .false: return Array(slice(span.start, span.end))
     case .array, .object:
       var parts: [[UInt8]] = children(of: span).map { (key: JSONSpan?, value: JSONSpan) -> [UInt8] in
@@ -151,6 +156,25 @@ extension JSONScanner {
       if span.kind == .object { parts.sort { $0.lexicographicallyPrecedes($1) } }
       return [bytes[span.start]] + Array(parts.joined(separator: [0x2C])) + [bytes[span.end - 1]]
     }
+  }
+
+  /// Writes a number without an exponent or needless zeros, so that `0.00001` and `1e-05` are equal. It loses no digits, as a `Double` would.
+  private static func decimal(_ text: [UInt8]) -> [UInt8] {
+    let sign: [UInt8] = text.first == 0x2D ? [0x2D] : []
+    let parts: [ArraySlice<UInt8>] = text.dropFirst(sign.count).split(omittingEmptySubsequences: false) { $0 | 0x20 == 0x65 }
+    var digits: [UInt8] = parts[0].filter { $0 != 0x2E }
+    guard parts.count <= 2, !digits.isEmpty, digits.allSatisfy({ $0 &- 0x30 < 10 }),
+      let exponent = parts.count == 1 ? 0 : Int(String(decoding: parts[1], as: UTF8.self)), (-400...400).contains(exponent)
+    else { return text }
+    let leading: Int = digits.prefix { $0 == 0x30 }.count
+    let point: Int = parts[0].prefix { $0 != 0x2E }.count + exponent - leading
+    digits.removeFirst(leading)
+    while digits.last == 0x30 { digits.removeLast() }
+    if digits.isEmpty { return [0x30] }
+    let zeros: [UInt8] = Array(repeating: 0x30, count: point <= 0 ? -point : max(point - digits.count, 0))
+    if point <= 0 { return sign + [0x30, 0x2E] + zeros + digits }
+    if point < digits.count { digits.insert(0x2E, at: point) }
+    return sign + digits + zeros
   }
 
   private func unescaped(_ span: JSONSpan) -> [UInt8] {

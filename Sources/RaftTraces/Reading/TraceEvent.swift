@@ -9,6 +9,8 @@ struct TraceEvent: Sendable {
     case receive(id: Symbol)
     case config(Membership<Symbol>)
     case apply(index: Int, value: Symbol?)
+    /// An `apply` event that hands a snapshot to the state machine.
+    case applySnapshot(index: Int)
     case crash, restart
     indirect case call(ClientReport)
     indirect case `return`(ClientReport)
@@ -29,8 +31,14 @@ struct TraceEvent: Sendable {
   var node: Symbol?
   var line: SourceLine = SourceLine()
   /// The event's timestamp in microseconds, if it has one.
-  @Compact var time: Int? = nil
+  var time: Int64? {
+    get { rawTime == .min ? nil : rawTime }
+    set { rawTime = newValue ?? .min }
+  }
   @Compact var incarnation: Int? = nil
+  private var rawTime: Int64 = .min
+
+  init(body: Body, node: Symbol? = nil) { (self.body, self.node) = (body, node) }
 }
 
 /// The file and line number of a trace line, and the location of its text in ``TraceSource``.
@@ -54,6 +62,11 @@ struct StateReport: Hashable, Sendable {
   /// The node's vote: nil if the event omits it, or `.some(nil)` if the event reports it as `null`.
   var vote: Symbol??
   @Compact var commit: Int? = nil
+}
+
+extension Symbol {
+  /// A key for the message that has this ID and the given receiver.
+  func key(to receiver: Int32) -> Int64 { Int64(number) << 32 | Int64(receiver) }
 }
 
 struct TraceEntry: Hashable, Sendable {
@@ -80,9 +93,13 @@ final class SendReport: Sendable {
     @Compact var commit: Int? = nil
     @Compact var lastIndex: Int? = nil
     @Compact var lastTerm: Int? = nil
+    /// The ID of the request that a reply answers.
+    var replyTo: Symbol?
     var granted: Bool?
     var success: Bool?
     var isPreVote: Bool = false
+    /// Whether a reply has an `index` of 0. That is how etcd/raft tells an old leader of a newer term without setting `reject`.
+    var acknowledgesNothing: Bool = false
     /// Whether the ID was derived from the message's contents, in which case two sends with the same ID are identical messages.
     var isIDContent: Bool = false
 
@@ -119,4 +136,6 @@ struct ClientReport: Sendable {
   /// The value written or read: nil if the event omits it, or `.some(nil)` if the event reports it as `null`.
   var value: Symbol??
   var hasFailed: Bool
+  /// Whether the error says that the key does not exist, which for a get is a result.
+  var isKeyMissing: Bool
 }

@@ -9,7 +9,7 @@ public enum TraceLimits {
   /// The maximum nesting depth of JSON arrays and objects.
   public static let nesting: Int = 64
   /// The largest term or log index. It is far enough below `Int.max` that sums cannot overflow.
-  static let number: Int = 1 << 61
+  static let number: Int = 1 << (Int.bitWidth - 3)
 }
 
 /// An error that makes a whole trace unusable, as opposed to one damaged line.

@@ -10,10 +10,10 @@ extension TraceReader {
       "\(title): is not a node recording, and has no trace events; expected lines such as @raft {\"node\": 1, \"event\": \"crash\"}")
   }
 
-  /// Whether the beginning of a file has a trace event, valid or not.
+  /// Whether the beginning of a file has a trace event, valid or not, or is compressed, as only traces usually are.
   public static func isTrace(_ bytes: [UInt8]) -> Bool {
     var reader: TraceReader = TraceReader(files: [""])
-    do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return false }
+    do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return true }
     reader.finish()
     return reader.eventCount + reader.damagedCount > 0
   }
@@ -26,10 +26,11 @@ extension TraceReader {
   public func checked(isComplete: Bool) throws(TraceError) -> (runs: [TraceRun], warnings: [String]) {
     var reader: TraceReader = self
     if isComplete { for file in source.files.indices { reader.finish(file: file) } }
-    if isComplete && reader.damagedCount > reader.eventCount, let first = reader.problems.first {
-      throw TraceError(first + (reader.damagedCount > 1 ? "; \(reader.damagedCount) lines are damaged, too many to check the rest" : ""))
-    }
-    return (try reader.runs(isComplete: isComplete), reader.warnings)
+    if let problem = reader.mistakes.numbering { throw TraceError(problem) }
+    let runs: [TraceRun] = try reader.runs(isComplete: isComplete)
+    for run in runs { if let problem = run.misreading { throw TraceError(problem) } }
+    if isComplete, runs.allSatisfy({ $0.firstViolation == nil }), let problem = reader.mistakes.unchecked { throw TraceError(problem) }
+    return (runs, reader.warnings)
   }
 
   private var warnings: [String] {

@@ -4,7 +4,7 @@ import TextFormats
 /// Reads the events of one or more files, incrementally. It performs no I/O.
 public struct TraceReader: Sendable {
   private static let marker: [UInt8] = Array("@raft".utf8)
-  private static let testStart: [UInt8] = Array("=== RUN".utf8)
+  private static let objectStart: [UInt8] = Array("{\"".utf8)
   private static let problemCountMax: Int = 20
 
   /// Error messages for the first few damaged lines, each formatted as `file:line: cause`.
@@ -14,12 +14,14 @@ public struct TraceReader: Sendable {
   public private(set) var eventCount: Int = 0
   /// For each file that ends in the middle of an event, the location of its last line as `file:line`.
   public private(set) var cutOffLines: [String] = []
-  /// A warning for each kind of event that is not part of the format. Such events are kept as notes.
+  /// A warning for each kind of event that is not part of the format, and for a marker without an event. Such lines are kept as notes.
   public private(set) var unknownEvents: [String] = []
-  private var unknownNames: Set<Symbol> = []
+  /// For each unknown kind of event, the known one that it resembles.
+  private var similarNames: [Symbol: EventDecoder.Name?] = [:]
   private(set) var source: TraceSource
   private var splitters: [LineSplitter]
-  private var lineCounts: [Int]
+  private var records: [OutputRecords]
+  private(set) var mistakes: PrintingMistakes = PrintingMistakes()
   private var byteCount: Int = 0
   private var etcd: EtcdDecoder = EtcdDecoder()
   private var line: SourceLine = SourceLine()
@@ -30,28 +32,31 @@ public struct TraceReader: Sendable {
   public init(files: [String]) {
     source = TraceSource(files: files)
     splitters = files.map { _ in LineSplitter() }
-    lineCounts = files.map { _ in 0 }
+    records = files.map { _ in OutputRecords() }
   }
 
   /// Reads the next bytes of a file.
   ///
-  /// - Throws: If the input exceeds a limit.
+  /// - Throws: If the input exceeds a limit, or is compressed.
   public mutating func read(_ bytes: [UInt8], file: Int = 0) throws(TraceError) {
     byteCount += bytes.count
     guard byteCount <= TraceLimits.totalBytes else { throw tooLarge("\(TraceLimits.totalBytes >> 20) MiB", file: file) }
     var splitter: LineSplitter = LineSplitter()
     swap(&splitter, &splitters[file])
-    splitter.split(bytes) { take($0, file: file) }
+    splitter.split(bytes) { take($0, file: file, number: $1) }
     splitters[file] = splitter
+    if let archive = splitter.archive { throw TraceError("\(source.files[file]): the file \(archive)") }
     guard source.events.count <= TraceLimits.events else { throw tooLarge("\(TraceLimits.events / 1_000_000) million events", file: file) }
   }
 
   /// Reads a file's last line if it has no line break. Call it once, when no more bytes can arrive.
   public mutating func finish(file: Int = 0) {
-    let rest: [UInt8] = splitters[file].pending
+    let (rest, number): ([UInt8], Int) = (splitters[file].pending, splitters[file].number)
     splitters[file] = LineSplitter()
     isUnterminated = true
-    rest.withUnsafeBytes { take($0, file: file) }
+    rest.withUnsafeBytes { take($0, file: file, number: number) }
+    if let last = records[file].pending { last.bytes.withUnsafeBytes { take($0, file: file, number: last.number, isUnwrapped: true) } }
+    records[file] = OutputRecords()
     isUnterminated = false
   }
 
@@ -59,29 +64,58 @@ public struct TraceReader: Sendable {
     TraceError("\(source.files[file]): the input exceeds the limit of \(limit); split it, or trace a shorter run")
   }
 
-  private mutating func take(_ bytes: UnsafeRawBufferPointer, file: Int) {
-    lineCounts[file] += 1
+  private mutating func take(_ bytes: UnsafeRawBufferPointer, file: Int, number: Int, isUnwrapped: Bool = false) {
     let scanner: JSONScanner = JSONScanner(bytes: bytes)
     let first: Int = scanner.skippingSpace(0)
     guard first < bytes.count, source.events.count <= TraceLimits.events else { return }
-    let isOversized: Bool = bytes.count > TraceLimits.lineBytes
-    let length: Int = isOversized ? 200 : bytes.count - (bytes[bytes.count - 1] == 0x0D ? 1 : 0)
-    line = source.store(scanner.slice(0, length), file: file, number: lineCounts[file])
-    if isOversized {
-      let start: Int? = scanner[first] == UInt8(ascii: "{") ? first : Self.eventStart(in: scanner, from: 0)
-      report(LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB"), start.map { Fields(scanner, at: $0) })
-    } else if bytes[0] == UInt8(ascii: "="), bytes.starts(with: Self.testStart) {
-      let name: UnsafeRawBufferPointer = scanner.slice(min(scanner.skippingSpace(Self.testStart.count), length), length)
-      add(TraceEvent(body: .reset(source.symbols.intern(name))))
-      _ = takeMarkedEvents(scanner)
-    } else if !(scanner[first] == UInt8(ascii: "{") && takeBareEvent(scanner, at: first)) && !takeMarkedEvents(scanner) {
+    let marked: Int? = Self.eventStart(in: scanner, from: 0)
+    // An object without a marker may follow a prefix from a logger, CI or a container.
+    let bare: Int? =
+      scanner[first] == UInt8(ascii: "{") ? first : scanner.slice(0, min(marked ?? .max, bytes.count)).firstPosition(of: Self.objectStart)
+    guard bytes.count <= TraceLimits.lineBytes else {
+      line = source.store(scanner.slice(0, 200), file: file, number: number)
+      let error: LineError = LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB", isGarbled: true)
+      return report(error, (marked ?? (bare == first ? first : nil)).map { Fields(scanner, at: $0) })
+    }
+    let fields: Fields? = bare.map { Fields(scanner, at: $0) }
+    if !isUnwrapped, let fields, let lines = records[file].lines(in: fields, number: number) {
+      for inner in lines { inner.bytes.withUnsafeBytes { take($0, file: file, number: inner.number, isUnwrapped: true) } }
+      return
+    }
+    line = source.store(bytes, file: file, number: number)
+    if let fields, bare == first || (marked == nil && fields.error == nil), takeBareEvent(fields) { return }
+    // A test framework may leave its line open, so that an event follows on the same line.
+    let isPlainPrefix: Bool = marked.map { !scanner.slice(0, $0).contains(UInt8(ascii: "=")) } ?? false
+    let test: TestLine? = isPlainPrefix ? nil : TestLine(scanner, &source.symbols)
+    if let test, test.kind == .start {
+      add(TraceEvent(body: .reset(test.name)))
+    } else if marked == nil && !takeStrayMarker(scanner) {
+      source.testLines[Int32(source.events.count)] = test
       add(TraceEvent(body: .note(nil)))
     }
+    if let marked { takeMarkedEvents(scanner, at: marked) }
   }
 
-  /// Reads a line that starts with a JSON object and has no `@raft` marker. Returns false if the object is not a trace event.
-  private mutating func takeBareEvent(_ scanner: JSONScanner, at start: Int) -> Bool {
-    let fields: Fields = Fields(scanner, at: start)
+  /// Warns of a marker that no JSON object follows. Returns true if the line seems meant as an event, and has been reported as damaged.
+  private mutating func takeStrayMarker(_ scanner: JSONScanner) -> Bool {
+    guard let start = scanner.bytes.firstPosition(of: Self.marker) else { return false }
+    // Skip addresses such as root@raft and @raft-1.
+    let end: Int = start + Self.marker.count
+    guard !JSONScanner.isWordByte(scanner[end]), start == 0 || !JSONScanner.isWordByte(scanner[start - 1]) else { return false }
+    let cause: String = "expected a JSON object after @raft"
+    if scanner.bytes[end...].contains(where: { "{[=:".utf8.contains($0) }) {
+      report(LineError(cause, isGarbled: true), Fields(JSONScanner(bytes: scanner.slice(0, 0)), at: 0))
+      return true
+    }
+    if unknownEvents.count < Self.problemCountMax {
+      unknownEvents.append("\(source.place(of: line)): \(cause); the line is kept as a note")
+    }
+    return false
+  }
+
+  /// Reads a JSON object that has no `@raft` marker. Returns false if the object is not a trace event.
+  private mutating func takeBareEvent(_ fields: Fields) -> Bool {
+    let scanner: JSONScanner = fields.scanner
     if let record = EtcdDecoder.record(in: fields) {
       do throws(LineError) {
         if let error = fields.error { throw error }
@@ -103,18 +137,15 @@ public struct TraceReader: Sendable {
     return true
   }
 
-  private mutating func takeMarkedEvents(_ scanner: JSONScanner) -> Bool {
-    guard let start = Self.eventStart(in: scanner, from: 0) else { return false }
-    // A backslash here means that a logger, or `go test -json`, has wrapped the event in a JSON string, so unescape it first.
+  private mutating func takeMarkedEvents(_ scanner: JSONScanner, at start: Int) {
+    // A backslash here means that a logger has wrapped the event in a JSON string, so unescape it first.
     if scanner[scanner.skippingSpace(start + 1)] == 0x5C {
       var position: Int = start - 1
       if let span = try? scanner.string(at: &position) {
-        scanner.text(span).withUnsafeBytes { takeEvents(JSONScanner(bytes: $0), startingAt: 0) }
-        return true
+        return scanner.text(span).withUnsafeBytes { takeEvents(JSONScanner(bytes: $0), startingAt: 0) }
       }
     }
     takeEvents(scanner, startingAt: start)
-    return true
   }
 
   private mutating func takeEvents(_ scanner: JSONScanner, startingAt first: Int?) {
@@ -134,8 +165,14 @@ public struct TraceReader: Sendable {
   static func eventStart(in scanner: JSONScanner, from start: Int) -> Int? {
     var position: Int = start
     while position < scanner.bytes.count {
-      if scanner.bytes[position] == 0x40, scanner.bytes[position...].starts(with: marker) {
-        let object: Int = scanner.skippingSpace(position + marker.count)
+      if scanner.bytes[position] == 0x40, scanner.bytes[position...].starts(with: marker, by: { $0 | 0x20 == $1 | 0x20 }) {
+        var object: Int = position + marker.count
+        while true {
+          object = scanner.skippingSpace(scanner[object] == UInt8(ascii: ":") ? object + 1 : object)
+          guard scanner[object] == 0x1B else { break }
+          // Skip a colour code.
+          repeat { object += 1 } while object < scanner.bytes.count && scanner[object - 1] != UInt8(ascii: "m")
+        }
         if scanner[object] == UInt8(ascii: "{") || object == scanner.bytes.count { return object }
       }
       position += 1
@@ -148,12 +185,13 @@ public struct TraceReader: Sendable {
     guard fields.error == nil, EventDecoder.name(in: fields) == nil, let name = source.symbols.intern(.event, of: fields) else {
       return false
     }
-    if unknownNames.contains(name) { return true }
+    if let known = similarNames[name] { return known?.fits(fields) != true }
     let word: String = source.symbols[name]
-    guard Keyword.suggestion(for: word, in: EventDecoder.Name.allCases.map { $0.rawValue }) == nil else { return false }
-    unknownNames.insert(name)
+    let similar: EventDecoder.Name? = EventDecoder.Name.similar(to: word)
+    similarNames[name] = .some(similar)
+    if similar?.fits(fields) == true { return false }
     if unknownEvents.count < Self.problemCountMax {
-      unknownEvents.append("\(source.files[Int(line.file)]):\(line.number): unknown event \(SourceText.excerpt(word)) is kept as a note")
+      unknownEvents.append("\(source.place(of: line)): unknown event \(SourceText.excerpt(word)) is kept as a note")
     }
     return true
   }
@@ -163,7 +201,12 @@ public struct TraceReader: Sendable {
       let node: Symbol? = source.symbols.intern(.node, of: fields)
       return add(TraceEvent(body: .note(nil), node: node))
     }
-    do throws(LineError) { add(try EventDecoder.event(fields, &source.symbols)) } catch { report(error, fields) }
+    do throws(LineError) {
+      let event: TraceEvent = try EventDecoder.event(fields, &source.symbols)
+      let (files, line): ([String], SourceLine) = (source.files, line)
+      mistakes.inspect(event, EventDecoder.name(in: fields) ?? .note, fields) { "\(files[Int(line.file)]):\(line.number)" }
+      add(event)
+    } catch { report(error, fields) }
   }
 
   private mutating func add(_ event: TraceEvent) {
@@ -178,12 +221,14 @@ public struct TraceReader: Sendable {
 
   /// Reports a damaged line and records which kind of information may have been lost, so that the checks treat that information as unknown.
   private mutating func report(_ error: LineError, _ fields: Fields?) {
-    let place: String = "\(source.files[Int(line.file)]):\(line.number)"
-    let isCutOff: Bool = isUnterminated && fields?.error != nil && line.end - line.start < TraceLimits.lineBytes
+    let place: String = source.place(of: line)
+    let isCutOff: Bool =
+      isUnterminated && fields?.error != nil && fields?.scanner.bytes.isEmpty == false && line.end - line.start < TraceLimits.lineBytes
     if isCutOff {
       cutOffLines.append(place)
     } else {
       damagedCount += 1
+      if let fields { mistakes.addDamaged(EventDecoder.name(in: fields), error, at: place) }
       if problems.count < Self.problemCountMax { problems.append("\(place): \(error.cause)") }
     }
     guard let fields else { return add(TraceEvent(body: .note(nil))) }

@@ -7,6 +7,8 @@ struct TraceSource: Sendable {
   let files: [String]
   var events: PagedArray<TraceEvent> = PagedArray()
   var symbols: SymbolTable = SymbolTable()
+  /// The notes that a test framework printed, by their index in `events`.
+  var testLines: [Int32: TestLine] = [:]
   private var chunks: [[UInt8]] = [[]]
 
   init(files: [String]) { self.files = files }
@@ -20,6 +22,9 @@ struct TraceSource: Sendable {
     chunks[chunk].append(contentsOf: text)
     return SourceLine(file: Int32(file), number: Int32(number), chunk: Int32(chunk), start: Int32(start), end: Int32(start + text.count))
   }
+
+  /// Formats a line's location as `file:line`.
+  func place(of line: SourceLine) -> String { "\(files[Int(line.file)]):\(line.number)" }
 
   func text(of line: SourceLine) -> ArraySlice<UInt8> { chunks[Int(line.chunk)][Int(line.start)..<Int(line.end)] }
 }

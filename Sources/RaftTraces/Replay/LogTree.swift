@@ -108,3 +108,14 @@ struct LogTree: Sendable {
     return Cell(links.count - 1)
   }
 }
+
+/// The end of a log. The greater of two is that of the more up-to-date log.
+struct LogEnd: Comparable {
+  let term: Int
+  let index: Int
+
+  static func < (left: LogEnd, right: LogEnd) -> Bool { (left.term, left.index) < (right.term, right.index) }
+
+  /// The end of a sentence about the log.
+  var text: String { index == 0 ? "is empty" : "ends at index \(index) in term \(term)" }
+}

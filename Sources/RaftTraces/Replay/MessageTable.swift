@@ -12,11 +12,16 @@ struct TraceMessage: Sendable {
   var isAmbiguous: Bool = false
   /// The trace position at which the message was first received, if it was.
   var receivedAt: Int32?
+  /// For a reply, the trace position at which its sender received the request, if that is known.
+  fileprivate(set) var requestReceivedAt: Int32?
   /// The index of the previous message with the same ID and receiver, if any.
   fileprivate var twin: Int32?
 
   var details: SendReport.Details { report.details }
   var isAppend: Bool { kind == .append || kind == .heartbeat }
+  /// Whether only a leader sends this kind of message.
+  var isFromLeader: Bool { isAppend || kind == .snapshot }
+  var isPreVote: Bool { kind == .preVote || kind == .preVoteResponse }
 }
 
 /// The messages of a run, with each receive matched to its send.
@@ -35,8 +40,8 @@ struct MessageTable: Sendable {
     var classifier: MessageClassifier = MessageClassifier()
     for event in events { if case .send(let send) = event.body { classifier.learn(send.type, events.source.symbols) } }
     numbers = Array(repeating: -1, count: events.count)
-    var latest: [Int: (number: Int32, count: Int32)] = [:]
-    var early: [(position: Int, key: Int)] = []
+    var latest: [Int64: (number: Int32, count: Int32)] = [:]
+    var early: [(position: Int, key: Int64)] = []
     for position in events.indices {
       let event: TraceEvent = events[position]
       guard let node = event.node.flatMap({ nodes[$0] }) else { continue }
@@ -64,7 +69,13 @@ struct MessageTable: Sendable {
     }
   }
 
-  private static func key(_ id: Symbol, _ receiver: Node) -> Int { Int(id.number) << 8 | Int(receiver) }
+  private static func key(_ id: Symbol, _ receiver: Node) -> Int64 { id.key(to: Int32(receiver)) }
+
+  mutating func link(replyAt reply: Int32, toRequestReceivedAt request: Int32) {
+    messages[Int(numbers[Int(reply)])].requestReceivedAt = request
+  }
+
+  func request(of reply: TraceMessage) -> TraceMessage? { reply.requestReceivedAt.flatMap { message(at: $0) } }
 
   private mutating func match(_ position: Int, _ sends: (number: Int32, count: Int32)) {
     numbers[position] = sends.number

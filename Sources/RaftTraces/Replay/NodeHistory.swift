@@ -69,12 +69,13 @@ struct NodeHistory: Sendable {
   /// line in this range.
   struct Window {
     var lines: ClosedRange<Int>
-    /// Whether a crash or the end of the input may have interrupted the step.
+    /// Whether a crash or the end of the input may have interrupted the step, or it is too long to follow.
     var isCutShort: Bool = false
   }
 
   /// The maximum number of state changes to scan when looking for the end of a step. The limit keeps the checks linear in time.
   private static let changesPerStepMax: Int = 32
+  private static let batchLinesMax: Int = 4096
 
   let name: String
   var reported: Reported = []
@@ -82,11 +83,41 @@ struct NodeHistory: Sendable {
   var lines: [NodeLine] = []
   /// For each log index, the self-approved values that the node has held there, with the lines that set them.
   var slots: [Int: [(line: Int, value: Symbol?)]] = [:]
+  /// The lines just before each crash, from which no message reached another node.
+  var unheardLines: [Range<Int>] = []
+  /// Whether the node printed a `log` event after its `crash`.
+  var changesLogWhenDown: Bool = false
+  /// The stretches in which the node prints its log entry by entry. Each counts as one change.
+  private var batches: [Range<Int>] = []
+
+  init(name: String, reported: Reported) { (self.name, self.reported) = (name, reported) }
 
   subscript(line: Int) -> NodeState { lines[line].state }
 
   /// Returns the index of this node's last line at or before the given trace position.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
+
+  /// Whether the other nodes may have learned what the node did at this line. A tester cuts a node off and saves its disk shortly before it
+  /// kills the node, so a correct node may lose what it does in between.
+  func isHeard(at line: Int) -> Bool { Self.range(in: unheardLines, containing: line) == nil }
+
+  private static func range(in ranges: [Range<Int>], containing line: Int) -> Range<Int>? {
+    let next: Int = ranges.partitionPoint { $0.upperBound > line }
+    return next < ranges.count && ranges[next].contains(line) ? ranges[next] : nil
+  }
+
+  mutating func findBatches() {
+    var start: Int = 1
+    for line in 1...lines.count {
+      if line < lines.count {
+        let (now, before): (NodeState, NodeState) = (self[line], self[line - 1])
+        let isSame: Bool = now.term == before.term && now.commit == before.commit && now.role == before.role && now.vote == before.vote
+        if lines[line].kind == .log || (lines[line].kind == .state && isSame) { continue }
+      }
+      if line - start > Self.changesPerStepMax / 2 { batches.append(start..<line) }
+      start = line + 1
+    }
+  }
 
   /// Given a step that contains line `first`, returns the range of lines that could be the step's last line.
   ///
@@ -97,7 +128,9 @@ struct NodeHistory: Sendable {
     // Counts how many of these events have occurred, in order: a log change, a commit, and a second log change. One step cannot contain
     // all three, so the second log change starts a new step.
     var phase: Int = 0
-    for line in first + 1..<lines.count {
+    var line: Int = first
+    while line + 1 < lines.count {
+      line += 1
       switch lines[line].kind {
       case .crash, .restart, .gap: return Window(lines: first...line - 1, isCutShort: !hasOutput)
       case .send, .apply:
@@ -111,8 +144,11 @@ struct NodeHistory: Sendable {
         if phase == 1 ? lines[line].state.commit != lines[line - 1].state.commit : lines[line].kind == .log { phase += 1 }
       case .start, .other: break
       }
-      if receives == 2 || replies == 2 || terms == 2 || phase == 3 || changes > Self.changesPerStepMax {
-        return Window(lines: first...line - 1)
+      if receives == 2 || replies == 2 || terms == 2 || phase == 3 { return Window(lines: first...line - 1) }
+      if changes > Self.changesPerStepMax { return Window(lines: first...line - 1, isCutShort: reported.contains(.send) && !hasOutput) }
+      if lines[line].kind == .log, let batch = Self.range(in: batches, containing: line) {
+        guard batch.upperBound - first < Self.batchLinesMax else { return Window(lines: first...line, isCutShort: true) }
+        line = batch.upperBound - 1
       }
     }
     let last: Int = lines.count - 1

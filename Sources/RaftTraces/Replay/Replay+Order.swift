@@ -1,3 +1,5 @@
+import Raft
+
 extension Replay {
   /// Whether the node ever prints a `send` or `apply` event before the state change or `receive` event that caused it. If so, a `send`
   /// event does not prove that the node has finished handling its input.
@@ -57,7 +59,9 @@ extension Replay {
 
   /// Whether the node's state satisfies `condition` at `line` or at one of the next few lines, which may belong to the same step.
   private func changes(_ node: NodeHistory, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
-    (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].incarnation == node[line].incarnation }
-      .contains { condition(node[$0]) }
+    for later in line..<min(line + 2 * TraceLimits.nodes, node.lines.count) where node[later].incarnation == node[line].incarnation {
+      if condition(node[later]) { return true }
+    }
+    return false
   }
 }

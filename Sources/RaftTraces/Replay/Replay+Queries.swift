@@ -1,3 +1,5 @@
+import Raft
+
 extension Replay {
   /// Visits the lines of all nodes in the order of the run.
   func forEachLine(_ visit: (Node, Int) -> Void) {
@@ -31,6 +33,45 @@ extension Replay {
   }
 
   func message(_ node: Node, at line: Int) -> TraceMessage? { messages.message(at: nodes[Int(node)].lines[line].position) }
+
+  /// A node's state just before a position in the run.
+  func state(of node: Node, before position: Int32) -> NodeState { self[node][self[node].line(at: Int(position) - 1)] }
+
+  /// The milliseconds between two events, if both have a time.
+  func milliseconds(from first: Int32, to second: Int32) -> Int? {
+    guard first >= 0, let start = events[Int(first)].time, let end = events[Int(second)].time else { return nil }
+    return Int(clamping: (end - start) / 1000)
+  }
+
+  /// Whether the program uses pre-votes but its pre-vote responses cannot be told apart from real votes.
+  var hasHiddenPreVotes: Bool {
+    (reported.contains(.preCandidate) || messages.kinds.contains(.preVote)) && !messages.kinds.contains(.preVoteResponse)
+  }
+
+  /// The term of the request that a reply answers. Many programs fill in a reply's own term before they adopt the request's, or not at all.
+  func term(answeredBy reply: TraceMessage) -> Int? { messages.request(of: reply)?.details.term ?? reply.details.term }
+
+  /// The term of a voter that grants its vote with an older term in the reply, if its state shows that the vote belongs to its new term.
+  func staleTerm(of grant: TraceMessage) -> Int? {
+    let state: NodeState = state(of: grant.from, before: grant.position)
+    guard let term = state.term, term > grant.details.term ?? term, state.vote ?? .node(grant.to) == .node(grant.to) else { return nil }
+    return self.state(of: grant.to, before: grant.position).term ?? term >= term ? term : nil
+  }
+
+  /// The last entry of a log, if it is known.
+  func end(of log: NodeLog) -> LogEnd? {
+    guard let index = logs.lastIndex(of: log), let term = log.tip.flatMap({ logs.entry(of: $0).term }) else { return nil }
+    return LogEnd(term: term, index: index)
+  }
+
+  /// Whether a log has the entry that an append must follow. Nil if that is unknown, or the entry has been compacted.
+  func log(_ log: NodeLog, matches append: TraceMessage) -> Bool? {
+    guard let index = append.details.prevIndex, index >= log.snapshotIndex else { return nil }
+    if logs.log(log, lacks: index) { return false }
+    if index == 0 { return true }
+    guard let expected = append.details.prevTerm, expected > 0, let term = logs.entry(at: index, in: log)?.term else { return nil }
+    return term == expected
+  }
 
   /// Returns a node's cluster configuration, and whether it comes from the trace or is assumed. Returns nil if the trace reports
   /// configurations but this node's is unknown.

@@ -22,7 +22,7 @@ extension Replay {
   /// Formats the location of an event, such as `line 12`, or `n1.log:12` if the run has several files.
   func place(_ position: Int32) -> String {
     let line: SourceLine = events[Int(position)].line
-    return events.isTotallyOrdered ? "line \(line.number)" : "\(events.source.files[Int(line.file)]):\(line.number)"
+    return !events.spansFiles ? "line \(line.number)" : "\(events.source.files[Int(line.file)]):\(line.number)"
   }
 
   /// Formats a range of log indexes, such as `entry 5` or `entries 5 to 7`.

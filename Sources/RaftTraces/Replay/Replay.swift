@@ -3,7 +3,7 @@ import Raft
 /// One run from a trace, with the reconstructed state of every node after every event.
 struct Replay: Sendable {
   let events: RunEvents
-  let messages: MessageTable
+  private(set) var messages: MessageTable
   private let numbers: [Symbol: Node]
   private(set) var nodes: [NodeHistory]
   private(set) var logs: LogTree = LogTree()
@@ -14,6 +14,9 @@ struct Replay: Sendable {
   private(set) var isInOrder: Bool = true
   /// Whether the whole run has been read. False while more events may arrive.
   let isComplete: Bool
+
+  /// The position at which the test failed or began to shut its cluster down, or else the end of the run.
+  private(set) var end: Int32 = 0
 
   /// One lifetime of a node, from start to crash. It is tracked so that events printed late by a crashed node's threads can be ignored.
   private struct Incarnation {
@@ -42,12 +45,22 @@ struct Replay: Sendable {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
       default:
-        guard let node = node(of: event).map({ Int($0) }), admit(event, at: position, node: node, &incarnations[node]) else { continue }
+        guard let node = node(of: event).map({ Int($0) }) else { continue }
+        guard admit(event, at: position, node: node, &incarnations[node]) else {
+          if case .log = event.body { nodes[node].changesLogWhenDown = true }
+          continue
+        }
         if case .crash = event.body { incarnations[node].awaitsRestart = roster.crashesWithRestart.contains(position) }
         apply(event.body, at: position, node: node)
       }
     }
     isInOrder = !nodes.contains(where: printsLate)
+    for node in allNodes {
+      nodes[Int(node)].findBatches()
+      nodes[Int(node)].unheardLines = unheardLines(of: node)
+      for (reply, request) in RequestMatcher.pairs(of: node, in: self) { messages.link(replyAt: reply, toRequestReceivedAt: request) }
+    }
+    end = endOfTest
   }
 
   func node(of event: TraceEvent) -> Node? { event.node.flatMap { numbers[$0] } }
@@ -116,6 +129,7 @@ struct Replay: Sendable {
       line.state.membership = voters.isEmpty ? nil : Int32(memberships.count)
       memberships.append(Membership(voters: voters, outgoing: Set(membership.outgoing.compactMap { numbers[$0] }).sorted()))
     case .apply(let index, _): (line.kind, line.state.applied) = (.apply, index)
+    case .applySnapshot(let index): (line.kind, line.state.applied) = (.apply, index)
     case .crash: (line.kind, line.state.isDown) = (.crash, true)
     case .restart: (line.kind, line.state) = (.restart, NodeState(incarnation: line.state.incarnation + 1))
     case .call, .return, .note, .reset, .gap: return

@@ -84,7 +84,7 @@ struct Roster {
     case .config: reported.insert(.config)
     case .apply(_, let value): if value != nil { reported.insert(.appliedValues) }
     case .crash, .restart: reported.insert(.restart)
-    case .call, .return, .note, .reset, .gap: break
+    case .applySnapshot, .call, .return, .note, .reset, .gap: break
     }
     return reported
   }

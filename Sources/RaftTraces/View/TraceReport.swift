@@ -18,7 +18,9 @@ public struct TraceReport {
       coverage = Self.coverageLines(of: run)
       lines.append("")
     }
+    let failed: [String] = runs.indices.filter { runs[$0].hasFailed }.map { "\($0 + 1)" }
     return lines + ["\(runs.count { $0.firstViolation != nil }) of \(runs.count) runs break a rule."]
+      + (failed.isEmpty ? [] : ["The test failed in run\(failed.count == 1 ? "" : "s") \(failed.joined(separator: ", "))."])
   }
 
   /// Returns the report for one run.
@@ -34,7 +36,9 @@ public struct TraceReport {
   private static func summary(of run: TraceRun) -> String {
     let size: String = "\(run.nodeCount) node\(run.nodeCount == 1 ? "" : "s"), \(run.stepCount) event\(run.stepCount == 1 ? "" : "s")"
     let verdict: String = run.firstViolation == nil ? "no violation found" : "VIOLATION"
-    return oneLine("\(run.title ?? run.location(of: 1).file): \(size): \(verdict)")
+    return oneLine(
+      "\(run.title ?? run.location(of: 1).file): \(size): \(verdict)\(run.hasFailed && run.firstViolation == nil ? ", but the test failed" : "")"
+    )
   }
 
   private static func findingLines(of run: TraceRun) -> [String] {
@@ -50,7 +54,12 @@ public struct TraceReport {
       "A possible earlier violation (the trace does not report enough to be sure):", run.findings.filter { $0.certainty == .suspicion },
       isDetailed: true)
     add("Later violations, possibly caused by the first:", Array(violations.dropFirst()), isDetailed: false)
+    add(
+      "Hints (no rule is broken, but this may be why the cluster is stuck):", run.findings.filter { $0.certainty == .hint },
+      isDetailed: true)
     add("Warnings:", run.findings.filter { $0.certainty == .warning }, isDetailed: true)
+    if let (file, line, text) = run.failure { lines += ["", "The test failed:", oneLine("\(file):\(line): \(text)")] }
+    if !run.stallSummary.isEmpty { lines += ["", "Since the last commit:"] + run.stallSummary.map { "  " + oneLine($0) } }
     return lines.isEmpty ? [] : lines + [""]
   }
 
@@ -68,8 +77,7 @@ public struct TraceReport {
 
   private static func coverageLines(of run: TraceRun) -> [String] {
     let skipped: [SkippedCheck] = run.skippedChecks
-    // Don't list `durableLog` as checked, because a trace can only suggest that a restart lost an entry and can never prove it.
-    let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule != .durableLog && !skipped.contains { $0.rule == rule } }
+    let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule.isChecked && !skipped.contains { $0.rule == rule } }
     return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map { $0.rawValue }.joined(separator: ", "))]
       + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)
   }
@@ -99,9 +107,13 @@ public struct TraceReport {
     let skipped: [String] = run.skippedChecks.map {
       JSONText.object([("rule", JSONText.string($0.rule.rawValue)), ("reason", JSONText.string($0.reason))])
     }
+    let failure: String? = run.failure.map {
+      JSONText.object([("file", JSONText.string($0.file)), ("line", "\($0.line)"), ("text", JSONText.string($0.text))])
+    }
     return JSONText.object([
       ("title", run.title.map(JSONText.string) ?? "null"), ("nodes", "\(run.nodeCount)"), ("events", "\(run.stepCount)"),
       ("findings", JSONText.array(findings)), ("notRun", JSONText.array(skipped)),
+      ("failure", failure ?? "null"), ("stall", JSONText.array(run.stallSummary.map(JSONText.string))),
       ("notes", JSONText.array(run.replay.coverageNotes.map(JSONText.string))),
     ])
   }

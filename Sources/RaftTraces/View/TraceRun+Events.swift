@@ -21,7 +21,7 @@ extension TraceRun {
   }
 
   /// The time of an event in microseconds, if the file has one.
-  public func time(of step: Int) -> Int? { replay.events[step - 1].time }
+  public func time(of step: Int) -> Int64? { replay.events[step - 1].time }
 
   /// Returns the node that reported an event and the event's index in that node's history, or nil if it belongs to no node's history.
   func nodeLine(of step: Int) -> (node: Node, line: Int)? {
@@ -68,6 +68,7 @@ extension TraceRun {
       let outgoing: String = membership.outgoing.isEmpty ? "" : ", outgoing " + membership.outgoing.map(replay.text).joined(separator: " ")
       return ("uses the voters " + membership.voters.map(replay.text).joined(separator: " ") + outgoing, .neutral)
     case .apply(let index, let value): return ("applies " + (value.map { replay.quoted($0) + " at " } ?? "") + "index \(index)", .commit)
+    case .applySnapshot(let index): return ("applies a snapshot up to index \(index)", .commit)
     case .crash: return ("crashes", .fault)
     case .restart: return ("restarts", .neutral)
     case .call(let report): return (words(for: report, verb: "calls"), .neutral)
@@ -136,9 +137,11 @@ extension TraceRun {
   /// Returns a one-line summary of an event: the rule that it breaks, if any, or else what it did.
   public func headline(at step: Int) -> Headline {
     guard step > 0 else { return Headline(.neutral, "This is the start of the run.") }
-    if let finding = findings.first(where: { $0.step == step }) {
-      let lead: String =
-        "\(finding.certainty == .violation ? "Breaks" : "May break") \(finding.rule.rawValue) at \(replay.place(Int32(step - 1))):"
+    let own: [Finding] = findings.filter { $0.step == step }
+    if step == failureStep, own.isEmpty, let failure { return Headline(.fault, "The test failed:", failure.text) }
+    if let finding = own.first(where: { $0.certainty == .violation }) ?? own.first {
+      let verb: String = finding.certainty == .violation ? "Breaks" : finding.certainty == .hint ? "Hint about" : "May break"
+      let lead: String = "\(verb) \(finding.rule.rawValue) at \(replay.place(Int32(step - 1))):"
       return Headline(finding.certainty == .violation ? .violation : .fault, lead, TraceReport.oneLine(finding.text))
     }
     let line: TraceEventLine = line(of: step)

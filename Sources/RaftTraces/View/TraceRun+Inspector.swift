@@ -16,7 +16,9 @@ extension TraceRun {
   }
 
   private func section(_ title: String, step: Int) -> InspectorView.Section {
-    var rows: [InspectorView.Row] = findings.filter { $0.step == step }.map { .remark(TraceReport.oneLine($0.text), .violation) }
+    var rows: [InspectorView.Row] = findings.filter { $0.step == step }.map {
+      .remark(TraceReport.oneLine($0.text), $0.certainty == .violation ? .violation : .neutral)
+    }
     let text: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line)
     let fields: [InspectorView.Row] = text.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> [InspectorView.Row] in
       let scanner: JSONScanner = JSONScanner(bytes: bytes)

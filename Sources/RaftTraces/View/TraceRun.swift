@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 
 /// One run of a cluster read from a trace, with the results of checking it. Events are numbered from 1, and 0 is the initial state.
 public struct TraceRun: Sendable {
@@ -10,6 +11,10 @@ public struct TraceRun: Sendable {
   public let findings: [Finding]
   /// The run's elections, crashes, restarts, new commits and violations, in order. Their descriptions omit the node's name.
   public let milestones: [SequenceNote]
+  /// What happened after the last commit, as sentences. Empty unless the test failed or the run has a hint.
+  public let stallSummary: [String]
+  /// A mistake in the printing that explains the first violation, as `file:line: cause`.
+  let misreading: String?
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let replay: Replay = try Replay(events, isComplete: isComplete)
@@ -20,17 +25,25 @@ public struct TraceRun: Sendable {
     commits.checkLeaders(elections, replay, &found)
     TermCheck(replay: replay).run(&found)
     do {
-      var votes: VoteCheck = VoteCheck(replay: replay, elections: elections)
+      let origins: VoteOrigins = VoteOrigins(replay)
+      var votes: VoteCheck = VoteCheck(replay: replay, elections: elections, origins: origins)
       votes.run(&found)
+      ReplyCheck(replay: replay, votes: VoteReplyCheck(replay: replay, elections: elections, origins: origins)).run(&found)
       var logs: LogCheck = LogCheck(replay: replay, elections: elections)
       logs.run(&found)
     }
     LeaderCommitCheck(replay: replay, elections: elections, commits: commits).run(&found)
     FollowerCommitCheck(replay: replay, elections: elections).run(&found)
+    HigherTermCheck(replay: replay).run(&found)
+    RetryCheck(replay: replay).run(&found)
+    DurabilityCheck(replay: replay).run(&found)
     ApplyCheck(replay: replay).run(&found)
+    ApplyOrderCheck(replay: replay).run(&found)
     calls = ClientCalls(replay, &found)
+    stallSummary = Stall.explain(replay, elections, &found)
     (self.replay, self.elections, self.commits, findings) = (replay, elections, commits, found.sorted)
     milestones = Self.milestones(replay, elections, findings)
+    misreading = findings.first { $0.certainty == .violation }.flatMap(Misreadings(replay: replay).explanation)
   }
 
   /// The name of the test, if the file has one.

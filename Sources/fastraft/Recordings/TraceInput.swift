@@ -1,5 +1,6 @@
 import Platform
 import RaftRecording
+import RaftSession
 import RaftTraces
 
 /// Reads traces from files and pipes. It can either wait for the end of the input or read only the data that is available so far.
@@ -133,10 +134,16 @@ extension TraceInput {
     return head == RecordingFormat.magic || (path.hasSuffix(".frlog") && RecordingFormat.magic.starts(with: head))
   }
 
+  /// Whether a file is a trace rather than a scenario, which may mention events in its comments.
+  static func isTrace(_ path: String) -> Bool {
+    guard isRegular(path), let head = SystemFile.bytes(of: path, countMax: TraceLimits.lineBytes) else { return false }
+    return TraceReader.isTrace(head) && (try? Scenario.parse(String(decoding: head, as: UTF8.self), file: path)) == nil
+  }
+
   /// The runs in a file, or nil if it is not a trace.
   static func runs(ifTrace path: String) throws -> [TraceRun]? {
     guard isRegular(path), !isRecording(path), let input = try? TraceInput([path]), (try? input.read(waits: true)) != nil,
-      input.reader.eventCount > 0
+      input.reader.eventCount > 0 || isTrace(path)
     else { return nil }
     let (runs, warnings): ([TraceRun], [String]) = try input.check(isComplete: true)
     Output.warn(warnings)

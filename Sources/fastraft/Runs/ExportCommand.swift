@@ -87,7 +87,8 @@ struct ExportCommand: ParsableCommand {
     name: [.customLong("to"), .customLong("at")],
     help: ArgumentHelp(
       """
-      The event to show in svg, text and token output. An html page opens at this event, and asciicast and mermaid output ends there. \
+      The event to show in svg, text and token output. An html page opens at this event, and asciicast and mermaid output ends there, \
+      as does any export of a trace. \
       (default: the last event; for html, the first election)
       """,
       valueName: "event"))
@@ -156,7 +157,8 @@ struct ExportCommand: ParsableCommand {
     screen.seek(to: try lastEvent(default: screen.cursor, count: screen.eventCount))
     switch format {
     case .run(let format) where part == nil:
-      if let run = screen.traceRun { try write(format.export(run, title: file, from: from, to: screen.cursor)) }
+      let last: Int = at == nil && format != .html && format != .mermaid ? screen.eventCount : screen.cursor
+      if let run = screen.traceRun { try write(format.export(run, title: file, from: from, to: last)) }
     case .screen(let format) where part != .race:
       let (size, glyphs): (Size, GlyphSet) = (Size(width: width, height: height), setting.options.ascii ? .ascii : .unicode)
       let first = from.map { min($0, screen.cursor) }

@@ -7,8 +7,14 @@ struct RunEvents: RandomAccessCollection, Sendable {
   let order: [Int32]
   /// The name of the test, if the file has one.
   let title: String?
-  /// Whether all events come from one file, in which case they are listed in the order in which they happened.
+  /// Whether the events are listed in the order in which they happened. If not, only each node's own events are.
   let isTotallyOrdered: Bool
+  let spansFiles: Bool
+  let result: TestResult
+  /// Whether another test ran at the same time.
+  let isParallel: Bool
+  /// What was done to bring the events into order, as sentences.
+  let notes: [String]
 
   var startIndex: Int { 0 }
   var endIndex: Int { order.count }
@@ -16,20 +22,11 @@ struct RunEvents: RandomAccessCollection, Sendable {
 }
 
 extension RunEvents {
-  /// The events of one file between two `reset` events, each of which starts a new run.
-  private struct Segment {
-    var title: Symbol?
-    var order: [Int32] = []
-    /// The nodes that report their own state or messages in this segment. Crashes and client calls do not count, because a test harness may
-    /// report those for any node.
-    var nodes: Set<Symbol> = []
-    var hasEvents: Bool = false
-  }
-
   /// Splits the files into runs. Files that cover different nodes are merged into one run. If each file covers the whole cluster, the files
   /// are treated as separate runs.
   static func runs(in source: TraceSource) -> [RunEvents] {
-    var files: [[Segment]] = segments(in: source).filter { $0.contains { $0.hasEvents } }
+    let streams: [[Int32]] = FileLayout.files(in: source).flatMap { FileLayout.blocksByNode($0, source) ?? [$0] }
+    var files: [[Segment]] = streams.map { segments(in: $0, source) }.filter { $0.contains { $0.hasEvents } }
     let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
     let groups: [[Segment]]
     if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
@@ -41,31 +38,39 @@ extension RunEvents {
       groups = (0..<(files.map { $0.count }.max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
     }
     return groups.map { $0.filter { $0.hasEvents } }.filter { !$0.isEmpty }.map { (parts: [Segment]) -> RunEvents in
-      RunEvents(
-        source: source, order: parts.count == 1 ? parts[0].order : merge(parts, source),
-        title: parts.lazy.compactMap { $0.title }.first.map { source.symbols[$0] }, isTotallyOrdered: parts.count == 1)
+      guard parts.count == 1, let blocks = FileLayout.blocksByNode(parts[0].order, source) else { return RunEvents(parts, source) }
+      return RunEvents(blocks.map { parts[0].replacing(order: $0, source) }, source)
     }
   }
 
-  private static func segments(in source: TraceSource) -> [[Segment]] {
-    var finished: [[Segment]] = source.files.map { _ in [] }
-    var open: [Segment] = source.files.map { _ in Segment() }
-    for (position, event) in source.events.enumerated() {
-      let file: Int = Int(event.line.file)
-      switch event.body {
-      case .reset(let title):
-        finished[file].append(open[file])
-        open[file] = Segment(title: title ?? (open[file].hasEvents ? nil : open[file].title))
-        continue
-      case .note, .gap: break
-      case .call, .return, .crash, .restart: open[file].hasEvents = true
-      default:
-        open[file].hasEvents = true
-        if let node = event.node { open[file].nodes.insert(node) }
-      }
-      open[file].order.append(Int32(position))
+  private static func segments(in stream: [Int32], _ source: TraceSource) -> [Segment] {
+    var segments: [Segment] = TestSections.split(stream, source).flatMap { ClusterSplitter.split($0, source) }
+    LateLines.remove(from: &segments, source)
+    TestSections.assignResults(&segments, source)
+    return segments
+  }
+
+  private init(_ parts: [Segment], _ source: TraceSource) {
+    func file(_ index: Int32?) -> Int { Int(source.events[Int(index ?? 0)].line.file) }
+    var notes: [String] = []
+    if Set(parts.map { file($0.order.first) }).count < parts.count {
+      notes.append("The file is grouped by node, so its events were put in order as if each node had a file of its own.")
     }
-    return zip(finished, open).map { $0 + [$1] }
+    if let part = parts.first(where: { file($0.order.first) != file($0.order.last) }) {
+      let (oldest, newest): (String, String) = (source.files[file(part.order.first)], source.files[file(part.order.last)])
+      notes.append("The files seem to be rotated, so they were joined, from \(oldest) to \(newest).")
+    }
+    let late: [Int32] = parts.flatMap { $0.lateLines }
+    if let first = late.first {
+      let place: String = source.place(of: source.events[Int(first)].line)
+      notes.append("Lines that killed nodes of the previous cluster printed were left out: \(late.count), first at \(place).")
+    }
+    (self.source, self.notes, isTotallyOrdered) = (source, notes, parts.count == 1)
+    order = parts.count == 1 ? parts[0].order : Self.merge(parts, source)
+    title = parts.lazy.compactMap { $0.title }.first.map { source.symbols[$0] }
+    spansFiles = Set(parts.flatMap { [file($0.order.first), file($0.order.last)] }).count > 1
+    result = (parts.first { $0.result.failure != nil } ?? parts.first { $0.result == .passed })?.result ?? .unknown
+    isParallel = parts.contains { $0.isParallel }
   }
 
   /// Merges the events of several files, preserving each file's order and placing every receive after its send. Within those constraints,
@@ -75,25 +80,25 @@ extension RunEvents {
     var parts: [Segment] = []
     for segment in segments {
       if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {
-        parts[same].order += segment.order
+        for index in segment.order { parts[same].append(index, source) }
       } else {
         parts.append(segment)
       }
     }
-    func key(_ id: Symbol, _ receiver: Symbol) -> Int { Int(id.number) << 32 | Int(receiver.number) }
-    var unsent: Set<Int> = []
+    func key(_ id: Symbol, _ receiver: Symbol) -> Int64 { id.key(to: receiver.number) }
+    var unsent: Set<Int64> = []
     for position in parts.lazy.flatMap({ $0.order }) {
       if case .send(let send) = source.events[Int(position)].body, let id = send.id { unsent.insert(key(id, send.to)) }
     }
-    var (order, next, times): ([Int32], [Int], [Int]) = ([], parts.map { _ in 0 }, parts.map { _ in .min })
+    var (order, next, times): ([Int32], [Int], [Int64]) = ([], parts.map { _ in 0 }, parts.map { _ in .min })
     while true {
-      var best: (rank: (isBlocked: Int, time: Int, progress: Int), part: Int)?
+      var best: (rank: (isBlocked: Int, time: Int64, progress: Int64), part: Int)?
       for part in parts.indices where next[part] < parts[part].order.count {
         let event: TraceEvent = source.events[Int(parts[part].order[next[part]])]
         times[part] = event.time ?? times[part]
         var isBlocked: Bool = false
         if case .receive(let id) = event.body, let node = event.node { isBlocked = unsent.contains(key(id, node)) }
-        let rank: (Int, Int, Int) = (isBlocked ? 1 : 0, times[part], (next[part] << 30) / parts[part].order.count)
+        let rank: (Int, Int64, Int64) = (isBlocked ? 1 : 0, times[part], (Int64(next[part]) << 30) / Int64(parts[part].order.count))
         if best.map({ rank < $0.rank }) ?? true { best = (rank, part) }
       }
       guard let part = best?.part else { return order }

@@ -1,0 +1,92 @@
+import Raft
+
+/// Looks for entries and snapshots that a node had promised to keep, but lost in a restart or by going back to an older snapshot.
+struct DurabilityCheck {
+  private struct Promise {
+    var index: Int
+    let position: Int32
+    /// What the node did, as the end of a sentence.
+    let deed: String
+    /// False if the trace does not show how much of its log the node acknowledged.
+    var isExact: Bool = true
+  }
+
+  let replay: Replay
+
+  func run(_ findings: inout Findings) {
+    for node in replay.allNodes {
+      let history: NodeHistory = replay[node]
+      var promise: Promise?
+      for line in history.lines.indices.dropFirst() {
+        let kind: NodeLine.Kind = history.lines[line].kind
+        if kind == .snapshot { checkSnapshot(node, line, &findings) }
+        if kind == .gap { promise = nil }
+        if kind == .log, let old = promise {
+          if history[line - 1].log.hasKnownEnd {
+            // A conflict releases the node from its promise.
+            if let changed = history.lines[line].changedIndex { promise?.index = min(old.index, changed - 1) }
+          } else if history[history.line(at: Int(old.position))].incarnation != history[line].incarnation {
+            check(old, node, line, &findings)
+            promise = nil
+          }
+        }
+        guard history.reported.contains(.restart), history.isHeard(at: line), let new = self.promise(node, line) else { continue }
+        if new.index > promise?.index ?? 0 { promise = new }
+      }
+    }
+  }
+
+  private func promise(_ node: Node, _ line: Int) -> Promise? {
+    let (current, before): (NodeLine, NodeState) = (replay[node].lines[line], replay[node][line - 1])
+    let log: NodeLog = current.state.log
+    guard let last = replay.logs.lastIndex(of: log) else { return nil }
+    if current.kind == .state, current.state.role == .leader, let commit = current.state.commit, commit > before.commit ?? .max,
+      commit <= last
+    {
+      // A leader may commit before its own write is done, if the followers are a majority without it.
+      let isNeeded: Bool =
+        replay.events.isTotallyOrdered
+        && replay.membership(of: current.state)?.value.hasQuorum {
+          $0 != node && !replay.logs.log(replay.state(of: $0, before: current.position).log, lacks: commit)
+        } == false
+      return isNeeded ? Promise(index: commit, position: current.position, deed: "counted its own copy to commit it") : nil
+    }
+    guard current.isReply, let reply = replay.message(node, at: line), reply.kind == .appendResponse, reply.details.success != false,
+      !reply.details.acknowledgesNothing
+    else { return nil }
+    let request: TraceMessage? = replay.messages.request(of: reply)
+    if request?.kind == .snapshot || (request == nil && reply.details.success == nil) {
+      return Promise(index: log.snapshotIndex, position: current.position, deed: "acknowledged a snapshot that covers it")
+    }
+    guard reply.details.success == true, request?.kind != .heartbeat else { return nil }
+    let end: Int? = request?.details.endIndex
+    return Promise(
+      index: min(end ?? last, last), position: current.position, deed: "accepted an append that covers it", isExact: end != nil)
+  }
+
+  private func check(_ promise: Promise, _ node: Node, _ line: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    let window: NodeHistory.Window = replay.window(of: node, from: line)
+    // If the entry is there at any line of the step, it survived the restart, and a conflict may have removed it later.
+    guard !window.isCutShort, (line...window.lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: promise.index) }) else {
+      return
+    }
+    findings.add(.durableLog, promise.isExact ? .warning : .suspicion, at: history.lines[line].position, node: node, index: promise.index) {
+      let deed: String = promise.isExact ? promise.deed : "had that entry when it accepted an append"
+      return
+        "\(replay.subject(node)) has no entry \(promise.index) after a restart, although it \(deed) (\(replay.place(promise.position)))."
+    }
+  }
+
+  private func checkSnapshot(_ node: Node, _ line: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    let (position, old): (Int32, Int) = (history.lines[line].position, history[line - 1].log.snapshotIndex)
+    guard case .snapshot(_, let index) = replay.events[Int(position)].body, index < old, index > 0 else { return }
+    // Without restart events, only a snapshot that was just received is known not to come from the node's disk.
+    let received: TraceMessage? = history.nearest(.receive, from: line, direction: -1).flatMap { replay.message(node, at: $0) }
+    let isCertain: Bool = replay.reported.contains(.restart) || received?.kind == .snapshot || history[line].role == .leader
+    findings.add(.snapshotForward, isCertain ? .violation : .warning, at: position, node: node, index: index) {
+      "\(replay.subject(node)) replaced its snapshot up to index \(old) with an older one, up to index \(index)."
+    }
+  }
+}

@@ -1,0 +1,75 @@
+/// Watches for mistakes in the way a program prints its events. They would make a verdict worthless.
+struct PrintingMistakes: Sendable {
+  private struct Count: Sendable {
+    var valid: Int = 0
+    var damaged: Int = 0
+    var firstProblem: String?
+  }
+
+  static let indexesFromZero: String = "the log indexes seem to begin at 0; print them from 1, with 0 for an empty log"
+
+  /// The first sign that the trace numbers its log wrongly, as `file:line: cause`. No finding can be trusted then.
+  private(set) var numbering: String?
+  /// The first line that is valid JSON but not a valid event. Its print statement is wrong, so more is missing than this line.
+  private var invalid: String?
+  /// The lines of each kind of event. The last element counts damaged lines of unknown kind.
+  private var counts: [Count] = Array(repeating: Count(), count: EventDecoder.Name.allCases.count + 1)
+  private var hasSeen: (commit: Bool, prevIndex: Bool, stateField: Bool, result: Bool) = (false, false, false, false)
+  /// Mistakes that a later line can disprove.
+  private var emptyState: String?
+  private var failedReturn: (problem: String, count: Int)?
+
+  private mutating func add(_ problem: String) { numbering = numbering ?? problem }
+
+  mutating func addDamaged(_ name: EventDecoder.Name?, _ error: LineError, at place: String) {
+    let problem: String = "\(place): \(error.cause)"
+    // An index of 0 after valid ones is the traced program's own bug.
+    if error.cause.hasSuffix(Self.indexesFromZero) && (name == .log || counts[name?.number ?? 0].valid == 0) { add(problem) }
+    if !error.isGarbled { invalid = invalid ?? problem }
+    let kind: Int = name?.number ?? counts.count - 1
+    counts[kind].damaged += 1
+    counts[kind].firstProblem = counts[kind].firstProblem ?? problem
+  }
+
+  mutating func inspect(_ event: TraceEvent, _ name: EventDecoder.Name, _ fields: Fields, place: () -> String) {
+    counts[name.number].valid += 1
+    // Only the first value gives the numbering away. A later -1 is the traced program's own bug.
+    func checkFirst(_ field: Field, _ isSeen: inout Bool) -> String? {
+      guard !isSeen, let span = fields[field], let value = fields.scanner.integer(span) else { return nil }
+      isSeen = true
+      return value < 0 ? "\(place()): \"\(field.key)\" is \(value), so \(Self.indexesFromZero)" : nil
+    }
+    switch event.body {
+    case .state(let report):
+      if let problem = checkFirst(.commit, &hasSeen.commit) { add(problem) }
+      if report != StateReport() { hasSeen.stateField = true }
+      if !hasSeen.stateField && emptyState == nil { emptyState = "\(place()): no state event has a role, term, vote or commit" }
+    case .send(let send):
+      guard send.details.entryCount ?? 0 > 0, let problem = checkFirst(.prevIndex, &hasSeen.prevIndex) else { return }
+      add(problem)
+    case .log(let from, let entries):
+      guard from == 1, entries.first?.term == 0 else { return }
+      add("\(place()): entry 1 has term 0, so it seems to be a placeholder; leave it out, and print the first real entry at index 1")
+    case .return(let report):
+      if !report.hasFailed || fields[.error]?.kind != .string { hasSeen.result = true }
+      guard !hasSeen.result, let error = fields[.error] else { return }
+      let problem: String = "\(place()): every return has an error, such as \"\(fields.scanner.string(error).prefix(40))\""
+      failedReturn = (failedReturn?.problem ?? problem + "; leave \"error\" out of a successful one", (failedReturn?.count ?? 0) + 1)
+    default: break
+    }
+  }
+
+  /// Why a complete trace cannot pass: too much of it could not be read. Violations in the rest are still certain.
+  var unchecked: String? {
+    if let invalid { return invalid }
+    let total: Int = counts.reduce(0) { $0 + $1.valid }
+    // Threads may garble a few lines. More than that means that a print statement is wrong.
+    for (kind, count) in counts.enumerated() {
+      let valid: Int = kind == counts.count - 1 ? total : count.valid
+      guard let problem = count.firstProblem, valid == 0 || (count.damaged > 1 && count.damaged * 10 > valid) else { continue }
+      return problem + (count.damaged > 1 ? "; \(count.damaged) such lines are damaged, too many to check the rest" : "")
+    }
+    if !hasSeen.stateField, let emptyState { return emptyState }
+    return hasSeen.result || failedReturn?.count ?? 0 < 2 ? nil : failedReturn?.problem
+  }
+}

@@ -1,0 +1,48 @@
+extension Replay {
+  /// How many events of other nodes may come between two crashes of one shutdown.
+  private static let teardownGapMax: Int = 12
+
+  /// Computes ``end``.
+  var endOfTest: Int32 {
+    let failure: Int = events.result.failure.flatMap { events.order.lastIndex(of: $0) } ?? events.count
+    // Go may print the verdict before the events, so a failure that no event precedes says nothing about when it happened.
+    var end: Int = (0..<failure).contains { events[$0].node != nil } ? failure : events.count
+    var (gap, crashed): (Int, Set<Symbol>) = (0, [])
+    for position in (0..<end).reversed() {
+      let event: TraceEvent = events[position]
+      guard let node = event.node else { continue }
+      switch event.body {
+      case .note: continue
+      case .restart: return Int32(end)
+      case .crash:
+        // A node that crashed long before the others was crashed by the test.
+        if !crashed.isEmpty && milliseconds(from: Int32(position), to: Int32(end)) ?? 0 > 500 { return Int32(end) }
+        if crashed.isEmpty && gap > 0 && allNodes.contains(where: { !state(of: $0, before: Int32(end)).isDown }) { return Int32(end) }
+        crashed.insert(node)
+        (end, gap) = (position, 0)
+      default:
+        gap += 1
+        let isTimed: Bool = event.time != nil
+        if gap > (isTimed || crashed.isEmpty ? Self.teardownGapMax : 1) { return Int32(end) }
+      }
+    }
+    return Int32(end)
+  }
+
+  /// Computes ``NodeHistory/unheardLines``.
+  func unheardLines(of node: Node) -> [Range<Int>] {
+    let history: NodeHistory = self[node]
+    var (ranges, start): ([Range<Int>], Int) = ([], 1)
+    guard history.reported.contains([.send, .restart]) else { return [] }
+    for line in history.lines.indices {
+      if history.lines[line].kind == .restart {
+        ranges.append(start..<max(line, start))
+        start = line
+      } else if history.lines[line].kind == .send, let message = message(node, at: line) {
+        let isKnown: Bool = self[message.to].reported.contains(.receive) && message.report.id != nil && !message.isAmbiguous
+        if !isKnown || message.receivedAt != nil { start = line + 1 }
+      }
+    }
+    return ranges
+  }
+}

@@ -1,0 +1,189 @@
+import Raft
+
+/// Suggests why a cluster has no leader, or keeps replacing it. Any of these patterns can occur once by chance, so each must repeat.
+struct ElectionHints {
+  private let stall: Stall
+  private let replay: Replay
+  /// The campaigns since the last one that was won.
+  private let lost: [Campaign]
+
+  init(_ stall: Stall) {
+    (self.stall, replay) = (stall, stall.replay)
+    let won: Int = stall.elections.all.filter { $0.position < stall.replay.end }.map { $0.term }.max() ?? 0
+    lost = stall.campaigns.filter { $0.term > won }
+  }
+
+  func run(_ findings: inout Findings) {
+    findSplitVotes(&findings)
+    findWaitingVoter(&findings)
+    findUncountedVotes(&findings)
+    findUnseatedLeaders(&findings)
+    guard stall.hasFailed else { return }
+    findIdleNode(&findings)
+    findWrongRequest(&findings)
+  }
+
+  private func findSplitVotes(_ findings: inout Findings) {
+    var rivals: [Int: [Campaign]] = [:]
+    for campaign in stall.hasFailed ? stall.campaigns : lost where campaign.winner == nil {
+      rivals[campaign.term, default: []].append(campaign)
+    }
+    // Candidates that cannot reach each other share terms too, without splitting any vote.
+    let splits: [[Campaign]] = rivals.values.filter { (group: [Campaign]) -> Bool in
+      group.count > 1 && group.contains { one in group.contains { [.votedFor($0.node), .unknown].contains(one.answers[Int($0.node)]) } }
+    }.sorted { $0[0].term < $1[0].term }
+    let terms: Int = Set(stall.campaigns.map { $0.term }).count
+    guard splits.count >= 3, 2 * splits.count >= (stall.hasFailed ? min(terms, rivals.count + 2) : rivals.count) else { return }
+    let gaps: [Int] = splits.compactMap { replay.milliseconds(from: $0[0].position, to: $0[1].position) }
+    findings.add(.randomTimeouts, .hint, at: splits[0][1].position, node: splits[0][1].node) {
+      let timing: String = gaps.max().map { ", starting within \(max($0, 1)) ms of each other" } ?? ""
+      return "\(replay.subject(splits[0][0].node)) and \(replay.name(splits[0][1].node)) split the vote in term \(splits[0][0].term). "
+        + "Candidates did so in \(splits.count) terms\(timing). Their election timeouts seem to be equal, or not drawn anew for each election."
+    }
+  }
+
+  /// Finds a node that could win, but whose timer is reset by every candidate that it turns down.
+  private func findWaitingVoter(_ findings: inout Findings) {
+    for voter in replay.allNodes {
+      let refused: [Campaign] = lost.filter { $0.answers[Int(voter)] == .newerLog }
+      let own: Int = lost.count { $0.node == voter && $0.position > refused.first?.position ?? 0 }
+      guard let first = refused.first, Set(refused.map { $0.term }).count >= 3 + 4 * own, !stall.state(of: voter).isDown else { continue }
+      findings.add(.electionTimer, .hint, at: first.position, node: first.node) {
+        "\(replay.subject(voter)) refused \(refused.count) candidates because its log is more up to date, but \(own == 0 ? "never" : "rarely") "
+          + "started an election itself. It seems to reset its election timer when it refuses a vote or adopts a term."
+      }
+    }
+  }
+
+  private func findUncountedVotes(_ findings: inout Findings) {
+    guard replay.reported.contains(.role) else { return }
+    let wasted: [Campaign] = (stall.hasFailed ? stall.campaigns : lost).filter { $0.winner == nil && $0.hasMajority(replay) }
+    let isOld: Bool = wasted.first.map { stall.milliseconds(since: $0.position) ?? .max > 500 } ?? false
+    if let first = wasted.first,
+      wasted.count >= 3 || (stall.hasFailed && isOld && (wasted.count == 2 || lost.contains { $0.term == first.term }))
+    {
+      findings.add(.countVotes, .hint, at: first.position, node: first.node) {
+        "\(replay.subject(first.node)) received the votes of a majority in term \(first.term), but did not become leader\(Self.times(wasted.count)). "
+          + "It may count them wrongly, or wait for the other replies."
+      }
+    }
+    let partial: [Campaign] = lost.dropLast().filter { $0.answers.contains(.notAsked) && !$0.answers.contains(.laterTerm) }
+    guard stall.hasFailed, let first = partial.first, partial.count >= 2, let voter = first.answers.firstIndex(of: .notAsked) else {
+      return
+    }
+    findings.add(.countVotes, .hint, at: first.position, node: first.node) {
+      "\(replay.subject(first.node)) did not ask \(replay.name(Node(voter))) for its vote in term \(first.term)\(Self.times(partial.count)). "
+        + "It may wait for one reply before it sends the next request."
+    }
+  }
+
+  private static func times(_ count: Int) -> String { count > 1 ? "; that happened in \(count) elections" : "" }
+
+  /// Finds elections that began although a leader was running and no message was lost, or just after the candidate had given its vote away.
+  private func findUnseatedLeaders(_ findings: inout Findings) {
+    var found: [TraceRule: [(campaign: Campaign, text: String)]] = [:]
+    for campaign in stall.campaigns.suffix(200) {
+      if let (rule, text) = reasonToWait(campaign) { found[rule, default: []].append((campaign, text)) }
+    }
+    for rule in [TraceRule.electionTimer, .heartbeats] {
+      let isTimed: Bool = stall.milliseconds(since: stall.campaigns.first?.position ?? -1) != nil
+      guard let cases = found[rule], cases.count >= (stall.hasFailed ? 2 : isTimed ? 3 : 5) else { continue }
+      findings.add(rule, .hint, at: cases[0].campaign.position, node: cases[0].campaign.node) {
+        "\(replay.subject(cases[0].campaign.node)) started an election in term \(cases[0].campaign.term) \(cases[0].text) "
+          + "\(cases.count) elections began like this."
+      }
+    }
+  }
+
+  private func reasonToWait(_ campaign: Campaign) -> (rule: TraceRule, text: String)? {
+    let (node, term): (Node, Int) = (campaign.node, campaign.term - 1)
+    let history: NodeHistory = replay[node]
+    let line: Int = history.line(at: Int(campaign.position))
+    let recent: [TraceMessage] = (max(line - 100, 0)..<line).compactMap { replay.message(node, at: $0) }
+    if recent.contains(where: { $0.kind == .timeoutNow || $0.kind == nil }) { return nil }
+    let heard: [Int32] = recent.filter { $0.to == node && $0.isFromLeader && $0.details.term == term }.compactMap { $0.receivedAt }
+    if heard.isEmpty, let grant = recent.last(where: { $0.from == node && $0.kind == .voteResponse && $0.details.granted == true }),
+      let gap = replay.milliseconds(from: grant.position, to: campaign.position), gap < 50,
+      history[line - 1].term == term, history[line - 1].vote == .node(grant.to)
+    {
+      return (
+        .electionTimer, "only \(gap) ms after it had voted for \(replay.name(grant.to)). It seems not to reset its timer when it votes."
+      )
+    }
+    guard let election = stall.elections[term], election.node != node, election.position < campaign.position,
+      replay.reported.contains([.send, .receive])
+    else { return nil }
+    let state: NodeState = replay.state(of: election.node, before: campaign.position)
+    guard !state.isDown, state.term ?? term == term, state.role ?? .leader == .leader else { return nil }
+    let (leader, last): (NodeHistory, Int) = (replay[election.node], replay[election.node].line(at: Int(campaign.position)))
+    let sent: TraceMessage? = (election.line...max(last, election.line)).reversed().lazy.prefix(2000).compactMap {
+      (line: Int) -> TraceMessage? in
+      leader.lines[line].kind == .send ? replay.message(election.node, at: line) : nil
+    }.first { $0.to == node && $0.isFromLeader }
+    let silence: Int? = replay.milliseconds(from: sent?.position ?? election.position, to: campaign.position)
+    let name: String = replay.name(election.node)
+    if silence ?? 0 < 400, let sent, sent.receivedAt ?? .max > campaign.position { return nil }
+    guard sent != nil else {
+      return silence ?? .max < 20 ? nil : (.heartbeats, "because the leader, \(name), had sent it nothing since it was elected.")
+    }
+    guard let silence else {
+      let text: String = "although it had received all of the leader's appends. Either they don't reset its timer, or they are too rare."
+      return (.electionTimer, text)
+    }
+    let interval: Int? = zip(heard, heard.dropFirst()).compactMap { replay.milliseconds(from: $0, to: $1) }.max()
+    if silence <= interval ?? 50 {
+      return (.electionTimer, "only \(silence) ms after the leader, \(name), had sent it an append. Appends seem not to reset its timer.")
+    }
+    return (.heartbeats, "because the leader, \(name), had sent it nothing for \(silence) ms.")
+  }
+
+  /// Finds a node that has heard from no leader for a long time, and has not started an election.
+  private func findIdleNode(_ findings: inout Findings) {
+    for node in replay.allNodes where replay[node].reported.contains(.role) {
+      let (history, state): (NodeHistory, NodeState) = (replay[node], stall.state(of: node))
+      guard !state.isDown, state.role == .follower || state.role == .candidate else { continue }
+      let reset: Int =
+        (1..<stall.lastLine(of: node) + 1).last { (line: Int) -> Bool in
+          if history[line].role != history[line - 1].role || history.lines[line].kind == .log { return true }
+          if history[line].role == .candidate && history[line].term != history[line - 1].term { return true }
+          guard let message = replay.message(node, at: line) else { return false }
+          if message.to == node { return message.isFromLeader && message.details.term ?? .max >= history[line].term ?? 0 }
+          return message.kind == .preVote || message.details.granted == true
+        } ?? 1
+      let position: Int32 = history.lines[reset].position
+      // A cluster in which nothing happens prints no later time.
+      let isSilent: Bool = stall.leader == nil && lost.allSatisfy { $0.position <= position } && (state.role == .candidate || lost.isEmpty)
+      let idle: Int? = stall.milliseconds(since: position)
+      let missed: Int = replay.messages.messages.reversed().prefix { $0.position > position }.count { $0.to == node && $0.isFromLeader }
+      let isIdle: Bool = replay.reported.contains(.receive) && (idle.map { $0 > 2500 } ?? (missed > 30))
+      guard isIdle || (isSilent && (idle ?? 0 < 100 || idle ?? 0 > 2500) && !stall.hasPanicked) else { continue }
+      findings.add(.electionTimer, .hint, at: position, node: node) {
+        let duration: String = idle.flatMap { $0 > 2500 ? " for \($0) ms" : nil } ?? ""
+        return "After this, \(replay.name(node)) heard from no leader\(duration), but started no\(state.role == .candidate ? " new" : "") "
+          + "election. Its election timer seems to be stopped, or reset by other messages."
+      }
+    }
+  }
+
+  /// Finds a request whose index and term are not those of the sender's log.
+  private func findWrongRequest(_ findings: inout Findings) {
+    for message in replay.messages.messages where message.position < replay.end && (message.kind == .vote || message.kind == .append) {
+      let (state, details): (NodeState, SendReport.Details) = (replay.state(of: message.from, before: message.position), message.details)
+      guard state.term == details.term, let end = replay.end(of: state.log) else { continue }
+      if message.kind == .vote, state.role == .candidate, let index = details.lastIndex, let term = details.lastTerm,
+        end.index > 0, term != end.term || index < end.index - 1
+      {
+        return findings.add(.describeLog, .hint, at: message.position, node: message.from) {
+          "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
+        }
+      }
+      guard message.kind == .append, state.role == .leader, replay.log(state.log, matches: message) == false, let index = details.prevIndex,
+        replay.isInOrder || index <= end.index
+      else { continue }
+      return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
+        let own: String = replay.logs.entry(at: index, in: state.log)?.term.map { "that entry is from term \($0)" } ?? "its log \(end.text)"
+        return "\(replay.subject(message.from)) sent an append with prevIndex \(index) and prevTerm \(details.prevTerm ?? 0), but \(own)."
+      }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+extension TraceRun {
+  /// Whether the test that printed the run failed.
+  public var hasFailed: Bool { replay.events.result.failure != nil }
+
+  /// The line that says why the test failed.
+  public var failure: (file: String, line: Int, text: String)? {
+    guard let index = replay.events.result.failure else { return nil }
+    let source: TraceSource = replay.events.source
+    let line: SourceLine = source.events[Int(index)].line
+    let bytes: ArraySlice<UInt8> = source.text(of: line).drop { $0 == 0x20 || $0 == 0x09 }.prefix(1000)
+    return (
+      source.files[Int(line.file)], Int(line.number), TraceReport.oneLine(Replay.shortened(String(decoding: bytes, as: UTF8.self), to: 200))
+    )
+  }
+
+  var firstHint: Finding? { findings.first { $0.certainty == .hint } }
+
+  /// The event at which the test failed: the line that says so, or the last event before the test shut its cluster down.
+  var failureStep: Int? {
+    guard let index = replay.events.result.failure else { return nil }
+    let end: Int = Int(replay.end)
+    return end < stepCount && replay.events.order[end] == index ? end + 1 : end
+  }
+
+  /// The event that most needs attention.
+  public var openingStep: Int { firstViolation?.step ?? failureStep ?? firstHint?.step ?? stepCount }
+
+  /// A sentence that says why the run opens at ``openingStep``, unless that is simply its end.
+  public var openingNotice: String? {
+    if firstViolation != nil { return "This is the first step that violates a rule." }
+    if hasFailed { return firstHint == nil ? "The test failed here." : "The test failed here, and the report has a hint." }
+    return firstHint.map { _ in "The cluster stalls from here on." }
+  }
+
+  /// The run that most needs attention, or nil if all is well.
+  public static func firstTroubled(in runs: [TraceRun]) -> Int? {
+    runs.firstIndex { $0.firstViolation != nil && $0.hasFailed } ?? runs.firstIndex { $0.firstViolation != nil }
+      ?? runs.firstIndex { $0.hasFailed } ?? runs.firstIndex { $0.firstHint != nil }
+  }
+}
