@@ -263,7 +263,9 @@ func (n *traceNode) printChanges() {
 	hasMoved := !n.hasPrinted || now.SnapshotIndex != old.SnapshotIndex
 	if hasMoved {
 		n.terms = nil
-		events = append(events, traceFields{"event": "snapshot", "index": now.SnapshotIndex, "term": now.SnapshotTerm})
+		if n.hasPrinted || now.SnapshotIndex == 0 || n.hasSavedSnapshot() {
+			events = append(events, traceFields{"event": "snapshot", "index": now.SnapshotIndex, "term": now.SnapshotTerm})
+		}
 	}
 	if log := reflect.ValueOf(now.Log); log.IsValid() {
 		if kept := n.countKept(log); hasMoved || kept < len(n.terms) || kept < log.Len() {
@@ -274,6 +276,18 @@ func (n *traceNode) printChanges() {
 	if len(events) > 0 {
 		n.print(events...)
 	}
+}
+
+// hasSavedSnapshot reports whether the persister has a snapshot, or true if it cannot be found.
+func (n *traceNode) hasSavedSnapshot() bool {
+	field := traceField(reflect.ValueOf(n.raft), "persister")
+	if !field.IsValid() {
+		return true
+	}
+	// The field is unexported, so reflection gives access only through its address.
+	value := reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem().Interface()
+	persister, ok := value.(interface{ SnapshotSize() int })
+	return !ok || persister.SnapshotSize() > 0
 }
 
 // countKept returns the number of leading entries whose terms are unchanged.

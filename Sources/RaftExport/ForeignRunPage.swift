@@ -51,9 +51,9 @@ enum ForeignRunPage {
   /// The times of the steps, relative to the first one. Nil if the trace has no timestamps or they ever decrease.
   static func times(of run: TraceRun, steps: Range<Int>) -> [UInt64]? {
     guard let origin = steps.lazy.compactMap(run.time).first else { return nil }
-    var (times, latest): ([UInt64], Int) = ([], origin)
+    var (times, latest): ([UInt64], Int64) = ([], origin)
     for step in steps {
-      let time: Int = run.time(of: step) ?? latest
+      let time: Int64 = run.time(of: step) ?? latest
       guard time >= latest else { return nil }
       latest = time
       times.append(UInt64(time - origin))

@@ -19,7 +19,9 @@ struct PaperRaftTests {
       let style = seed % 4 == 1 ? PrintStyle() : PrintStyle(seed: seed)
       #expect(!raft.isUnsafe)
       if raft.steps.contains(where: { $0.after.commitIndex > 1 }) { committing += 1 }
-      guard let run = try PrintStyle.check(style.files(of: raft).map { $0.map(\.text) }), let finding = run.findings.first else { continue }
+      guard let run = try PrintStyle.check(style.files(of: raft).map { $0.map(\.text) }),
+        let finding = run.findings.first(where: { $0.certainty != .hint })
+      else { continue }
       accused += 1
       Issue.record("seed \(seed), \(style): \(TraceReport.details(of: finding, in: run).prefix(2))")
     }

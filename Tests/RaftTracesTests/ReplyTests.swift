@@ -35,6 +35,9 @@ struct ReplyTests {
       "\(committed); 0>2 S term:1; 2 snapshot index:3 term:1; 2>0 SR term:1; 0>2 S term:1; !2 snapshot index:2 term:1", ["snapshot-forward"]
     ),
     ("\(committed); 0 apply index:1; 0 apply index:2; !0 apply index:1 snapshot:true", ["snapshot-forward"]),
+    ("\(leading()); !1 is follower 1 -1; 1>0 AR term:1", ["keep-vote warning"]),
+    ("\(leading()); !1 is follower 1 -1; 1>0 AR term:1; 1 is follower 1 2; 1/2 VR term:1 granted:true", ["keep-vote warning", "one-vote"]),
+    ("\(committed); 1 snapshot index:2 term:1; \(restarted); !1 log from:3 entries:[{term:1}]", ["durable-log warning"]),
     ("\(committed); \(restarted); !1 log from:1 entries:[]", ["durable-log warning"]),
     (
       "\(committed); 0>2 S term:1; 2 snapshot index:3 term:1; 2>0 SR term:1; 2 restart; 2 is follower 1 0 0; !2 log from:1 entries:[]",

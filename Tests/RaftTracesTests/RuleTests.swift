@@ -36,7 +36,7 @@ struct RuleTests {
     (#"0 apply index:1 value:"\u00e9"; 1 apply index:1 value:"e\u0301""#, ["2 applied-values"]),
     (
       #"1 send id:1 to:0 term:1 granted:false; 2 send id:2 to:0 term:1 granted:false; 0 state role:"leader" term:1"#,
-      ["3 election-quorum?"]
+      ["3 election-quorum"]
     ),
     (#"0 config voters:[0,1]; 1 send id:1 to:0 term:1 granted:false; 0 state role:"leader" term:1"#, ["3 election-quorum"]),
     (

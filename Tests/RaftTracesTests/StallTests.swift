@@ -45,6 +45,8 @@ struct StallTests {
       "\(committed); 0>1 A term:1 prevIndex:1 entries:0 commit:1; !1 state commit:1; 1>0 AR term:1 success:true; \(beats(after: 1, commit: 1, count: 10))",
       "keep-applying"
     ),
+    ("\(leading(entries: 2)); 0>1 A term:1 prevIndex:2 prevTerm:1 entries:0; panic: index out of range [2]", "index-range"),
+    ("\(leading()); !\(beats(after: 0));      a_test.go:1: too many RPCs; --- FAIL: TestA", "heartbeats"),
     ("\(leading(entries: 1)); !\(beats(after: 0))", "catch-up"),
     ("\(leading()); \(times(12) { _ in "0>1 A term:1 prevIndex:0 entries:0" })", "answer-requests"),
     (

@@ -15,9 +15,17 @@ struct ApplyOrderCheck {
     var skip: (index: Int, line: Int)?
   }
 
+  /// A set of log indexes that needs one bit for each.
+  private struct IndexSet {
+    private var words: [Int: UInt64] = [:]
+
+    mutating func insert(_ index: Int) { words[index / 64, default: 0] |= 1 << UInt64(index % 64) }
+    func contains(_ index: Int) -> Bool { words[index / 64, default: 0] & 1 << UInt64(index % 64) != 0 }
+  }
+
   private let replay: Replay
   /// The indexes that some node applies. Any other may be a no-op, which nodes skip.
-  private var applied: Set<Int> = []
+  private var applied: IndexSet = IndexSet()
   /// Each rise of the highest commit index in the cluster.
   private var commits: [(index: Int, position: Int32)] = []
   private var printsSnapshotApplies: Bool = false

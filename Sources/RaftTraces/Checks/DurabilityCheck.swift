@@ -21,6 +21,7 @@ struct DurabilityCheck {
         let kind: NodeLine.Kind = history.lines[line].kind
         if kind == .snapshot { checkSnapshot(node, line, &findings) }
         if kind == .gap { promise = nil }
+        if kind == .restart { checkSnapshotSurvives(node, line, &findings) }
         if kind == .log, let old = promise {
           if history[line - 1].log.hasKnownEnd {
             // A conflict releases the node from its promise.
@@ -75,6 +76,21 @@ struct DurabilityCheck {
       let deed: String = promise.isExact ? promise.deed : "had that entry when it accepted an append"
       return
         "\(replay.subject(node)) has no entry \(promise.index) after a restart, although it \(deed) (\(replay.place(promise.position)))."
+    }
+  }
+
+  /// Finds a node that restarts with a compacted log, but without the snapshot that replaces the rest.
+  private func checkSnapshotSurvives(_ node: Node, _ restart: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    guard history[restart - 1].log.snapshotIndex > 0, let line = history.nearest(.log, from: restart, direction: 1),
+      case .log(let from, _) = replay.events[Int(history.lines[line].position)].body, from > 1, history[line - 1].log.tip == nil,
+      (restart..<line).allSatisfy({ history.lines[$0].kind != .receive || history[$0].term == nil }),
+      from <= history[restart - 1].log.snapshotIndex + 1,
+      history[replay.window(of: node, from: line).lines.upperBound].log.snapshotIndex == 0
+    else { return }
+    findings.add(.durableLog, .warning, at: history.lines[line].position, node: node, index: from - 1) {
+      "\(replay.subject(node)) restarted with a log that begins at index \(from), but without a snapshot of the entries before it. Either it "
+        + "did not save the snapshot with its state, or the trace omits it."
     }
   }
 

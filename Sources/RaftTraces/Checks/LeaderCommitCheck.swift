@@ -1,3 +1,5 @@
+import Raft
+
 /// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes.
 struct LeaderCommitCheck {
   private let replay: Replay
@@ -11,6 +13,10 @@ struct LeaderCommitCheck {
     (self.replay, self.elections, self.commits) = (replay, elections, commits)
     let isTimed: Bool = replay.isInOrder && replay.events.isTotallyOrdered
     for history in replay.nodes {
+      if !isTimed && replay.events.isTotallyOrdered, let offered = Self.offers(to: history, replay) {
+        reaches.append(offered)
+        continue
+      }
       var reach: [Int: [(index: Int, position: Int32)]] = [:]
       for line in history.lines.indices where history.lines[line].kind == .log {
         guard let tip = history[line].log.tip, let term = replay.logs.entry(of: tip).term,
@@ -20,6 +26,21 @@ struct LeaderCommitCheck {
       }
       reaches.append(reach)
     }
+  }
+
+  /// If a node prints its log late, the appends that it received still bound what it can have stored. Returns nil unless the trace shows
+  /// the extent of each, and the node names the request in every reply, so that it must have printed the request first.
+  private static func offers(to history: NodeHistory, _ replay: Replay) -> [Int: [(index: Int, position: Int32)]]? {
+    var (reach, hasReplied): ([Int: [(index: Int, position: Int32)]], Bool) = ([:], false)
+    for line in history.lines where line.kind == .receive || line.isReply {
+      guard let message = replay.messages.message(at: line.position), message.kind != nil else { return nil }
+      if line.isReply && (message.details.replyTo == nil || message.requestReceivedAt == nil) { return nil }
+      hasReplied = hasReplied || line.isReply
+      guard line.kind == .receive, message.kind == .append else { continue }
+      guard let term = message.details.term, let end = message.details.endIndex else { return nil }
+      if end > reach[term]?.last?.index ?? 0 { reach[term, default: []].append((end, line.position)) }
+    }
+    return hasReplied ? reach : nil
   }
 
   func run(_ findings: inout Findings) {

@@ -70,7 +70,20 @@ struct LogCheck {
       }
       let after: String = differingAt == index ? "" : ", before entry \(index) of term \(term)"
       return "\(replay.subject(node)) has \(replay.describe(own)) at index \(differingAt)\(after), but \(rival.text)."
+        + misplacement(of: index, node, line)
     }
+  }
+
+  /// A sentence for a follower that has stored an entry beyond the end of the append that brought it. Otherwise empty.
+  private func misplacement(of index: Int, _ node: Node, _ line: Int) -> String {
+    guard replay[node][line].role == .follower, let receive = replay[node].nearest(.receive, from: line, direction: -1),
+      let append = replay.message(node, at: receive), let previous = append.details.prevIndex, let end = append.details.endIndex,
+      end > previous,
+      replay.logs.lastIndex(of: replay[node][line].log) ?? 0 > max(end, replay.logs.lastIndex(of: replay[node][line - 1].log) ?? .max)
+    else { return "" }
+    return
+      " The append that it received (\(replay.place(append.position))) ends at index \(end), so it seems to add entries at the end of its "
+      + "log instead of after prevIndex."
   }
 
   private func checkRemoval(_ node: Node, _ line: Int, from changed: Int, _ findings: inout Findings) {
@@ -133,12 +146,21 @@ struct LogCheck {
     let end: Int = replay.window(of: node, from: line).lines.upperBound
     let previous: Int? = history.nearest(.receive, from: line, direction: -1)
     let first: Int = min(history.nearest(.send, from: line, direction: -1) ?? line, previous ?? line)
-    let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
+    // A node that handles several requests at once may be working on an earlier one.
+    let pending: [TraceMessage?] = (line..<min(line + 64, history.lines.count)).compactMap { (later: Int) -> TraceMessage?? in
+      guard history.lines[later].isReply, let reply = replay.message(node, at: later),
+        reply.requestReceivedAt ?? .max < history.lines[first].position
+      else { return nil }
+      return replay.messages.request(of: reply)
+    }
+    let received: [TraceMessage?] =
+      pending + (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
     if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
     let appends: [TraceMessage] = received.compactMap { $0 }.filter { $0.isAppend }
     // An append that covers the index may conflict with the entry or fail the consistency check. Either case justifies deleting the entry.
     let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
-    if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
+    let ending: [TraceMessage] = appends.filter { $0.details.endIndex == index - 1 }
+    if !mayConflict, let append = ending.last(where: { $0.receivedAt ?? 0 < history.lines[line].position }) ?? ending.last {
       return
         "The append that it received (\(replay.place(append.position))) ends at index \(index - 1) and says nothing about later entries."
     }

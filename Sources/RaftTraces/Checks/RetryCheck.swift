@@ -10,6 +10,7 @@ struct RetryCheck {
     var pending: Int32?
     var rejection: TraceMessage?
     var firstRepeat: Int32?
+    var lastRepeat: Int32 = 0
     var repeats: Int = 0
   }
 
@@ -36,7 +37,7 @@ struct RetryCheck {
           }
           guard attempt.pending == nil, attempt.term == term else { continue }
           (attempt.pending, attempt.firstRepeat) = (line.position, attempt.firstRepeat ?? line.position)
-          attempt.repeats += 1
+          (attempt.repeats, attempt.lastRepeat) = (attempt.repeats + 1, line.position)
           attempts[peer] = attempt
         }
       }
@@ -60,6 +61,10 @@ struct RetryCheck {
 
   private func report(_ attempt: Attempt, _ leader: Node, delay: Replay.Delay, _ findings: inout Findings) {
     guard attempt.repeats >= Self.repeatsMin, let position = attempt.firstRepeat, let rejection = attempt.rejection else { return }
+    // Where many messages are lost or delayed, a few repeats in quick succession can be chance.
+    guard attempt.repeats >= 2 * Self.repeatsMin || replay.milliseconds(from: position, to: attempt.lastRepeat) ?? .max >= 400 else {
+      return
+    }
     let (follower, certainty): (Node, Finding.Certainty) = (rejection.from, replay.certainty(ofDelay: delay))
     let log: NodeLog = replay.state(of: follower, before: rejection.position).log
     if let append = replay.messages.request(of: rejection), replay.log(log, matches: append) == true {
@@ -71,6 +76,8 @@ struct RetryCheck {
     findings.add(.lowerNextIndex, certainty, at: position, node: leader, index: attempt.index) {
       "\(replay.subject(leader)), the leader of term \(attempt.term), never tried a prevIndex below \(attempt.index) after "
         + "\(replay.name(follower)) had rejected it (\(replay.place(rejection.position))). It repeated the append \(attempt.repeats) times."
+        + (replay.state(of: leader, before: position).log.snapshotIndex >= attempt.index && attempt.index > 0
+          ? " Its own log is compacted up to there, so it must send a snapshot." : "")
     }
   }
 }

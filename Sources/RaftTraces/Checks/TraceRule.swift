@@ -24,6 +24,7 @@ public enum TraceRule: String, CaseIterable, Sendable {
   case commitQuorum = "commit-quorum"
   case durableLog = "durable-log"
   case replyTerm = "reply-term"
+  case keepVote = "keep-vote"
   case termsIncrease = "terms-never-decrease"
   case oneVote = "one-vote"
   case oneLeader = "one-leader"
@@ -42,10 +43,11 @@ public enum TraceRule: String, CaseIterable, Sendable {
   case catchUp = "catch-up"
   case keepApplying = "keep-applying"
   case answerRequests = "answer-requests"
+  case indexRange = "index-range"
 
   /// Whether breaking the rule can be a violation. The others give only warnings or hints.
   var isChecked: Bool {
-    self != .durableLog && self != .replyTerm && !Self.allCases.drop { $0 != .randomTimeouts }.contains(self)
+    ![.durableLog, .replyTerm, .keepVote].contains(self) && !Self.allCases.drop { $0 != .randomTimeouts }.contains(self)
   }
 
   /// A statement of the rule, followed by a reference to the Raft paper.
@@ -154,6 +156,16 @@ public enum TraceRule: String, CaseIterable, Sendable {
       (
         "A node applies each committed entry once, in the order of the log.", "Figure 2, Rules for All Servers; section 5.3",
         "replication-and-commit"
+      )
+    case .keepVote:
+      (
+        "A node keeps its vote for the whole term, and clears it only when the term changes.", "Figure 2, State: persistent state",
+        "leader-election"
+      )
+    case .indexRange:
+      (
+        "Any index in a message, in nextIndex or in lastApplied may lie before the node's snapshot or beyond its log. Check it before you "
+          + "use it.", "Figure 2, AppendEntries RPC, step 2; section 7", "snapshots"
       )
     case .replyTerm:
       ("A reply carries currentTerm, after the node has adopted the request's term.", "Figure 2, results of both RPCs", "leader-election")

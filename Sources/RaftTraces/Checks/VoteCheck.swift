@@ -8,6 +8,8 @@ struct VoteCheck {
     /// The line at which the node first sent a message that revealed this vote, if it has.
     var revealedAt: Int?
     var isCompared: Bool = false
+    /// Whether the node has dropped the vote from its state without a restart.
+    var isCleared: Bool = false
   }
 
   private struct Campaign: Hashable {
@@ -64,14 +66,20 @@ struct VoteCheck {
     let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
     guard case .node(let candidate) = vote else {
-      guard let former = ballots[term] else { return }
+      guard let former = ballots[term], !former.isCleared else { return }
       // The traced program may print the cleared vote before it prints the new term, so `termWindow` looks further ahead for a term change.
       // If the state was just loaded after a restart, the ordinary window is enough.
       let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
         !window.isCutShort && window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
-      if isSettled || isRestoredState(node, line, lacking: former.candidate) {
+      if isSettled && !isRestored && isHarmlessToClear(term, node, line) {
+        ballots[term]?.isCleared = true
+        findings.add(.keepVote, .warning, at: history.lines[line].position, node: node) {
+          "\(replay.subject(node)) cleared its vote in term \(term) (cast at \(replay.place(history.lines[former.line].position))) without "
+            + "entering a new term. This is harmless only as long as no other candidate of that term asks for its vote."
+        }
+      } else if isSettled || isRestoredState(node, line, lacking: former.candidate) {
         report(former, replacedBy: nil, node, line, term: term, &findings)
       }
       return
@@ -86,6 +94,11 @@ struct VoteCheck {
     if origins.lineKeepingVote(of: node, in: term) == line { return }
     if window.isCutShort && (ballots[term] != nil || vote == before.vote) { return }
     cast(for: candidate, term: term, node, line, isGrant: false, &findings)
+  }
+
+  /// Many programs clear the vote whenever they hear from the leader. That does harm only if they then vote again, which is checked.
+  private func isHarmlessToClear(_ term: Int, _ node: Node, _ line: Int) -> Bool {
+    replay.events.result != .unknown || elections[term].map { isBefore($0, node, line) } == true
   }
 
   /// Whether the line shows a state that the node loaded on restart and that is missing the node's earlier vote for `candidate`.
@@ -146,7 +159,7 @@ struct VoteCheck {
     // A node that restarts before sending its vote may legally forget that vote. Traces don't have to report restarts, so a forgotten vote
     // does not always prove a violation.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
-    let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
+    let isRestart: Bool = !isSameIncarnation && !former.isCleared && history.lines[former.line..<line].contains { $0.kind == .restart }
     let isUnheard: Bool = isRestart && former.revealedAt.map { !history.isHeard(at: $0) } ?? false
     let certainty: Finding.Certainty = isUnheard ? .warning : isCertain ? .violation : .suspicion
     findings.add(isRestart ? .durableVote : .oneVote, certainty, at: history.lines[line].position, node: node) {

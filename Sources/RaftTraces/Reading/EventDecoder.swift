@@ -98,7 +98,9 @@ enum EventDecoder {
     case .slot: return .slot(index: try index(.index, fields), value: symbols.intern(.value, of: fields))
     case .snapshot:
       let term: Int? = try fields.number(fields[.lastIncludedTerm] == nil ? .term : .lastIncludedTerm)
-      return .snapshot(TraceEntry(term: term), index: try fields.require(.index, try fields.number(.index)))
+      let index: Int = try fields.require(.index, try fields.number(.index))
+      // No entry has term 0, so that is a field that was never set.
+      return .snapshot(TraceEntry(term: term == 0 && index > 0 ? nil : term), index: index)
     case .send:
       let to: Symbol = try fields.require(.to, symbols.intern(.to, of: fields))
       let id: Symbol? = symbols.intern(.id, of: fields)
@@ -110,6 +112,8 @@ enum EventDecoder {
       return .config(Membership(voters: voters, outgoing: try fields.list(.outgoing).map { symbols.intern($0, in: fields.scanner) }))
     case .apply:
       if fields.flag(.snapshot) == true { return .applySnapshot(index: try fields.require(.index, try fields.number(.index))) }
+      // Some programs apply the placeholder at index 0.
+      if try fields.number(.index) == 0, fields.raw(.value)?.kind == .null { return .note(nil) }
       return .apply(index: try index(.index, fields), value: value(fields, &symbols))
     case .crash: return .crash
     case .restart: return .restart

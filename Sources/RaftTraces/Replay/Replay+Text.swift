@@ -4,11 +4,11 @@ extension Replay {
   /// Returns a node's name for use within a sentence, such as `node 2` or `alice`.
   func name(_ node: Node) -> String {
     let name: String = Self.shortened(self[node].name)
-    return Int(name) == nil ? name : "node \(name)"
+    return Int64(name) == nil ? name : "node \(name)"
   }
 
   /// A node's name at the start of a sentence: `Node 2`. Names that are not numbers keep their case.
-  func subject(_ node: Node) -> String { Int(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
+  func subject(_ node: Node) -> String { Int64(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
 
   func text(_ symbol: Symbol) -> String {
     Self.shortened(String(decoding: events.source.symbols.bytes(of: symbol).prefix(4 * Self.valueLength + 4), as: UTF8.self))

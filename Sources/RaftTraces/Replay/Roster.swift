@@ -63,7 +63,7 @@ struct Roster {
 
   /// Whether the text stands for "no vote". Call it only if the text is not the name of a node.
   private static func meansNoVote(_ text: String) -> Bool {
-    ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int(text) ?? 0) < 0
+    ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int64(text) ?? 0) < 0
   }
 
   private static func reported(by event: TraceEvent) -> Reported {

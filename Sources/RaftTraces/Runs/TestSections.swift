@@ -12,9 +12,13 @@ enum TestSections {
     for index in stream {
       switch source.events[Int(index)].body {
       case .reset(let title):
-        // A reset at the start of a test adds nothing.
-        let inherited: Symbol? = sections[current].hasEvents ? nil : sections[current].title
-        if title != nil || inherited == nil { begin(title) }
+        let section: Segment = sections[current]
+        // A reset at the start of a test adds nothing. Any crashes before it are those of the previous test's nodes.
+        guard title == nil, section.title != nil, section.nodes.isEmpty, section.order.allSatisfy({ isNoteOrCrash($0, source) }) else {
+          begin(title)
+          continue
+        }
+        sections[current] = section.replacing(order: section.order.filter { source.events[Int($0)].node == nil }, source)
         continue
       case .note:
         guard let line = source.testLines[index] else { break }
@@ -37,6 +41,13 @@ enum TestSections {
       sections[current].append(index, source)
     }
     return sections
+  }
+
+  private static func isNoteOrCrash(_ index: Int32, _ source: TraceSource) -> Bool {
+    switch source.events[Int(index)].body {
+    case .note, .crash: true
+    default: false
+    }
   }
 
   /// Without `-v`, Go prints a failed test's `t.Log` lines after its verdict, and indents them.

@@ -20,7 +20,6 @@ struct ElectionHints {
     findUnseatedLeaders(&findings)
     guard stall.hasFailed else { return }
     findIdleNode(&findings)
-    findWrongRequest(&findings)
   }
 
   private func findSplitVotes(_ findings: inout Findings) {
@@ -68,7 +67,9 @@ struct ElectionHints {
       }
     }
     let partial: [Campaign] = lost.dropLast().filter { $0.answers.contains(.notAsked) && !$0.answers.contains(.laterTerm) }
-    guard stall.hasFailed, let first = partial.first, partial.count >= 2, let voter = first.answers.firstIndex(of: .notAsked) else {
+    guard stall.hasFailed, let first = partial.first, partial.count >= max(2, lost.count / 2),
+      let voter = first.answers.firstIndex(of: .notAsked)
+    else {
       return
     }
     findings.add(.countVotes, .hint, at: first.position, node: first.node) {
@@ -155,34 +156,12 @@ struct ElectionHints {
       let isSilent: Bool = stall.leader == nil && lost.allSatisfy { $0.position <= position } && (state.role == .candidate || lost.isEmpty)
       let idle: Int? = stall.milliseconds(since: position)
       let missed: Int = replay.messages.messages.reversed().prefix { $0.position > position }.count { $0.to == node && $0.isFromLeader }
-      let isIdle: Bool = replay.reported.contains(.receive) && (idle.map { $0 > 2500 } ?? (missed > 30))
-      guard isIdle || (isSilent && (idle ?? 0 < 100 || idle ?? 0 > 2500) && !stall.hasPanicked) else { continue }
+      let isIdle: Bool = (isSilent || replay.reported.contains(.receive)) && (idle.map { $0 > 2500 } ?? (missed > 30))
+      guard isIdle || (isSilent && idle ?? 0 < 100 && stall.failure(mentions: "gotnone", "noleader", "agreement")) else { continue }
       findings.add(.electionTimer, .hint, at: position, node: node) {
         let duration: String = idle.flatMap { $0 > 2500 ? " for \($0) ms" : nil } ?? ""
         return "After this, \(replay.name(node)) heard from no leader\(duration), but started no\(state.role == .candidate ? " new" : "") "
           + "election. Its election timer seems to be stopped, or reset by other messages."
-      }
-    }
-  }
-
-  /// Finds a request whose index and term are not those of the sender's log.
-  private func findWrongRequest(_ findings: inout Findings) {
-    for message in replay.messages.messages where message.position < replay.end && (message.kind == .vote || message.kind == .append) {
-      let (state, details): (NodeState, SendReport.Details) = (replay.state(of: message.from, before: message.position), message.details)
-      guard state.term == details.term, let end = replay.end(of: state.log) else { continue }
-      if message.kind == .vote, state.role == .candidate, let index = details.lastIndex, let term = details.lastTerm,
-        end.index > 0, term != end.term || index < end.index - 1
-      {
-        return findings.add(.describeLog, .hint, at: message.position, node: message.from) {
-          "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
-        }
-      }
-      guard message.kind == .append, state.role == .leader, replay.log(state.log, matches: message) == false, let index = details.prevIndex,
-        replay.isInOrder || index <= end.index
-      else { continue }
-      return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
-        let own: String = replay.logs.entry(at: index, in: state.log)?.term.map { "that entry is from term \($0)" } ?? "its log \(end.text)"
-        return "\(replay.subject(message.from)) sent an append with prevIndex \(index) and prevTerm \(details.prevTerm ?? 0), but \(own)."
       }
     }
   }

@@ -22,6 +22,7 @@ struct Stall {
     if hasFailed || !findings.hasViolation {
       ElectionHints(stall).run(&findings)
       ReplicationHints(stall).run(&findings)
+      MessageHints(stall).run(&findings)
     }
     return hasFailed || findings.hasHint ? stall.summary : []
   }
@@ -56,11 +57,11 @@ struct Stall {
   /// The milliseconds from a position to the end of the test.
   func milliseconds(since position: Int32) -> Int? { lastTimed.flatMap { replay.milliseconds(from: position, to: $0) } }
 
-  /// Whether the process ended in a panic or a similar error, instead of waiting in vain.
-  var hasPanicked: Bool {
+  /// Whether the line that explains the failure has one of these lowercase words. Spaces don't count.
+  func failure(mentions words: String...) -> Bool {
+    guard let index = replay.events.result.failure else { return false }
     let source: TraceSource = replay.events.source
-    guard let index = replay.events.result.failure, source.testLines[index]?.kind == .error else { return false }
-    return ["panic", "apply error"].contains(where: source.text(of: source.events[Int(index)].line).includes)
+    return words.contains(where: Array(source.text(of: source.events[Int(index)].line)).letters.includes)
   }
 
   /// The last commit, each election since, and each node's last answer to the leader.

@@ -1,0 +1,98 @@
+import Raft
+
+/// Suggests causes for a failed test from the contents and the number of its messages.
+struct MessageHints {
+  private let stall: Stall
+  private let replay: Replay
+
+  init(_ stall: Stall) { (self.stall, replay) = (stall, stall.replay) }
+
+  func run(_ findings: inout Findings) {
+    guard stall.hasFailed else { return }
+    findWrongRequest(&findings)
+    if stall.failure(mentions: "outofrange", "outofbound") { findIndexOutOfRange(&findings) }
+    if stall.failure(mentions: "toomanyrpc") { findFlood(&findings) }
+  }
+
+  /// Finds a request whose index and term are not those of the sender's log.
+  private func findWrongRequest(_ findings: inout Findings) {
+    for message in replay.messages.messages where message.position < replay.end && (message.kind == .vote || message.kind == .append) {
+      let (state, details): (NodeState, SendReport.Details) = (replay.state(of: message.from, before: message.position), message.details)
+      guard state.term == details.term, let end = replay.end(of: state.log) else { continue }
+      if message.kind == .vote, state.role == .candidate, let index = details.lastIndex, let term = details.lastTerm,
+        end.index > 0, term != end.term || index < end.index - 1
+      {
+        return findings.add(.describeLog, .hint, at: message.position, node: message.from) {
+          "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
+        }
+      }
+      guard message.kind == .append, state.role == .leader, replay.log(state.log, matches: message) == false, let index = details.prevIndex,
+        replay.isInOrder || index <= end.index
+      else { continue }
+      return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
+        let own: String = replay.logs.entry(at: index, in: state.log)?.term.map { "that entry is from term \($0)" } ?? "its log \(end.text)"
+        return "\(replay.subject(message.from)) sent an append with prevIndex \(index) and prevTerm \(details.prevTerm ?? 0), but \(own)."
+      }
+    }
+  }
+
+  /// Lists the indexes that lie outside a node's log at the moment of a panic.
+  private func findIndexOutOfRange(_ findings: inout Findings) {
+    var facts: [(position: Int32, node: Node, text: String)] = []
+    for node in replay.allNodes where !stall.state(of: node).isDown {
+      let (history, state, last): (NodeHistory, NodeState, Int) = (replay[node], stall.state(of: node), stall.lastLine(of: node))
+      let (first, name): (Int, String) = (state.log.snapshotIndex, replay.name(node))
+      guard let end = replay.logs.lastIndex(of: state.log) else { continue }
+      let range: String =
+        "the log of \(name) "
+        + (end > first ? "holds \(Replay.entries(first + 1, end))" : first > 0 ? "is compacted up to its end at \(end)" : "is empty")
+      for line in (0...last).reversed().prefix(while: { !history.lines[$0].isReply }).prefix(8) where history.lines[line].kind == .receive {
+        guard let request = replay.message(node, at: line), request.isFromLeader,
+          let index = request.kind == .snapshot ? request.details.lastIndex : request.details.prevIndex,
+          index > end || (index <= first && first > 0)
+        else { continue }
+        facts.append((history.lines[line].position, node, "\(range), and it is handling a request for index \(index)"))
+        break
+      }
+      let position: Int32 = history.lines[last].position
+      if state.commit ?? 0 > end { facts.append((position, node, "\(range), but its commit index is \(state.commit ?? 0)")) }
+      if let applied = state.applied, applied < first {
+        facts.append((position, node, "\(range), but its next entry to apply is \(applied + 1)"))
+      }
+      if state.applied == nil && first > 0 { facts.append((position, node, "\(range), and it has applied nothing since its restart")) }
+      guard state.role == .leader,
+        let behind = replay.allNodes.first(where: { replay.logs.log(stall.state(of: $0).log, lacks: first) })
+      else { continue }
+      let next: Int = (replay.logs.lastIndex(of: stall.state(of: behind).log) ?? 0) + 1
+      facts.append((position, node, "\(range), but as leader it must send \(replay.name(behind)) the entries from \(next) on"))
+    }
+    facts.sort { $0.position > $1.position }
+    guard let latest = facts.first, latest.position >= 0 else { return }
+    findings.add(.indexRange, .hint, at: latest.position, node: latest.node) {
+      "The program stopped on an index that is out of range. At that moment, " + facts.prefix(3).map { $0.text }.joined(separator: "; ")
+        + "."
+    }
+  }
+
+  /// Says what the leader sends most of, when a test counts messages or their bytes.
+  private func findFlood(_ findings: inout Findings) {
+    var counts: [[Int]: (count: Int, first: TraceMessage, last: Int32)] = [:]
+    for message in replay.messages.messages.suffix(20_000) where message.isAppend && message.position < replay.end {
+      let key: [Int] = [
+        Int(message.to), message.details.term ?? 0, message.details.prevIndex ?? 0, min(message.details.entryCount ?? 0, 1),
+      ]
+      counts[key] = ((counts[key]?.count ?? 0) + 1, counts[key]?.first ?? message, message.position)
+    }
+    let countsBytes: Bool = stall.failure(mentions: "bytes")
+    let repeated: [(count: Int, first: TraceMessage, last: Int32)] = counts.values.filter {
+      $0.count > 1 && (!countsBytes || $0.first.details.entryCount ?? 0 > 0)
+    }
+    guard let (count, first, last) = repeated.max(by: { ($0.count, $1.last) < ($1.count, $0.last) }) else { return }
+    findings.add(.heartbeats, .hint, at: first.position, node: first.from) {
+      let what: String = first.details.entryCount ?? 0 > 0 ? "entry \((first.details.prevIndex ?? 0) + 1)" : "the same heartbeat"
+      let duration: String = replay.milliseconds(from: first.position, to: last).map { " within \($0) ms" } ?? ""
+      return
+        "\(replay.subject(first.from)) sent \(what) to \(replay.name(first.to)) \(count) times\(duration). It may send too often for the test."
+    }
+  }
+}
