@@ -14,7 +14,7 @@
 (* message can only be received after it was sent, and it is only sent     *)
 (* after the write that it depends on.                                     *)
 (*                                                                         *)
-(* TraceData defines Traces, Server and IndexMax. `fastraft traces`        *)
+(* TraceData defines Traces, Server and IndexMax. `fastraft validate`      *)
 (* generates it and runs TLC, which prints a verdict for each trace.       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, TraceData

@@ -27,7 +27,7 @@ public enum JSONLinesExport {
   private static func line(of event: RunReplay.Event) -> String {
     let record: EventRecord = event.record
     var members: [(String, String)] = [
-      ("event", "\(record.number)"), ("time", "\(record.time)"), ("command", JSONText.string("\(Command(for: record.input))")),
+      ("event", "\(record.number)"), ("time", "\(record.time)"), ("command", JSONText.string(Command(for: record.input).exportedText)),
       ("lines", JSONText.array(event.lines.map(object(of:)))),
       ("milestones", JSONText.array(record.milestones.map { JSONText.string($0.identifier) })),
     ]

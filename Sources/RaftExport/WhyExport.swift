@@ -50,7 +50,7 @@ public enum WhyExport {
     return JSONText.object(
       [
         ("hasHappened", "\(answer.hasHappened)"), ("headline", JSONText.string(answer.headline)), ("needs", JSONText.array(needs)),
-        ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { "\(Command(for: $0))" })),
+        ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { Command(for: $0).exportedText })),
         ("ways", JSONText.array(ways)), ("isComplete", "\(answer.isComplete)"),
         ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
         ("claims", JSONText.array(answer.statements.map(json(of:)))),

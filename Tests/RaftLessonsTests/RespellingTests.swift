@@ -56,7 +56,7 @@ private struct Respeller {
         words.append(word == "|" ? word : one(of: ["", "S"]) + word + one(of: ["", ","]))
       } else if ["delay", "latency"].contains(verb) && position == tokens.count - 1 {
         words.append(word + one(of: ["", "ms", " ms"]))
-      } else if ["cut", "mend"].contains(verb) {
+      } else if ["cut", "reconnect"].contains(verb) {
         words.append(word.replacing("-", with: one(of: ["-", "–", "↔"])))
       } else {
         // Don't change the case of the arguments of `expect`, `play` and `contend`, because they may be values.
@@ -102,6 +102,11 @@ private struct Respeller {
 
   private func play(_ body: String) throws -> LessonPlayback {
     try LessonPlayback(try Lesson.parse("# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n" + body, file: "l"), file: "l")
+  }
+
+  @Test func aQuotedLessonIsRead() throws {
+    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | Text.", file: "l")
+    #expect(lesson.title == "T" && lesson.pages.map(\.title) == ["P"] && lesson.pages[0].items.count == 2)
   }
 
   @Test func aClaimInAQuestionIsChecked() throws {

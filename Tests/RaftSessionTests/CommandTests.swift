@@ -13,7 +13,7 @@ import Testing
       "deliver S5>S1 MsgFastVote 7", "deliver S5>S1 MsgFastVote 7 nth 2", "deliver all", "deliver all MsgFastProp",
       "deliver all MsgApp 7 from 1 to 3", "deliver all but MsgApp", "drop all from 2", "duplicate leader>S3", "hold MsgVote to 3",
       "release 7", "reorder 9 first", "reorder S1>S2 MsgApp last", "crash leader", "crash 2 before write", "crash all after write",
-      "restart 2", "restart all", "cut 1 2", "cut 1>2", "cut 1>2 3-4", "mend 2 3", "partition 1 2 | 3 4 5", "isolate leader", "heal",
+      "restart 2", "restart all", "cut 1 2", "cut 1>2", "cut 1>2 3-4", "reconnect 2 3", "partition 1 2 | 3 4 5", "isolate leader", "heal",
       "campaign 2", "transfer 3", "forget-leader 2", "tick", "tick 5", "tick 5 at 2", "tick at 2", "step", "step 3", "play 100", "settle",
       "fast on", "fast off", "persist 2", "apply 2 off", "apply leader on", "snapshot 2", "compact 2", "compact 2 to 5", "add 6",
       "remove 3", "learner 6", "joint add 6",
@@ -186,7 +186,7 @@ import Testing
       return
     }
     #expect(failure.description == "f:4: expected leader 2, but S1 leads")
-    #expect(!runner.output.contains("> propose 1 x"))
+    #expect(runner.output.last { $0.hasPrefix("> ") } == "> expect leader 2")
   }
 
   @Test("An impossible command stops the scenario") func impossible() throws {

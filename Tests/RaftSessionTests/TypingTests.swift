@@ -14,7 +14,7 @@ import Testing
     ("cut 1>2", ["cut 1->2", "cut S1→S2", "cut S1 → S2", "cut 1 -> 2", "cut 2<-1", "cut 1–>2", "cut from S1 to S2"]),
     ("cut 1>2 3-4", ["cut 1>2, 3-4", "cut 1>2,3-4"]),
     ("block 1>3 MsgApp", ["cut 1>3 AppendEntries", "Cut S1→S3 msgapp", "block 1>3 append-entries", "cut 1>3 Append Entries"]),
-    ("unblock 1>3 MsgAppResp", ["mend 1>3 AppendEntriesResponse"]), ("mend 1 2", ["heal 1-2", "reconnect 1 2"]),
+    ("unblock 1>3 MsgAppResp", ["mend 1>3 AppendEntriesResponse"]), ("reconnect 1 2", ["heal 1-2", "mend 1 2"]),
     ("heal", ["Heal all", "heal;", "heal \u{200B}"]), ("crash leader", ["kill Leader"]),
     ("crash 2", ["1. crash 2", "12) crash 2", " `crash 2` ", "crash 2 // the proposer"]), ("put 2 // //", ["put 2 // //"]),
     ("crash 2 before write", ["stop 2 Before-Write"]), ("forget-leader 2", ["forget leader 2", "Forget_Leader 2"]),

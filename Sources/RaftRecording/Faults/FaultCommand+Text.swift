@@ -3,7 +3,7 @@ import Raft
 extension FaultCommand: LosslessStringConvertible {
   /// A summary of the command syntax, for error messages.
   public static let usage =
-    "cut|mend|hold|release LINKS, block|unblock LINKS KIND, loss LINKS PERCENT, latency LINKS MILLISECONDS, heal, "
+    "cut|reconnect|hold|release LINKS, block|unblock LINKS KIND, loss LINKS PERCENT, latency LINKS MILLISECONDS, heal, "
     + "crash|restart|pause|resume|fail|campaign|transfer NODE, stall NODE on|off, propose NODE VALUE or put NODE KEY VALUE"
 
   private static let byteCountMax = 500
@@ -14,7 +14,9 @@ extension FaultCommand: LosslessStringConvertible {
     let words = line.split(separator: " ").map(String.init)
     guard line.utf8.count <= Self.byteCountMax, !line.contains(where: { $0.isNewline }), let verb = words.first else { return nil }
     let rest = words.dropFirst()
-    guard let fault = words == ["heal"] ? .heal : Self.ofLinks(verb, rest) ?? Self.ofNode(verb, rest) else { return nil }
+    // The canonical form says `mend`, because nodes of earlier releases know only that word.
+    let linkVerb: String = verb == "reconnect" ? "mend" : verb
+    guard let fault = words == ["heal"] ? .heal : Self.ofLinks(linkVerb, rest) ?? Self.ofNode(verb, rest) else { return nil }
     // Commands are forwarded in canonical form, which can be longer than the input.
     guard fault.description.utf8.count <= Self.byteCountMax else { return nil }
     self = fault

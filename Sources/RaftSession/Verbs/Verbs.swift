@@ -11,7 +11,7 @@ package enum Verbs {
   /// The alternative names accepted for each verb, keyed by the verb's canonical name.
   package static let synonyms: [String: [String]] = [
     "propose": ["submit"], "put": ["set"], "read": ["get"], "drop": ["lose", "discard"], "duplicate": ["dup"], "crash": ["kill", "stop"],
-    "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
+    "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "reconnect": ["connect", "mend", "uncut", "repair"],
     "partition": ["split", "partitioned"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
   ]
 

@@ -18,7 +18,7 @@ extension NodeRunner {
   /// Applies all queued committed entries.
   mutating func applyWaiting() {
     while !node.waitingApplies.isEmpty { apply(node.waitingApplies.removeFirst()) }
-    settle()
+    drainReadys()
   }
 
   private mutating func apply(_ message: Message) {
@@ -43,7 +43,7 @@ extension NodeRunner {
   mutating func persist() {
     if node.waitingWrites.isEmpty { return }
     handleStorageMessage(node.waitingWrites.removeFirst())
-    settle()
+    drainReadys()
   }
 
   private mutating func handleStorageMessage(_ message: Message) {

@@ -99,7 +99,7 @@ struct Soak: ParsableCommand {
     let state = SoakState(seedCount: count, secondsMax: time, isQuiet: quiet)
     let mutants = `break`.compactMap(Mutant.named)
     let (first, events, nodes, fastPath) = (from, events, nodes, !classic)
-    let passedOver = passOver
+    let ignoredCheckers = passOver
     let options: FastTrackOptions = fastTrack.options
     DispatchQueue.concurrentPerform(iterations: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, count)) { _ in
       while let position = state.takeNext() {
@@ -107,7 +107,7 @@ struct Soak: ParsableCommand {
         state.note(
           SoakSeed(
             seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, options: options, mutants: mutants,
-            passingOver: passedOver))
+            ignoredCheckers: ignoredCheckers))
       }
     }
     try finish(state.totals)

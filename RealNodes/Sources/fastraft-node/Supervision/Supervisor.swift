@@ -59,7 +59,7 @@ actor Supervisor {
     }
     report(
       "try: curl -X PUT --data hello \(address(of: 1, 100))/keys/greeting; curl \(address(of: NodeID(nodes.count), 100))/keys/greeting")
-    let orders = faults.map { " --orders \($0.address) --token-file \($0.token.path)" } ?? ""
+    let orders = faults.map { " --faults \($0.address) --token-file \($0.token.path)" } ?? ""
     report("watch them live: fastraft attach \(nodes.map { address(of: $0, 200) }.joined(separator: " "))\(orders)")
   }
 
