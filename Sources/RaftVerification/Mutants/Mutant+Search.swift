@@ -14,6 +14,7 @@ extension Mutant {
     case [.incarnationForgotten]: "restarts that lose clients' proposals"
     case [.memberWithFastPathOff]: "members with different settings"
     case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
+    case [.proposalsNeverExpire], [.expiredProposalHandedOver]: "proposers that wait for two election timeouts"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil
     }
