@@ -10,10 +10,13 @@ import TerminalUI
 struct RaceDrawing {
   var canvas: Canvas
   let mode: RaceMode
+  /// Where the tokens of the fast and the classic cluster are.
+  var places: [TokenPlaces]
   private var glyphs: GlyphSet { canvas.glyphs }
 
   init(_ mode: RaceMode, on canvas: Canvas) {
     self.mode = mode
+    places = mode.shownTime == nil ? [TokenPlaces(), TokenPlaces()] : mode.places
     self.canvas = canvas
   }
 
@@ -25,26 +28,56 @@ struct RaceDrawing {
     if mode.isPresented && free.height >= 19 {
       headline.draw(in: free.takeTop(3), on: &canvas)
     } else {
-      let text: StyledText = StyledText(" " + headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
-      canvas.write(
-        StyledText.joining([text, StyledText(explanation)], separator: "", within: free.width, glyphs), row: 0, in: free.takeBottom(1))
+      let lead = StyledText(headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
+      let lines: [StyledText] = glyphs.show(lead + StyledText(explanation)).wrapped(toColumns: free.width - 2)
+      let room: Rect = free.takeBottom(min(lines.count, 2))
+      for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
     drawRace(in: free)
     canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole)
   }
 
-  /// Draws the result bars, and above them the two clusters' message diagrams, their logs, or both if there is room.
+  /// Draws the result bars, and above them as many views of the two clusters as fit, beginning with the one that the user chose.
   mutating func drawRace(in area: Rect) {
+    let nodeCount: Int = mode.race.fast.nodeIDs.count
+    // A message diagram needs three terminal columns per node, plus room for a label.
+    let possible: [RaceMode.View] = RaceMode.View.allCases.filter { view in
+      view == .logs || area.width / 2 >= (view == .messages ? 3 * nodeCount + 24 : 11 * max((nodeCount - 1) / 2, 3) + 2)
+    }
+    let chosen: RaceMode.View = possible[mode.viewChoice % possible.count]
+    var heights: [RaceMode.View: Int] = [:]
+    var spare: Int = area.height - 6
+    for view in [chosen] + [.logs, .clusters, .messages].filter({ $0 != chosen && possible.contains($0) }) {
+      let least: Int =
+        view == .logs ? nodeCount + 3 + (mode.race.fast.cluster.network.cutLinks.isEmpty ? 0 : 1) : view == .clusters ? 14 : 12
+      guard view == chosen || least + 2 <= spare else { break }
+      (heights[view], spare) = (least, spare - least)
+    }
+    // The bars keep their share whatever they hold, so that the clusters don't move.
     var free: Rect = area
-    let nodeCount: Int = mode.race.fast.settings.nodeCount
-    let (logRows, diagramRows): (Int, Int) = (nodeCount + 3, 9)
-    let hasBoth: Bool = free.height >= logRows + diagramRows + 9 + 4 * min(max(mode.race.rows.count, 1), 3)
-    // Each cluster's message diagram needs three terminal columns per node, plus room for a label.
-    let hasDiagrams: Bool = hasBoth || (free.width / 2 >= 3 * nodeCount + 24) != mode.isSwapped
-    let reserved: Int = hasBoth ? logRows + diagramRows + 6 : hasDiagrams ? diagramRows : logRows
-    drawBars(below: &free, heightLimit: max(free.height - reserved, 5))
-    if hasBoth || !hasDiagrams { drawLogs(in: free.takeBottom(hasDiagrams ? logRows : free.height)) }
-    if hasDiagrams { drawDiagrams(in: free) }
+    drawBars(in: free.takeBottom(max(6 + spare * 2 / 3, 5)))
+    let order: [RaceMode.View] = RaceMode.View.allCases.filter { heights[$0] != nil }
+    for view in order.dropFirst().reversed() { draw(view, in: free.takeBottom(heights[view] ?? 0)) }
+    draw(order[0], in: free)
+  }
+
+  private mutating func draw(_ view: RaceMode.View, in rect: Rect) {
+    guard !rect.isEmpty else { return }
+    let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
+    let last: RaceRow? = mode.race.rows.last
+    for (lane, (title, run)) in [("Fast track", mode.race.fast), ("Classic Raft", mode.race.classic)].enumerated() {
+      switch view {
+      case .clusters:
+        let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
+        ClusterDrawing(
+          view: run.clusterView(indexes: 1...1, history: history, tallyCount: 0), selectedNode: mode.selectedNode,
+          time: mode.shownTime ?? mode.race.time
+        )
+        .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
+      case .messages: drawDiagram(title, run, from: (lane == 0 ? last?.fast : last?.classic)?.proposedByEvent, in: halves[lane])
+      case .logs: drawLogs(title, run, in: halves[lane])
+      }
+    }
   }
 
   /// Draws the race's settings, such as the loss rate, each with the key that changes it.
@@ -101,35 +134,22 @@ struct RaceDrawing {
     return run.leaderID == nil || elected?.time ?? 0 > row.proposedAt + taken
   }
 
-  private mutating func drawLogs(in rect: Rect) {
-    guard !rect.isEmpty else { return }
-    let halves = rect.splitColumns([.share(1), .share(1)], gap: 1)
-    drawLane("Fast track", mode.race.fast, in: halves[0])
-    drawLane("Classic Raft", mode.race.classic, in: halves[1])
-  }
-
-  /// Draws the two clusters' messages since the last proposal, side by side.
-  private mutating func drawDiagrams(in rect: Rect) {
-    guard !rect.isEmpty else { return }
-    let last: RaceRow? = mode.race.rows.last
-    let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
-    for (title, run, proposal, place) in [
-      ("Fast track", mode.race.fast, last?.fast.proposedByEvent, halves[0]),
-      ("Classic Raft", mode.race.classic, last?.classic.proposedByEvent, halves[1]),
-    ] {
-      let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
-      let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
-      var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
-      // Hide the messages that were delivered after the proposal committed, so that they don't scroll the proposal out of view.
-      if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
-        !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
-      {
-        view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter { $0.isPending }
-      }
-      SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
+  /// Draws a cluster's messages since the last proposal.
+  private mutating func drawDiagram(_ title: String, _ run: Run, from proposal: Int?, in place: Rect) {
+    let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
+    let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
+    var view: ClusterView = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
+    // Hide the messages that were delivered after the proposal committed, so that they don't scroll the proposal out of view.
+    if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
+      !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
+    {
+      view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter { $0.isPending }
     }
+    SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
   }
 
+  /// The number of past events that are searched for the order of competing proposals, which decides their colours.
+  private static let rivalEventCount: Int = 40
   /// The maximum number of events in a diagram.
   private static let eventCountMax: Int = 500
 
@@ -153,38 +173,39 @@ struct RaceDrawing {
   }
 
   private var stateText: String {
-    "\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \(mode.race.time / 1000) ms "
+    "\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \((mode.shownTime ?? mode.race.time) / 1000) ms "
   }
 
   /// Whether the overall result fits in the status line. If not, it goes above the bars.
   private var overallResultFitsInStatus: Bool { overallResultText.columns + stateText.columns + 25 <= canvas.buffer.size.width }
 
-  private mutating func drawLane(_ title: String, _ run: Run, in rect: Rect) {
+  private mutating func drawLogs(_ title: String, _ run: Run, in rect: Rect) {
     let view: ClusterView = run.clusterView(
-      indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast), history: MessageHistory())
+      indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast),
+      history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
     let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
-    LogsDrawing(view: view, selectedNode: mode.selectedNode).draw(in: room, on: &canvas)
+    LogsDrawing(view: view, selectedNode: mode.selectedNode, allowsTermColours: false).draw(in: room, on: &canvas)
   }
 
-  /// Draws the bars at the bottom of `area`, and shrinks `area` by the rows that they use.
-  private mutating func drawBars(below area: inout Rect, heightLimit: Int) {
-    let (rows, width): ([RaceRow], Int) = (mode.race.rows, area.width - 4)
+  private mutating func drawBars(in frame: Rect) {
+    let (rows, width): ([RaceRow], Int) = (mode.race.rows, frame.width - 4)
     var lines: [StyledText] = []
     var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
     if rows.isEmpty {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      lines = [StyledText("Press \(start) or \(step) to start. \(nodeName(mode.selectedNode)) will propose in both clusters.")]
+      let plan: String =
+        mode.script.hasPendingSteps ? "Both clusters will repeat your run" : "\(nodeName(mode.selectedNode)) will propose in both clusters"
+      lines = [StyledText("Press \(start) or \(step) to start. \(plan).")]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width)
       }
       let bars: RaceBars = RaceBars(
         rows: rows, unit: mode.unit, hasEqualDelays: mode.race.fast.settings.latencyMatrix.isEmpty, glyphs: glyphs)
-      let pairs: [[StyledText]] = bars.pairs(width: width, height: heightLimit - 2 - lines.count)
+      let pairs: [[StyledText]] = bars.pairs(width: width, height: frame.height - 2 - lines.count)
       lines += pairs.joined()
       if pairs.count < rows.count { title += ": the last \(pairs.count) of \(rows.count)" }
     }
-    let frame: Rect = area.takeBottom(min(max(lines.count, 2) + 2, heightLimit))
     let room: Rect = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic

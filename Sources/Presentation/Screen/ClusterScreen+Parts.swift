@@ -28,7 +28,7 @@ extension ClusterScreen {
   }
 
   private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
-    var context: RenderContext = context(CachedViewModel(source, viewModel(width: size.width).key, messagesFrom: first))
+    var context: RenderContext = context(CachedViewModel(source, viewModelKey(width: size.width), messagesFrom: first))
     if isReadOnly { context.ui.highlights = [] }
     context.ui.glyphs = glyphs
     guard part == .race else { return part.buffer(context, size: size, growsToFit: first != nil) }

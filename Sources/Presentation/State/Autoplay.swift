@@ -1,14 +1,12 @@
-/// Plays a scenario or lesson automatically, pausing after each step so that the user can read it. The caller supplies the elapsed time.
+/// Plays a scenario or lesson automatically, pausing so that the user can read it. The caller supplies the elapsed time.
 struct Autoplay: Hashable, Sendable {
   var isOn = false
   /// Whether autoplay is waiting for the user to resume it.
   var isPaused = false
   private var remaining = 0.0
 
-  /// The pause after a minor event, such as a redundant acknowledgement.
-  private static let millisecondsPerBriefEvent = 200.0
-  /// The pause after an ordinary event.
-  private static let millisecondsPerEvent = 800.0
+  /// The pause after an event of a source without simulated time.
+  private static let millisecondsPerEvent = 200.0
   /// The pause after a milestone.
   private static let millisecondsPerMilestone = 2400.0
   /// The base pause for a page of text, before adding time for each word.
@@ -17,13 +15,11 @@ struct Autoplay: Hashable, Sendable {
   private static let millisecondsPerWord = 300.0
   /// The extra pause for a question.
   private static let millisecondsPerQuestion = 5000.0
-  /// The playback speed, in events per second, for which the pauses above are defined. At other speeds they are scaled.
-  private static let usualSpeed = 5.0
 
   /// The kind of step on the screen, which determines the length of the pause.
   enum StepKind: Hashable, Sendable {
-    /// A minor event, such as a dropped message, that needs only a short pause.
-    case brief
+    /// An event of a simulation, which ``Pace`` times.
+    case paced
     case event
     /// An event that is marked on the timeline.
     case milestone
@@ -33,6 +29,9 @@ struct Autoplay: Hashable, Sendable {
 
   /// Whether autoplay is on and not paused.
   var isRunning: Bool { isOn && !isPaused }
+
+  /// Whether the pause after the last step is still going on.
+  var isWaiting: Bool { remaining > 0 }
 
   /// The time to the next step in whole milliseconds, at least 1.
   var wakeAfterMilliseconds: Int { max(Int(remaining.rounded(.up)), 1) }
@@ -47,16 +46,16 @@ struct Autoplay: Hashable, Sendable {
   }
 
   /// Starts the delay before the next step. Its length depends on the kind of the current step and on the playback speed.
-  mutating func wait(_ stay: StepKind, eventsPerSecond: Double) {
+  mutating func wait(_ stay: StepKind, speed: Double) {
     let usual =
       switch stay {
-      case .brief: Self.millisecondsPerBriefEvent
+      case .paced: 0.0
       case .event: Self.millisecondsPerEvent
       case .milestone: Self.millisecondsPerMilestone
       case .text(let words, let isQuestion):
         Self.millisecondsPerPage + Double(words) * Self.millisecondsPerWord + (isQuestion ? Self.millisecondsPerQuestion : 0)
       }
-    remaining = usual * Self.usualSpeed / eventsPerSecond
+    remaining = usual / speed
   }
 
   /// Advances the timer.

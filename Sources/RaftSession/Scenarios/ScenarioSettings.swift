@@ -38,6 +38,9 @@ package enum ScenarioSettings {
     .partOfTuned(
       "bound-proposals", { $0.boundsProposals }, { $0.boundsProposals = $1 },
       "A fast proposal that loses its index continues on the classic track, and an unanswered one expires."),
+    .flag(
+      "drop-when-down", { $0.dropsWhenDown }, { $0.dropsWhenDown = $1 },
+      "Whatever is sent to a node while it is down is lost, even if the node restarts at once."),
     .flag("recorded", { $0.isRecorded }, { $0.isRecorded = $1 }, "The run comes from recordings of real nodes."),
     .recordedIDs,
     .number("election", 2...1000, { $0.electionTicks }, { $0.electionTicks = $1 }, units: ticks, "The election timeout, in ticks."),

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Presentation
+import Raft
 import RaftSession
 import RaftSimulation
 import RaftVerification
@@ -34,6 +36,9 @@ struct ClockLimits: ParsableArguments {
     settings.options = limits.fastTrack.options
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
-    return try Start(file: nil, settings: settings).run
+    var run = Run(settings: settings)
+    run.apply(.campaign(1))
+    _ = try? run.perform(.settle())
+    return run
   }
 }

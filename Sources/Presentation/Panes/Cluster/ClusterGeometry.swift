@@ -9,11 +9,14 @@ struct ClusterGeometry {
   private(set) var sides: [Rect] = []
 
   static let boxHeight: Int = 3
-  private static let boxWidths: [Int] = [13, 11]
+  /// The widths of a box, each with the smallest area in which it leaves enough room for messages.
+  private static let boxWidths: [(width: Int, room: Size)] = [
+    (17, Size(width: 80, height: 22)), (13, Size(width: 56, height: 14)), (11, Size(width: 0, height: 0)),
+  ]
 
   /// Lays out the boxes, or returns nil if they don't fit in `room`.
   init?(_ view: ClusterView, in room: Rect) {
-    for width in Self.boxWidths {
+    for (width, needed) in Self.boxWidths where room.size.holds(needed) {
       let fits: Bool =
         view.network.sides.isEmpty ? placeRing(view.nodes.map { $0.id }, width, in: room) : placeSides(view.network.sides, width, in: room)
       if fits { return }
@@ -31,11 +34,13 @@ struct ClusterGeometry {
       return false
     }
     func band(_ count: Int, y: Int) -> [Point] {
-      let gap: Int = count == 2 && nodes.count == 3 ? room.width - 2 * width - 2 : (room.width - count * width) / (count + 1)
+      let free: Int = room.width - count * width
+      // Keep two boxes far apart, so that the messages between them have some way to go.
+      let gap: Int = count != 2 ? free / (count + 1) : nodes.count == 3 ? free - 2 : free * 2 / 3
       let left: Int = room.x + (room.width - count * width - (count - 1) * gap) / 2
       return (0..<count).map { Point(x: left + $0 * (width + gap), y: y) }
     }
-    let middle: Int = room.y + (room.height - Self.boxHeight) / 2
+    let middle: Int = room.y + (room.height - Self.boxHeight) * (nodes.count == 5 && room.height >= 14 ? 4 : 5) / 10
     let hasFlanks: Bool = nodes.count > top + bottom
     var origins: [Point] = band(top, y: nodes.count == 1 ? middle : room.y)
     if hasFlanks { origins.append(Point(x: room.maxX - width, y: middle)) }
@@ -46,7 +51,7 @@ struct ClusterGeometry {
   }
 
   /// Gives each side of the partition a vertical strip, and returns whether they fit. Boxes alternate between the left and right edges of a
-  /// strip, which leaves room for message labels.
+  /// strip, which leaves room for messages.
   private mutating func placeSides(_ groups: [NetworkView.Side], _ width: Int, in room: Rect) -> Bool {
     let rowLimit: Int = (room.height - 1) / Self.boxHeight
     guard rowLimit > 0 else { return false }
@@ -73,49 +78,6 @@ struct ClusterGeometry {
   /// The area of the partition side that contains the node, or nil if there is no partition.
   func side(of node: NodeID) -> Rect? { boxes[node].flatMap { box in sides.first { $0.contains(box.origin) } } }
 
-  /// The point at a fraction of the way from one node to another.
-  func point(from: NodeID, to: NodeID, fraction: Double) -> Point? {
-    guard let start = boxes[from], let end = boxes[to] else { return nil }
-    return Point(x: start.x + start.width / 2, y: start.y + 1).moved(to: Point(x: end.x + end.width / 2, y: end.y + 1), by: fraction)
-  }
-}
-
-extension Point {
-  func moved(to target: Point, by fraction: Double) -> Point {
-    Point(x: x + Int((Double(target.x - x) * fraction).rounded()), y: y + Int((Double(target.y - y) * fraction).rounded()))
-  }
-}
-
-/// Finds free places for one-line labels, so that none covers another.
-struct LabelPlacer {
-  private let room: Rect
-  /// The occupied column ranges in each row.
-  private var taken: [[Range<Int>]]
-
-  init(room: Rect) {
-    self.room = room
-    taken = Array(repeating: [], count: room.height)
-  }
-
-  mutating func reserve(_ rect: Rect) {
-    let area: Rect = rect.intersection(room)
-    guard !area.isEmpty else { return }
-    for y in area.y..<area.maxY { taken[y - room.y].append(area.x..<area.maxX) }
-  }
-
-  /// Reserves and returns the free space nearest to `target`, or returns nil if the label doesn't fit anywhere.
-  mutating func place(width: Int, near target: Point, within side: Rect?) -> Rect? {
-    let area: Rect = side ?? room
-    var best: (cost: Int, rect: Rect)?
-    let wanted: Int = target.x - width / 2
-    for (row, ranges) in taken.enumerated() {
-      for x in [min(max(wanted, area.x), area.maxX - width)] + ranges.flatMap({ [$0.upperBound + 1, $0.lowerBound - 1 - width] }) {
-        guard x >= area.x, x + width <= area.maxX, !ranges.contains(where: { $0.overlaps(x - 1..<x + width + 1) }) else { continue }
-        let cost: Int = abs(x - wanted) + 3 * abs(room.y + row - target.y)
-        if cost < best?.cost ?? .max { best = (cost, Rect(x: x, y: room.y + row, width: width, height: 1)) }
-      }
-    }
-    if let best { reserve(best.rect) }
-    return best?.rect
-  }
+  /// The parts of the picture that nothing else may cover: the boxes, and the captions of a partition's sides.
+  var obstacles: [Rect] { boxes.values + sides.map { $0.row(0) } }
 }

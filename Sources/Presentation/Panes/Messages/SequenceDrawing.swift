@@ -13,7 +13,8 @@ struct SequenceDrawing {
   var selected: SequenceItem?
   var allowsSpacers: Bool = true
   var dimsOldRows: Bool = true
-  var travel: MessagePosition?
+  /// If set, each message in flight has a dot at the place that it has reached by this simulated time.
+  var time: UInt64?
   var highlights: Set<Highlight> = []
 
   /// The horizontal positions of the nodes' lifelines.
@@ -25,7 +26,7 @@ struct SequenceDrawing {
     init(_ view: ClusterView, width: Int) {
       let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4))
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
-      spacing = min(max((width - gutter - label) / count, 3), 10)
+      spacing = min(max((width - gutter - label) / count, 3), width >= 120 ? 16 : 10)
       // In a very large cluster, omit the lifelines that don't fit. Message labels still name those nodes.
       nodes = view.nodes.prefix(max((width - gutter - 24) / spacing, 9)).map { $0.id }
     }
@@ -55,7 +56,7 @@ struct SequenceDrawing {
     let hidden: Int = view.messages.count - shown.count { $0.status.isPending }
     var parts: [String] = ["● sender", "▶ received", "○ ▷ in flight"]
     if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
-    if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
+    if shown.contains(where: { $0.status == .blocked || $0.status == .waited }) { parts.append("ø blocked") }
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
     if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("numbers = delays") }
@@ -81,7 +82,7 @@ struct SequenceDrawing {
     let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected)
       .visible(height: room.height - 1, selected: selected, highlights: highlights, allowsSpacers: allowsSpacers)
     let future: SequenceLine = SequenceLine(
-      content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map { $0.id }, hasWall: !view.network.sides.isEmpty)
+      content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map { $0.id }, sides: view.network.sides.map { $0.nodes })
     for row in 0..<room.height - 1 { draw(row < lines.count ? lines[row] : future, lanes, in: room.row(row + 1), on: &canvas) }
     return lines
   }
@@ -120,8 +121,8 @@ struct SequenceDrawing {
 
   /// Returns the columns of the dividers between the sides of a partition. Returns no columns if the lifelines are not grouped by side.
   private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
-    guard line.hasWall, view.network.sides.flatMap({ $0.nodes }) == lanes.nodes else { return [] }
-    return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
+    guard line.sides.joined().elementsEqual(lanes.nodes) else { return [] }
+    return line.sides.dropLast().compactMap { $0.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
   }
 
   private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout Canvas) {
@@ -143,7 +144,7 @@ struct SequenceDrawing {
       let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
       // Let the arrow cross a partition divider only if a message was actually delivered to or from the other side.
       for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
-        canvas.put(distance >= solid ? "┄" : group.content.isRival ? "═" : "─", style, column: hub + direction * distance, in: row)
+        canvas.put(distance >= solid ? "┄" : group.content.rivalRank > 0 ? "═" : "─", style, column: hub + direction * distance, in: row)
       }
       guard group.isReply else { continue }
       // If replies arrive from both the left and the right, each direction needs its own arrowhead.
@@ -152,15 +153,15 @@ struct SequenceDrawing {
     }
     if !group.isReply { canvas.put("●", style, column: hub, in: row) }
     for (column, message) in ends {
-      let isFault: Bool = message.status == .lost || message.status == .blocked
+      let isFault: Bool = [.lost, .blocked, .waited].contains(message.status)
       canvas.put(
         Self.mark(message.status, isReply: group.isReply, pointsLeft: column < hub), isFault ? Style(.linkCut, .bold) : style,
         column: column,
         in: row)
       canvas.hit(row.columns(max(column - 1, 0), count: 3), .message(message.number))
-      guard let travel, travel.message == message.number else { continue }
+      guard let time, message.status == .inFlight else { continue }
       let (start, end): (Int, Int) = group.isReply ? (column, hub) : (hub, column)
-      canvas.put("●", Style(style.role, [.bold, .reverse]), column: start + Int(Double(end - start) * travel.part), in: row)
+      canvas.put("●", Style(style.role, [.bold, .reverse]), column: start + Int(Double(end - start) * message.progress(at: time)), in: row)
     }
   }
 
@@ -171,7 +172,7 @@ struct SequenceDrawing {
     case .received: isReply ? "●" : arrowhead(pointsLeft: pointsLeft, isFilled: true)
     case .inFlight: isReply ? "○" : arrowhead(pointsLeft: pointsLeft, isFilled: false)
     case .held: "■"
-    case .blocked: "ø"
+    case .blocked, .waited: "ø"
     case .lost: "×"
     case .unknown: "?"
     }
