@@ -21,6 +21,8 @@ final class LogDirectory: @unchecked Sendable {
   private var version: Int = 1
   private var successor: SuccessorLog?
   private(set) var previous: PreviousLog
+  /// The length of the log's intact records, until ``WriteAheadLog`` has repaired what a crash left behind.
+  var byteCountToRecover: Int?
 
   var byteCount: Int { file.byteCount + (previous.byteCount ?? 0) }
   var isBroken: Bool { file.permanentError != nil }
@@ -33,8 +35,7 @@ final class LogDirectory: @unchecked Sendable {
     previous = PreviousLog(directory: path)
     try Self.create(path, mode: 0o700)
     lock = try DirectoryLock(path)
-    if access("\(path)/log", F_OK) != 0 {
-      if errno != ENOENT { throw SystemError("open", "\(path)/log") }
+    if try !Self.hasLog(path) {
       try Self.syncAncestors(of: path, calls)
       _ = try Self.writeImage([], after: LogFormat.firstLine(of: node, version: 1), in: path, calls)
       if rename("\(path)/log.new", "\(path)/log") != 0 { throw SystemError("rename", "\(path)/log.new") }
@@ -42,13 +43,36 @@ final class LogDirectory: @unchecked Sendable {
     file = try LogFile("\(path)/log", isNew: false, calls: calls)
   }
 
+  /// Whether the directory has a log. Returns false if it never had one, and throws if other files show that the log is missing.
+  static func hasLog(_ path: String) throws -> Bool {
+    // List the directory first. Another process may be creating the log, and it creates the other files after it.
+    let others: [String] = names(in: path).sorted()
+    if access("\(path)/log", F_OK) == 0 { return true }
+    if errno != ENOENT { throw SystemError("open", "\(path)/log") }
+    guard let witness: String = others.first(where: { isLeftByNode($0, in: path) }) else { return false }
+    throw LogFileError.damaged(file: "\(path)/log", offset: 0, reason: "the log is missing, but \(witness) shows that a node has run here")
+  }
+
+  private static func isLeftByNode(_ name: String, in path: String) -> Bool {
+    if name == "lock" || name.hasSuffix(SnapshotFile.suffix) { return true }
+    // A crash while the first log is created leaves `log.new`.
+    guard name.hasPrefix("log"), name != "log.new" else { return false }
+    let opening: [UInt8] = Array(LogFormat.opening.utf8)
+    return (try? LogFile("\(path)/\(name)", isNew: false, calls: .system).read(at: 0, count: opening.count)) == opening
+  }
+
   func release() { lock.release() }
 
   func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 
+  /// Records what reading the log has shown, without changing any file.
+  func examined(version: Int, byteCount: Int, previousByteCount: Int?) {
+    (self.version, byteCountToRecover, previous.byteCount) = (version, byteCount, previousByteCount)
+  }
+
   /// Removes unfinished replacement files and any torn tail, then syncs the log, since the previous process may have died before syncing.
-  func recover(version: Int, byteCount: Int, previousByteCount: Int?) throws(SystemError) {
-    (self.version, previous.byteCount) = (version, previousByteCount)
+  func recover(byteCount: Int) throws {
+    try lock.lockFile()
     unlink("\(path)/log.new")
     unlink("\(path)/log.next")
     if byteCount < file.byteCount { try file.truncate(to: byteCount) }

@@ -8,7 +8,8 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   case unknownFormat(file: String, firstLine: String)
   /// The log belongs to another node.
   case otherNode(file: String, found: NodeID, expected: NodeID)
-  /// A durable record is corrupt. The node may have acknowledged that record, so the node must be replaced by a new member.
+  /// A durable record is corrupt. The node may have acknowledged that record, so the node must be replaced by a new member. An `offset` of
+  /// 0 means that the whole file is missing or unusable.
   case damaged(file: String, offset: Int, reason: String)
 
   /// The error in one line.
@@ -17,6 +18,8 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
     case .inUse(let directory): "\(directory): another process has this log open"
     case .unknownFormat(let file, let line): "\(file):1: expected \"\(LogFormat.opening)1, node …\" or format 2 or 3, found \(line)"
     case .otherNode(let file, let found, let expected): "\(file): expected the log of node \(expected), found that of node \(found)"
+    case .damaged(let file, 0, let reason):
+      "\(file): \(reason); nothing was changed; put the right file back, or remove this node and let a new one join"
     case .damaged(let file, let offset, let reason):
       "\(file): the record at byte \(offset) is damaged (\(reason)); the file was not changed; remove this node and let a new one join"
     }

@@ -3,6 +3,9 @@ import RaftCoding
 
 /// Reads the records of a log file, and distinguishes a torn tail from corruption.
 struct LogReader {
+  /// The smallest unit that a disk writes atomically. Every page is a multiple of it.
+  private static let sectorByteCount: Int = 512
+
   private let bytes: [UInt8]
   private let file: String
   private let firstRecordOffset: Int
@@ -17,7 +20,7 @@ struct LogReader {
     self.file = file
     let line: [UInt8] = Array(bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") })
     let lastWord: ArraySlice<UInt8> = line.split(separator: UInt8(ascii: " ")).last ?? []
-    guard let owner: NodeID = NodeID(String(decoding: lastWord, as: UTF8.self)),
+    guard let owner: NodeID = NodeID(String(decoding: lastWord, as: UTF8.self)), owner != noNode,
       let version: Int = LogFormat.versions.first(where: { bytes.starts(with: LogFormat.firstLine(of: owner, version: $0)) })
     else { throw .unknownFormat(file: file, firstLine: quotedText(line)) }
     if owner != node { throw .otherNode(file: file, found: owner, expected: node) }
@@ -53,13 +56,28 @@ struct LogReader {
   private func isTornTail(_ file: UnsafeRawBufferPointer) -> Bool {
     if isInImage && LogFormat.isDamagedImageRecord(file, at: offset) { return false }
     if offset == firstRecordOffset && !mayBeFirstAppend(file) { return false }
-    // A power failure can leave a hole: a page that was never written and reads as zeros. Unsynced records after the hole may survive.
-    let isHole: Bool = file[offset...].prefix(LogFormat.headerByteCount).allSatisfy { $0 == 0 }
+    // Unsynced records may survive after a hole, but a record that was written after the broken one had been synced proves damage.
+    var hasHole: Bool = false
     for place in offset..<file.count {
       guard let synced: Int = LogFormat.read(file, at: place)?.synced else { continue }
-      if !isHole || synced == 0 || synced > offset { return false }
+      hasHole = hasHole || isHole(in: file, before: place)
+      if !hasHole || synced == 0 || synced > offset { return false }
     }
     return true
+  }
+
+  /// Whether the bytes from `offset` to the next intact record contain a hole: a sector that a power failure kept from being written, whose
+  /// new bytes read as zeros.
+  private func isHole(in file: UnsafeRawBufferPointer, before next: Int) -> Bool {
+    func isZero(from start: Int, count: Int) -> Bool { file[start...].prefix(count).allSatisfy { $0 == 0 } }
+    let sector: Int = Self.sectorByteCount
+    let restCount: Int = sector - offset % sector
+    if isZero(from: offset, count: min(restCount, LogFormat.headerByteCount)) {
+      // A record may begin with a zero byte. If its length is still right, it has lost nothing in this sector.
+      let length: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+      if length != UInt64(clamping: next - offset - LogFormat.headerByteCount) || length == 0 { return true }
+    }
+    return stride(from: offset + restCount, to: next, by: sector).contains { isZero(from: $0, count: sector) }
   }
 
   /// Whether an invalid first record could be the result of an interrupted append to an empty log. If so, the record's `synced` field is

@@ -59,20 +59,30 @@ package struct SnapshotFile: Hashable, Sendable {
     if sum != checksum { throw damage("the snapshot's checksum is wrong") }
   }
 
+  package func remove(in directory: String) { LogFile.remove("\(directory)/\(name)") }
+
+  /// The names and indexes of the complete snapshots in a directory.
+  private static func list(in directory: String) -> [(name: String, index: LogIndex)] {
+    LogDirectory.names(in: directory).filter { $0.hasSuffix(suffix) }.compactMap { name in
+      LogIndex(name.prefix { $0 != "-" }).map { (name, $0) }
+    }
+  }
+
+  package static func newestIndex(in directory: String) -> LogIndex? { list(in: directory).map(\.index).max() }
+
   /// Removes the complete snapshots before `index`.
   package static func removeAll(before index: LogIndex, in directory: String) {
-    for name in LogDirectory.names(in: directory) where name.hasSuffix(suffix) {
-      guard let found: LogIndex = LogIndex(name.prefix { $0 != "-" }), found < index else { continue }
+    for (name, found) in list(in: directory) where found < index {
       let file: LogFile? = try? LogFile("\(directory)/\(name)", isNew: false, calls: .system)
       LogFile.remove("\(directory)/\(name)")
       file?.discard()
     }
   }
 
-  /// Removes the snapshot files left by an earlier process, complete or not, except `current`.
-  static func removeAll(except current: SnapshotFile?, in directory: String) {
-    for name in LogDirectory.names(in: directory) where name != current?.name {
-      if name.hasSuffix(suffix) || name.hasSuffix(suffix + temporarySuffix) { LogFile.remove("\(directory)/\(name)") }
-    }
+  /// Removes the unfinished snapshots of an earlier process, and the complete ones that the log makes redundant. A snapshot beyond the
+  /// log's end stays: it was downloaded but not installed, or it belongs to a newer log that someone has moved away.
+  static func removeLeftovers(except current: SnapshotFile?, upTo lastIndex: LogIndex, in directory: String) {
+    for name in LogDirectory.names(in: directory) where name.hasSuffix(suffix + temporarySuffix) { LogFile.remove("\(directory)/\(name)") }
+    for (name, index) in list(in: directory) where name != current?.name && index <= lastIndex { LogFile.remove("\(directory)/\(name)") }
   }
 }

@@ -15,7 +15,9 @@ public struct SystemError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The value of `errno`.
   public var number: Int32
 
-  init(_ call: String, _ path: String, number: Int32 = errno) {
+  init(_ call: String, _ path: String) { self.init(call, path, number: errno) }
+
+  package init(_ call: String, _ path: String, number: Int32) {
     self.call = call
     self.path = path
     self.number = number

@@ -26,27 +26,59 @@ public struct WriteAheadLog: DurableStorage {
   /// lost, the metadata is too.
   public private(set) var metadata: [UInt8] = []
 
-  /// Opens a node's log. Creates the directory, its parents and an empty log if they are missing.
+  /// Opens a node's log. Creates the directory, its parents and an empty log, unless the directory's files show that it had a log.
   ///
   /// - Throws: ``LogFileError`` or ``SystemError``.
   public init(directory path: String, node: NodeID) throws { try self.init(directory: path, node: node, calls: .system) }
 
   /// Opens a log with injected system calls, for tests.
   package init(directory path: String, node: NodeID, calls: DiskCalls) throws {
-    directory = try LogDirectory(path, node: node, calls: calls)
-    var reader = try LogReader(directory.contents(), file: directory.filePath, node: node)
+    try self.init(examining: LogDirectory(path, node: node, calls: calls), node: node)
+    try recoverIfNeeded()
+  }
+
+  /// Opens an existing log without changing any file, so that a program can still refuse to start. Returns nil if the directory is missing
+  /// or has never had a log.
+  ///
+  /// The first write repairs what a crash left behind and syncs the log. Until then, what you read may not be durable, so a node must not
+  /// send any message. `ReplicatedNode` always writes first.
+  ///
+  /// - Throws: ``LogFileError`` or ``SystemError``.
+  public static func examine(directory path: String, node: NodeID) throws -> WriteAheadLog? {
+    try LogDirectory.hasLog(path) ? WriteAheadLog(examining: LogDirectory(path, node: node, calls: .system), node: node) : nil
+  }
+
+  private init(examining directory: LogDirectory, node: NodeID) throws {
+    self.directory = directory
+    var reader: LogReader = try LogReader(directory.contents(), file: directory.filePath, node: node)
     var records: [LogRecord] = try reader.remainingRecords()
     let split: (position: Int, previousByteCount: Int)? = LogRecord.pendingSplit(in: records)
     if let split {
       records.replaceSubrange(...split.position, with: try directory.previous.records(node: node, byteCount: split.previousByteCount))
     }
     truncatedByteCount = directory.byteCount - reader.offset
-    try replay(records)
-    try directory.recover(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
+    func damage(_ reason: String) -> LogFileError { .damaged(file: directory.filePath, offset: 0, reason: reason) }
+    if records.isEmpty, let index: LogIndex = SnapshotFile.newestIndex(in: directory.path) {
+      throw damage("the log is empty, but the directory has a snapshot at index \(index)")
+    }
+    do { try replay(records) } catch { throw damage("the log's records contradict each other: \(error)") }
+    directory.examined(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
+  }
+
+  private func recoverIfNeeded() throws {
+    guard let byteCount: Int = directory.byteCountToRecover else { return }
+    try directory.recover(byteCount: byteCount)
     // After a failed sync, the snapshot record that made `log.previous` obsolete may exist only in the page cache. Rewriting the log makes
     // the snapshot durable.
-    if split == nil && directory.previous.exists { try directory.replace(with: LogRecord.image(of: memory, metadata: metadata)) }
-    SnapshotFile.removeAll(except: SnapshotFile(reference: memory.snapshot().data), in: path)
+    if directory.previous.byteCount == nil && directory.previous.exists {
+      try directory.replace(with: LogRecord.image(of: memory, metadata: metadata))
+    }
+    SnapshotFile.removeLeftovers(except: SnapshotFile(reference: memory.snapshot().data), upTo: lastIndex(), in: directory.path)
+    directory.byteCountToRecover = nil
+  }
+
+  private func prepareToWrite() throws(StorageError) {
+    do { try recoverIfNeeded() } catch { throw .failed(error) }
   }
 
   private mutating func replay(_ records: [LogRecord]) throws(StorageError) {
@@ -79,6 +111,7 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func write(_ write: StorageWrite, mustSync: Bool) throws(StorageError) {
+    try prepareToWrite()
     if write.snapshot != nil {
       var next = memory
       try next.write(write)
@@ -94,6 +127,7 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``; the metadata is unchanged.
   public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
+    try prepareToWrite()
     do {
       try directory.upgrade(to: 2)
       try directory.append(.metadata(bytes), mustSync: mustSync)
@@ -105,6 +139,7 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
+    try prepareToWrite()
     var next: MemoryStorage = memory
     try next.keep(snapshot, trailingEntries: leadingEntries)
     var isSaved: Bool = true
@@ -124,6 +159,7 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``.
   public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    try prepareToWrite()
     var next: MemoryStorage = memory
     try next.keep(snapshot, trailingEntries: leadingEntries)
     if directory.previous.snapshotIndex == snapshot.index { return {} }
@@ -138,6 +174,7 @@ public struct WriteAheadLog: DurableStorage {
   ///   - trailingEntries: how many entries before the snapshot to retain.
   /// - Throws: ``Raft/StorageError``.
   public func prepareToSplit(at snapshot: Snapshot, trailingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    try prepareToWrite()
     var next: MemoryStorage = memory
     try next.keep(Snapshot(confState: snapshot.confState, index: snapshot.index), trailingEntries: trailingEntries)
     guard let successor: SuccessorLog = directory.beginSplit(for: snapshot.index) else { return {} }

@@ -142,6 +142,29 @@ import Testing
     }
   }
 
+  @Test("An unsynced page may be lost wherever it ends in a record, but a synced one may not", arguments: [false, true])
+  func lostPage(isSynced: Bool) throws {
+    let directory = try TemporaryDirectory()
+    // The second record starts this many bytes before the end of the first page.
+    for distance in Array(1...24) + [300] {
+      var bytes = LogFormat.firstLine(of: 1, version: 1)
+      func record(_ index: LogIndex, size: Int, synced: Int) -> [UInt8] {
+        let entry = Entry(term: 1, index: index, data: Array(repeating: 7, count: size))
+        return LogFormat.record(.write(StorageWrite(entries: [entry])), at: bytes.count, synced: synced)
+      }
+      let start = 4096 - distance
+      bytes += record(1, size: 3000 + start - bytes.count - record(1, size: 3000, synced: 0).count, synced: bytes.count)
+      try #require(bytes.count == start)
+      bytes += record(2, size: 6000, synced: start)
+      bytes += record(3, size: 10, synced: isSynced ? bytes.count : start)
+      for lost in [start..<4096, 4096..<8192] {
+        var damaged = bytes
+        damaged.replaceSubrange(lost, with: repeatElement(0, count: lost.count))
+        #expect(try open(damaged, in: directory)?.lastIndex() == (isSynced ? nil : 1), "\(lost)")
+      }
+    }
+  }
+
   @Test("An unsynced record that a power failure zeroed is truncated, together with what follows") func hole() throws {
     let (bytes, directory) = (try file(shaped: .unsyncedCommits), try TemporaryDirectory())
     let offsets = records(in: bytes).map(\.offset)
