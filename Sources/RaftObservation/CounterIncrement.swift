@@ -11,6 +11,20 @@ struct CounterIncrement {
     var dimensions: [(String, String)] { label.map { [($0, value)] } ?? [] }
   }
 
+  /// Every counter that a decision can increment.
+  static var allMetrics: [Metric] {
+    let reasons: [ClassicReason] = [
+      .off, .gateClosed, .windowFull, .proposalsFull(countMax: 0), .confChange, .noLeader, .contention(quiet: 0, caution: 0),
+    ]
+    let causes: [DecisionCause] = [.overdue(ticks: 0), .classicFollows, .fastTrackClosed, .askedAlone]
+    let kinds: [String] = ["vote", "append", "slot", "conf_change", "transfer", "snapshot", "message"]
+    var metrics: [Metric] = ["elections", "leaderships"].map { Metric(name: $0, label: nil, value: "") }
+    metrics += ["fast", "classic"].map { Metric(name: "commits", label: "track", value: $0) }
+    metrics += reasons.map { Metric(name: "classic_proposals", label: "reason", value: caseName($0)) }
+    metrics += causes.map { Metric(name: "fall_backs", label: "cause", value: caseName($0)) }
+    return metrics + kinds.map { Metric(name: "refusals", label: "kind", value: $0) }
+  }
+
   let metric: Metric
   let amount: UInt64
 

@@ -35,7 +35,7 @@ public struct NodeMetrics: Sendable {
     case slots
   }
 
-  /// Creates the metrics for a node.
+  /// Creates the metrics for a node. Every counter starts at 0.
   ///
   /// - Parameters:
   ///   - node: The value of every metric's `node` dimension.
@@ -46,6 +46,8 @@ public struct NodeMetrics: Sendable {
     self.factory = factory
     gauges = Dictionary(
       uniqueKeysWithValues: Gauge.allCases.map { ($0, Meter(label: "raft_\($0.rawValue)", dimensions: dimensions, factory: factory)) })
+    // A counter that first appears with the value 1 hides that increment from rate queries.
+    for metric in CounterIncrement.allMetrics { _ = counter(for: metric) }
   }
 
   /// Updates the counters from recorded decisions.

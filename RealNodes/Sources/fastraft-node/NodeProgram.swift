@@ -1,8 +1,7 @@
 import ArgumentParser
-import Foundation
+import Platform
 import Raft
 import RaftServer
-import RaftStorage
 
 #if TLS
   import RaftTLS
@@ -16,7 +15,7 @@ import RaftStorage
       A local cluster: fastraft-node --nodes 3
       One node of three: fastraft-node --id 1 --members 1=10.0.0.1:7000,2=10.0.0.2:7000,3=10.0.0.3:7000 --data /var/lib/fastraft
 
-      Exit status 65 means that the node's data is damaged or lost. Restarting the node will not help.
+      Exit status 64 means that an option is wrong, and 65 that the node's data is damaged or lost. Restarting the node helps with neither.
       """)
 
   @Option(help: "Start this many nodes on this machine, each as a process, and keep them running.") var nodes: Int?
@@ -26,8 +25,9 @@ import RaftStorage
   @Option(help: "Serve HTTP clients at HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
   @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
   @Option(help: "The data directory.") var data: String = "fastraft-data"
-  @Option(help: "With --nodes: the base port. Node N uses base+N for peers, base+100+N for clients and base+200+N for observers.")
-  var port: Int = 7000
+  @Option(
+    help: "With --nodes: the base port. Node N uses base+N for peers, base+100+N for clients and base+200+N for observers. (default: 7000)")
+  var port: Int?
   @Option(help: "This node's certificate, as a PEM file. With --key and --authority, it turns on TLS.") var certificate: String?
   @Option(help: "The certificate's private key, as a PEM file.") var key: String?
   @Option(help: "The certificate authority that signs all node and client certificates, as a PEM file.") var authority: String?
@@ -62,10 +62,17 @@ import RaftStorage
     if id != nil && backup == nil && (members == nil) == (join == nil) {
       throw ValidationError("--id requires either --members (for a new cluster) or --join (for a running one)")
     }
-    if !(1...65_000).contains(port) { throw ValidationError("expected --port from 1 to 65000, found \(port)") }
+    if let port, !(1...65_000).contains(port) { throw ValidationError("expected --port from 1 to 65000, found \(port)") }
     if nodes != nil && observers != nil {
       throw ValidationError("--observers applies only to a single node; --nodes always opens observer ports")
     }
+    let singleNodeOptions: KeyValuePairs<String, String?> = [
+      "certificate": certificate, "key": key, "authority": authority, "members": members, "join": join, "clients": clients,
+    ]
+    if nodes != nil, let name: String = singleNodeOptions.first(where: { $0.value != nil })?.key {
+      throw ValidationError("--\(name) applies only to a single node, started with --id; --nodes runs a cluster on loopback, without TLS")
+    }
+    if data.isEmpty { throw ValidationError("expected a directory for --data") }
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }
@@ -73,11 +80,17 @@ import RaftStorage
     if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes of at least 1024, found \(logBytes)") }
     if fast && classic { throw ValidationError("expected --fast or --classic, not both") }
     if quotaBytes < 1 { throw ValidationError("expected a positive --quota-bytes, found \(quotaBytes)") }
-    _ = try memberList()
+    let peers: [String] = try memberList().values.sorted() + [join].compactMap(\.self)
+    for text in peers + [clients, observers].compactMap(\.self) {
+      let address: NetworkAddress
+      do { address = try NetworkAddress(text) } catch { throw ValidationError("\(error)") }
+      if address.port == 0 && peers.contains(text) { throw ValidationError("expected a port from 1 to 65535 in \(text)") }
+      if peers.count(where: { $0 == text }) > 1 { throw ValidationError("--members lists the address \(text) twice") }
+    }
   }
 
   @Sendable private static func node(_ text: String) throws -> NodeID {
-    guard let node: NodeID = NodeID(text), node > 0 else { throw ValidationError("expected a positive number") }
+    guard let node: NodeID = NodeID(text), node > 0, !node.isLocalThread else { throw ValidationError("expected a positive number") }
     return node
   }
 
@@ -85,7 +98,8 @@ import RaftStorage
     var list: [NodeID: String] = [:]
     for part in members?.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false) ?? [] {
       let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
-      guard words.count == 2, let id: NodeID = NodeID(words[0]), id > 0, list.updateValue(words[1], forKey: id) == nil else {
+      guard words.count == 2, let id: NodeID = NodeID(words[0]), id > 0, !id.isLocalThread, list.updateValue(words[1], forKey: id) == nil
+      else {
         throw ValidationError("expected --members as 1=HOST:PORT,2=HOST:PORT, each id once; found \(quotedText(Array(part)))")
       }
     }
@@ -94,27 +108,33 @@ import RaftStorage
   }
 
   func run() async throws {
+    do { try await runChosenTask() } catch {
+      let error: NodeError = NodeError(error)
+      _ = SystemFile.write("Error: \(error)\n", to: STDERR_FILENO)
+      throw ExitCode(error.status.rawValue)
+    }
+  }
+
+  private func runChosenTask() async throws {
     if endWithInput && id == nil { ParentInput.follow() }
     if let observe { return try await ObserverRelay(address: observe, security: security()).run() }
-    if let id, let backup { return try OfflineBackup(id: id, directory: data).write(to: backup) }
-    if let id, let restore { return try OfflineBackup(id: id, directory: data).restore(from: restore, members: memberList()) }
-    do { try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true) } catch {
-      throw NodeError("\(data): cannot be created; expected a directory for --data")
-    }
-    if let nodes {
-      var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }
-      if classic { options.append("--classic") }
-      if fast { options.append("--fast") }
-      if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
-      let faults: FaultAPI? = try faultAPI(beside: ":\(port)")
-      return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, faults: faults).run()
-    }
+    if let nodes { return try await runCluster(LocalCluster(nodeCount: nodes, port: port ?? 7000, directory: data)) }
     guard let id else { return }
-    do { try await NodeTask(options: self, id: id, members: memberList()).run() } catch {
-      if case LogFileError.damaged = error {} else if !(error is DataLossError) { throw error }
-      FileHandle.standardError.write(Data("Error: \(error)\n".utf8))
-      throw ExitCode(NodeError.dataLossStatus)
-    }
+    let directory: DataDirectory = DataDirectory(path: data, node: id)
+    if let backup { return try OfflineBackup(directory: directory).write(to: backup) }
+    if let restore { return try OfflineBackup(directory: directory).restore(from: restore, members: memberList()) }
+    try await NodeTask(options: self, directory: directory, members: memberList()).run()
+  }
+
+  private func runCluster(_ cluster: LocalCluster) async throws {
+    try cluster.examineDirectories()
+    try await cluster.checkPorts(allowingFaults: allowFaults)
+    try DataDirectory.create(data)
+    var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }
+    if classic { options.append("--classic") }
+    if fast { options.append("--fast") }
+    if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
+    try await Supervisor(cluster: cluster, options: options, faults: faultAPI(beside: ":\(cluster.port)")).run()
   }
 
   func faultAPI(beside address: String) throws -> FaultAPI? {
@@ -125,10 +145,13 @@ import RaftStorage
   func security() throws -> (any ConnectionSecurity)? {
     guard let certificate, let key, let authority else { return nil }
     #if TLS
-      return try TLSFiles(certificate: certificate, key: key, authority: authority)
+      do { return try TLSFiles(certificate: certificate, key: key, authority: authority) } catch {
+        throw NodeError(error, otherwise: .badOption)
+      }
     #else
       throw NodeError(
-        "cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits")
+        "cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits",
+        status: .badOption)
     #endif
   }
 }

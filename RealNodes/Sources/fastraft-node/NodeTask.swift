@@ -1,5 +1,6 @@
 import CoreMetrics
 import Logging
+import Platform
 import Raft
 import RaftRecording
 import RaftServer
@@ -9,36 +10,44 @@ import ServiceLifecycle
 /// Runs one node of the store.
 struct NodeTask {
   let options: NodeProgram
-  let id: NodeID
+  let directory: DataDirectory
   /// The founding members. Empty for a node that joins.
   let members: [NodeID: String]
 
+  private var id: NodeID { directory.node }
+  private var address: String { options.join ?? members[id] ?? "" }
+  private var clients: String { options.clients ?? Self.loopbackAddress(portOf: address, plus: 100) }
+  private var hasFaultPort: Bool { options.allowFaults && !options.endWithInput }
+
+  /// Checks the options, the directory and the ports first, so that a start that is refused changes nothing.
   func run() async throws {
     let metrics: PrometheusMetrics = PrometheusMetrics()
     MetricsSystem.bootstrap(metrics)
-    let address: String = options.join ?? members[id] ?? ""
     var network: TCPTransport.Options = TCPTransport.Options()
     network.security = try options.security()
     let transport: TCPTransport = try TCPTransport(node: id, address: address, options: network)
+    var log: WriteAheadLog? = try directory.examine()
+    try await checkPorts(security: network.security)
+    warnAboutUnusedOptions()
+    try DataDirectory.create(directory.path)
+    let faults: FaultAPI? = hasFaultPort ? try options.faultAPI(beside: address) : nil
     let links: FaultyTransport? = options.allowFaults ? FaultyTransport(transport) : nil
     let disk: DiskFaults = DiskFaults()
-    let log: WriteAheadLog = try WriteAheadLog(directory: options.data, node: id)
-    let recorder: FlightRecorder? =
-      try options.record.recorder(for: id, in: options.data) ?? options.observers.map { _ in FlightRecorder() }
-    let node: StoreNode = try StoreNode(
-      config: config, transport: links ?? transport, storage: FaultyStorage(consume log, faults: disk), stateMachine: KeyValueMachine(),
+    let recorder: FlightRecorder? = try options.record.recorder(in: directory) ?? options.observers.map { _ in FlightRecorder() }
+    // Keep no copy of the log here, because it would keep the entries in memory after they are compacted.
+    let node: StoreNode = try makeNode(
+      transport: links ?? transport, storage: FaultyStorage(log.take() ?? WriteAheadLog(directory: directory.path, node: id), faults: disk),
       recorder: recorder)
-    let keys: KeysAPI = KeysAPI(node: node, quota: options.quotaBytes)
+    let keys: KeysAPI = KeysAPI(node: node, quota: Quota(byteCountMax: options.quotaBytes))
     let api: ClientAPI = ClientAPI(keys: keys, metrics: metrics)
     var http: HTTPListener.Options = HTTPListener.Options()
     (http.security, http.allowedHosts, http.respondsOnEventLoop) = (network.security, options.allowHost, true)
-    let clients: String = options.clients ?? Self.loopbackAddress(portOf: address, plus: 100)
     var services: [any Service] = [node, HTTPListener(address: clients, options: http) { await api.respond(to: $0) }]
 
     let faulty: FaultInjectableNode? = links.map { FaultInjectableNode(id: id, keys: keys, links: $0, disk: disk) }
     if options.endWithInput {
       ParentInput.follow(awaitingInitialFaults: options.allowFaults) { try? faulty?.execute($0) }
-    } else if let faulty, let faults: FaultAPI = try options.faultAPI(beside: address) {
+    } else if let faulty, let faults {
       Logger(label: "raft.orders").notice("accepting fault commands at \(faults.address), with the token in \(faults.token.path)")
       services.append(faults.listener(for: [id]) { try faulty.execute($0) })
     }
@@ -48,6 +57,41 @@ struct NodeTask {
       services.append(try ObservationPort(address: observers, recorder: recorder, options: observation))
     }
     try await serve(services)
+  }
+
+  private func checkPorts(security: (any ConnectionSecurity)?) async throws {
+    let faults: String? = hasFaultPort ? Self.loopbackAddress(portOf: address, plus: 300) : nil
+    let addresses: [NetworkAddress] = try [address, clients, options.observers, faults].compactMap(\.self).map { try NetworkAddress($0) }
+    for (position, own) in addresses.enumerated() {
+      func overlaps(_ other: NetworkAddress) -> Bool {
+        own.port > 0 && other.port == own.port && (other.host == own.host || [own.host, other.host].contains("0.0.0.0"))
+      }
+      if addresses[..<position].contains(where: overlaps) {
+        throw NodeError("\(own) is used twice; peers, --clients and --observers each need their own port", status: .badOption)
+      }
+      try await own.checkListening(security: security)
+    }
+  }
+
+  private func makeNode(transport: any Transport, storage: consuming FaultyStorage<WriteAheadLog>, recorder: FlightRecorder?) throws
+    -> StoreNode
+  {
+    do {
+      return try StoreNode(config: config, transport: transport, storage: storage, stateMachine: KeyValueMachine(), recorder: recorder)
+    } catch {
+      // This succeeds only if the directory is empty, as it is if this start created it.
+      rmdir(directory.recordingsPath)
+      guard case RaftError.fastPathMismatch = error else { throw NodeError(error, otherwise: .badData) }
+      let (found, remedy): (String, String) = options.classic ? ("without", "remove") : ("with", "add")
+      throw NodeError(
+        "\(directory.path) was created \(found) --classic, which cannot change later; \(remedy) that flag", status: .badOption)
+    }
+  }
+
+  private func warnAboutUnusedOptions() {
+    let logger: Logger = Logger(label: "raft")
+    if options.port != nil { logger.warning("--port applies only to --nodes; this node listens at \(address)") }
+    if options.certificate != nil && !options.allowHost.isEmpty { logger.warning("--allow-host has no effect with TLS") }
   }
 
   private var config: ServerConfig {

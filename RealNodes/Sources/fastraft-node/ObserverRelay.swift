@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 import RaftServer
 
 /// Relays a node's recording to the parent process, so that `fastraft attach` needs no TLS library.
@@ -13,10 +13,10 @@ struct ObserverRelay {
     do {
       try await ObservationPort.observe(address, security: security) { bytes in
         hasBegun = true
-        try FileHandle.standardOutput.write(contentsOf: Data(bytes))
+        if !SystemFile.write(bytes, to: STDOUT_FILENO) { throw NodeError.system("standard output") }
       }
     } catch {
-      if !hasBegun { try FileHandle.standardOutput.write(contentsOf: Data("refused: \(error)\n".utf8)) }
+      if !hasBegun { _ = SystemFile.write("refused: \(error)\n", to: STDOUT_FILENO) }
     }
   }
 }

@@ -1,34 +1,73 @@
-import Foundation
+import Platform
 import Raft
 import RaftServer
 import RaftStorage
 
 /// `--backup` and `--restore`, which work on the directory of a stopped node.
 struct OfflineBackup {
-  let id: NodeID
-  let directory: String
+  let directory: DataDirectory
 
+  /// Writes a backup to a new file. The node's directory is not changed.
   func write(to path: String) throws {
-    guard FileManager.default.fileExists(atPath: "\(directory)/log") else {
-      throw NodeError("\(directory): contains no Raft log to back up")
+    guard let log: WriteAheadLog = try directory.examine() else {
+      throw NodeError("\(directory.path): contains no Raft log to back up", status: .badOption)
     }
-    let log: WriteAheadLog = try WriteAheadLog(directory: directory, node: id)
-    if log.truncatedByteCount > 0 { print("truncated \(log.truncatedByteCount) bytes of an incomplete last record") }
-    let bytes: [UInt8] = try Backup(salvaging: log, stateMachine: KeyValueMachine()).encoded
-    let descriptor: Int32 = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-    if descriptor < 0 { throw NodeError("\(path): \(String(cString: strerror(errno)))") }
-    let file: FileHandle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
-    try file.write(contentsOf: bytes)
-    try file.synchronize()
+    if log.truncatedByteCount > 0 { print("ignored \(log.truncatedByteCount) bytes of an incomplete last record") }
+    let bytes: [UInt8]
+    do { bytes = try Backup(salvaging: log, stateMachine: KeyValueMachine()).encoded } catch { throw NodeError(error, otherwise: .badData) }
+    let file: Int32 = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+    if file < 0 { throw NodeError.system(path) }
+    defer { close(file) }
+    guard SystemFile.write(bytes, to: file), fsync(file) == 0 else {
+      defer { unlink(path) }
+      throw NodeError.system(path)
+    }
     print("wrote \(path) from a log that ends at index \(log.lastIndex()) in term \(try log.term(at: log.lastIndex()))")
   }
 
+  /// Builds the log in a subdirectory, and then moves it into place. That subdirectory is created before the backup is read, so a restore
+  /// that fails or is killed at any point leaves a directory that refuses to start.
   func restore(from path: String, members: [NodeID: String]) throws {
-    guard let data: Data = FileManager.default.contents(atPath: path) else { throw NodeError("\(path): cannot be read") }
-    let backup: Backup
-    do { backup = try Backup(decoding: Array(data)) } catch { throw NodeError("\(path): \(error)") }
-    var log: WriteAheadLog = try WriteAheadLog(directory: directory, node: id)
-    do { try backup.restore(into: &log, members: members) } catch { throw NodeError("\(directory): \(error)") }
-    print("restored \(path) into \(directory); start the node without --restore")
+    try requireEmptyDirectory()
+    try DataDirectory.create(directory.path)
+    let descriptor: Int32 = open(directory.path, O_RDONLY | O_CLOEXEC)
+    if descriptor < 0 { throw NodeError.system(directory.path) }
+    defer { close(descriptor) }
+    if flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK { throw LogFileError.inUse(directory: directory.path) }
+    func sync() throws { if fsync(descriptor) != 0 { throw NodeError.system(directory.path) } }
+    try DataDirectory.create(directory.restorePath)
+    try sync()
+    for name in try stagedNames() { unlink("\(directory.restorePath)/\(name)") }
+
+    let backup: Backup = try read(path)
+    var log: WriteAheadLog = try WriteAheadLog(directory: directory.restorePath, node: directory.node)
+    try backup.restore(into: &log, members: members)
+    log.close()
+    for name in try stagedNames().filter({ $0 != "log" && $0 != "lock" }) + ["log", "lock"] {
+      if rename("\(directory.restorePath)/\(name)", "\(directory.path)/\(name)") != 0 { throw NodeError.system(directory.restorePath) }
+      try sync()
+    }
+    rmdir(directory.restorePath)
+    print("restored \(path) into \(directory.path); start the node without --restore")
+  }
+
+  private func stagedNames() throws -> [String] { try FileManager.default.contentsOfDirectory(atPath: directory.restorePath) }
+
+  private func requireEmptyDirectory() throws {
+    if directory.hasUnfinishedRestore && !directory.hasLogFile { return }
+    let refusal: NodeError = NodeError("\(directory.path): a backup can only be restored into an empty directory", status: .badOption)
+    let log: WriteAheadLog?
+    do {
+      log = try directory.hasLogFile ? WriteAheadLog.examine(directory: directory.path, node: directory.node) : directory.examine()
+    } catch {
+      throw NodeError(error).status == .badData ? refusal : error
+    }
+    log?.close()
+    if let log, log.lastIndex() > 0 || !log.metadata.isEmpty { throw refusal }
+  }
+
+  private func read(_ path: String) throws -> Backup {
+    guard let bytes: [UInt8] = SystemFile.bytes(of: path, countMax: .max) else { throw NodeError.system(path) }
+    do { return try Backup(decoding: bytes) } catch { throw NodeError("\(path): \(error)", status: .badData) }
   }
 }

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import Platform
 import Raft
 import RaftRecording
 
@@ -8,14 +8,13 @@ enum RecordingMode: String, ExpressibleByArgument, CaseIterable {
   case all, hashes, nothing
 
   /// A recorder that writes into the node's directory, or nil for `nothing`.
-  func recorder(for node: NodeID, in directory: String) throws -> FlightRecorder? {
+  func recorder(in directory: DataDirectory) throws -> FlightRecorder? {
     if self == .nothing { return nil }
-    let place = "\(directory)/recordings"
-    try FileManager.default.createDirectory(atPath: place, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    try DataDirectory.create(directory.recordingsPath, mode: 0o700)
     var options = RecorderOptions()
     options.payloads = self == .hashes ? .hashed : .kept
     options.payloadBytesPerSecondMax = 8 << 20
-    options.report = { FileHandle.standardError.write(Data("node \(node) \($0)\n".utf8)) }
-    return FlightRecorder(directory: place, options: options)
+    options.report = { _ = SystemFile.write("node \(directory.node) \($0)\n", to: STDERR_FILENO) }
+    return FlightRecorder(directory: directory.recordingsPath, options: options)
   }
 }

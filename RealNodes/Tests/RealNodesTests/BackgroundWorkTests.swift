@@ -41,6 +41,37 @@ import Testing
     try await servers.end()
   }
 
+  @Test("A slow sync is logged, both while it hangs and when it ends") func slowSyncIsLogged() async throws {
+    let (servers, lines) = (try ServerNodes { $0.requestTimeoutTicks = 3000 }, LogLines())
+    let node = try await servers.start(1, members: 1...1, lines: lines)
+    _ = try await node.propose([1])
+    await servers.gates[1]?.close()
+    let write = Task { try await node.propose([2]) }
+    try await eventually("the first message") { lines.contains("the disk has not finished a write") }
+    await servers.gates[1]?.open()
+    #expect(try await write.value == 2)
+    #expect(lines.contains("the disk is slow: a synced write took"))
+    try await servers.end()
+  }
+
+  @Test("Readers that stall on a backup do not stop writes") func stalledReaders() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      await servers.use(["--record", "nothing"])
+      try await servers.start(1)
+      // The backup must be larger than the socket's buffers.
+      for key in 1...8 { try await servers.retryUntilOK(1, "keys/\(key)", put: String(repeating: "v", count: 1_000_000)) }
+      let readers = try (1...270).map { _ in try #require(HostilePeer(port: servers.port + 101, timeoutSeconds: 60)) }
+      for reader in readers { reader.send(Array("GET /backup HTTP/1.1\r\nHost: localhost\r\n\r\n".utf8)) }
+      let answers = await onThread { readers.map { String(decoding: $0.read { $0.count >= 12 }.bytes.prefix(12), as: UTF8.self) } }
+      try #require(Set(answers) == ["HTTP/1.1 200", "HTTP/1.1 503"])
+      #expect(try await servers.request("PUT", 1, "keys/key", "value").status == 200)
+      for reader in readers { reader.hangUp() }
+      try await eventually("room for another reader") {
+        try await Shell.run(["curl", "-sf", "--noproxy", "*", "-o", "/dev/null", "\(servers.address(of: 101))/backup"]).status == 0
+      }
+    }
+  }
+
   @Test("Writes continue while a snapshot is taken, and do not leak into the snapshot") func slowSnapshot() async throws {
     let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2000, 0, 1000) }
     var node = try await servers.start(1, members: 1...1)

@@ -51,6 +51,81 @@ import Testing
     }
   }
 
+  @Test("Exact bytes, partial writes, padded headers and the date") func semantics() async throws {
+    try await withNode { servers in
+      for (accept, body) in [
+        ("application/octet-stream", "value"), ("text/plain;q=0.5, Application/Octet-Stream", "value"), ("*/*", "value\n"),
+        ("application/octet-stream;q=0", "value\n"), ("application/octet-stream;q=0.1, text/plain", "value\n"),
+      ] {
+        let reply = try await servers.request("GET", 1, "keys/first", headers: ["Accept: \(accept)"])
+        #expect(reply.text == body && reply.headers["vary"] == "Accept", "\(accept)")
+      }
+      let partial = try await servers.request("PUT", 1, "keys/first", "ue", headers: ["Content-Range: bytes 3-4/5"])
+      #expect(try await servers.retryUntilOK(1, "keys/first") == "value" && partial.status == 400)
+      let once = try await servers.request("PUT", 1, "keys/k", "1", headers: ["Idempotency-Key: a"])
+      let again = try await servers.request("PUT", 1, "keys/k", "1", headers: ["Idempotency-Key:  a \t"])
+      #expect(again.status == 200 && again.headers["etag"] == once.headers["etag"])
+      #expect(try await servers.request("PUT", 1, "keys/k", "2", headers: ["If-Match: * "]).status == 200)
+      let format = DateFormatter()
+      (format.locale, format.dateFormat) = (Locale(identifier: "en_US_POSIX"), "EEE, dd MMM yyyy HH:mm:ss zzz")
+      #expect(abs(try #require(once.headers["date"].flatMap(format.date)).timeIntervalSinceNow) < 120)
+    }
+  }
+
+  @Test("Concurrent writes to one node stay within the quota, and those that fit are accepted") func concurrentQuota() async throws {
+    try await withNode(["--quota-bytes", "200000"]) { servers in
+      func put(_ keys: [String]) async throws -> [Int] {
+        let value = String(repeating: "v", count: 30_000)
+        let writes = keys.map { key in Task { try await servers.request("PUT", 1, "keys/\(key)", value).status } }
+        var statuses: [Int] = []
+        for write in writes { statuses.append(try await write.value) }
+        return statuses.sorted()
+      }
+      #expect(try await put(Array(repeating: "same", count: 20)) == Array(repeating: 200, count: 20))
+      #expect(try await put((10..<50).map(String.init)) == Array(repeating: 200, count: 5) + Array(repeating: 507, count: 35))
+      let metrics = try await servers.retryUntilOK(1, "metrics")
+      #expect(metrics.contains("raft_store_size_bytes{node=\"1\"} 180024\n"))
+    }
+  }
+
+  @Test("A follower that lags does not refuse a write because of a stale size") func staleQuota() async throws {
+    let servers = try ServerProcesses(.node)
+    do {
+      let value = String(repeating: "v", count: 600)
+      await servers.use(["--quota-bytes", "1000", "--allow-faults"])
+      try await servers.start(1...3)
+      let leader = try await servers.leader()
+      let follower = leader % 3 + 1
+      try await servers.retryUntilOK(follower, "keys/old", put: value)
+      let token = try String(contentsOf: servers.data(of: leader).appending(path: "token"), encoding: .utf8).dropLast()
+      func order(_ line: String) async throws {
+        let reply = await RawHTTP.request(
+          "POST", port: servers.port + 300 + leader, "/orders", body: line, headers: ["Authorization: Bearer \(token)"])
+        try #require(reply?.status == 200)
+      }
+      try await order("block \(leader)>\(follower) MsgApp")
+      #expect(try await servers.request("DELETE", leader, "keys/old").status == 200)
+      let write = Task { try await servers.request("PUT", follower, "keys/new", value).status }
+      try await Task.sleep(for: .milliseconds(300))
+      try await order("heal")
+      #expect(try await write.value == 200)
+    } catch { Issue.record("\(error)\n\(await servers.logs())") }
+    await servers.end()
+  }
+
+  @Test("Every metric has a help line, and counters exist before their first increment") func metrics() async throws {
+    try await withNode { servers in
+      let text = try await servers.retryUntilOK(1, "metrics")
+      func names(after prefix: String) -> [Substring] {
+        text.split(separator: "\n").filter { $0.hasPrefix(prefix) }.map { $0.split(separator: " ")[2] }
+      }
+      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 17)
+      #expect(text.contains("raft_refusals_total{node=\"1\",kind=\"vote\"} 0\n"))
+      let count = try #require(text.firstMatch(of: #/raft_sync_duration_seconds_count\{node="1"\} ([1-9]\d*)/#)).1
+      #expect(text.contains("raft_sync_duration_seconds_bucket{node=\"1\",le=\"+Inf\"} \(count)\n"))
+    }
+  }
+
   @Test("Health, metrics, and outcomes without a quorum") func health() async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in
       try await servers.start(1...2)
@@ -98,6 +173,9 @@ import Testing
       #expect(Array(try await servers.retryUntilOK(2, "keys").utf8) == Array(state.utf8))
       try await servers.retryUntilOK(1, "keys/new", put: "value")
       try Data(try Data(contentsOf: file).dropLast()).write(to: file)
+      #expect(try await restore(1).output.contains("another process has this log open"))
+      await servers.kill(1)
+      try FileManager.default.removeItem(at: servers.data(of: 1))
       #expect(try await restore(1).output.contains("checksum is wrong"))
     }
   }

@@ -83,7 +83,7 @@ import Testing
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
-    let result = try await Shell.run([fastraft.path, "chaos", "--time", "60", "--port", "\(PortBlock.take())", "--data", directory.path])
+    let result = try await Shell.run([fastraft.path, "chaos", "--time", "85", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
     #expect(result.output.hasSuffix("all checks passed\n") && !result.output.contains("unknown"), "\(result.output)")
     let clients = try await Shell.run([fastraft.path, "open", "--check", directory.appending(path: "clients.log").path])

@@ -68,6 +68,31 @@ import Testing
     #expect(try machine.json.collect() == Array("{\"caf\u{E9}\":\"2\",\"g=\u{301}x\":\"y\",\"j\":\"b\"}".utf8))
   }
 
+  @Test("decodes and normalizes old keys as Foundation did") func withoutFoundation() {
+    let pieces = Self.pieces + ["%25", "%3D", "%3d", "%C3", "%A9", "%4", "%00", "%EF%BB%BF", "\u{1100}", "\u{1161}", "\u{958}", "\u{323}"]
+    var random = SeededNumbers(state: 2)
+    for _ in 1...5000 {
+      let key = (0..<Int.random(in: 0...4, using: &random)).map { _ in pieces[Int.random(in: pieces.indices, using: &random)] }.joined()
+      #expect(
+        LegacyStore.decodeKey(key[...]).map { Array($0.utf8) } == key[...].removingPercentEncoding.map { Array($0.utf8) },
+        "\(Array(key.utf8))")
+      if key.unicodeScalars.first == "\u{FEFF}" { continue }
+      #expect(LegacyStore.isComposed(key) == key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8), "\(Array(key.utf8))")
+    }
+  }
+
+  @Test("issues new revisions in each generation, also if the backup had none", arguments: [false, true]) func generations(isOld: Bool) {
+    let revisions = [1, 2 << 20].map { (generation: UInt64) in
+      var machine = isOld ? KeyValueMachine() : upgraded
+      _ = machine.apply(put("old", "v").bytes)
+      machine.beginGeneration(generation)
+      machine.upgrade(to: 1)
+      _ = machine.apply(put("new", "v").bytes)
+      return ["old", "new"].map { machine.lookUp(Array($0.utf8))?.revision }
+    }
+    #expect(revisions == [1 << 40 + 1, 1 << 40 + 2 << 20].map { (start: UInt64) in isOld ? [start, start + 1] : [2, start + 3] })
+  }
+
   @Test("encodes commands as readable text") func encoding() {
     #expect(put("greeting", "hello").bytes == Array("greeting=hello".utf8))
     let command = KeyValueCommand(key: Array("a=b".utf8), ifMatch: .oneOf([7, 8]), ifNoneMatch: .any, idempotencyKey: Array("x;)".utf8))

@@ -1,3 +1,4 @@
+import RaftServer
 import Testing
 
 @Suite("Membership changes", .serialized, .timeLimit(.minutes(2))) struct MembershipTests {
@@ -34,6 +35,33 @@ import Testing
       #expect(try await servers.status(of: alive).voters == [alive])
       #expect(try await servers.request("DELETE", alive, "members/\(alive)").text.contains("no voter"))
     }
+  }
+
+  @Test("A removed node refuses writes, and removing a node twice gives 404") func removed() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1...2)
+      try await servers.retryUntilOK(1, "members/2", put: servers.address(of: 2))
+      try await servers.retryUntilOK(2, "keys/key", put: "member")
+      #expect(try await servers.request("DELETE", 2, "members/2").status == 200)
+      let reply = try await servers.request("PUT", 2, "keys/key", "removed")
+      #expect(reply.status == 503 && reply.headers["raft-outcome"] == "not-applied" && reply.text.contains("not a member"))
+      #expect(try await servers.request("GET", 2, "health").text.contains("not a member"))
+      #expect(try await servers.retryUntilOK(1, "keys/key") == "member")
+      #expect(try await servers.request("DELETE", 1, "members/2").status == 404)
+    }
+  }
+
+  @Test("The leader drops the writes of a node that has not heard of its removal") func unaware() async throws {
+    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks) = (.milliseconds(20), 200) }
+    let leader = try await servers.start(1, members: 1...1)
+    let learner = try await servers.start(2, members: nil) { $0.requestTimeoutTicks = 50 }
+    try await leader.changeMembership([.addLearner(2, at: servers.address(of: 2))])
+    try await eventually("the learner follows") { (try? await learner.read { _ in }) != nil }
+    await servers.links[1]?.change(linkTo: 2, .cut(true))
+    try await leader.changeMembership([.remove(2)])
+    await #expect(throws: ServerError.outcomeUnknown) { try await learner.propose([1]) }
+    #expect(try await leader.read { $0.commands } == [])
+    try await servers.end()
   }
 
   @Test("A cluster that restarts at new addresses elects a leader") func moved() async throws {

@@ -1,10 +1,11 @@
 import Foundation
 import Testing
 
-@Suite("Upgrading from f82a46a", .serialized, .timeLimit(.minutes(3))) struct UpgradeTests {
+@Suite("Upgrading from earlier releases", .serialized, .timeLimit(.minutes(3))) struct UpgradeTests {
   private struct Expected: Decodable { var keys: [String: String] }
 
   private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]
+  private static let previous = ProcessInfo.processInfo.environment["FASTRAFT_PREVIOUS_NODE"]
 
   @Test("The old release's data directories open, and every key is served") func storedCluster() async throws {
     try await ServerProcesses.with(port: PortBlock.compatibilityClusterPort) { servers in
@@ -78,6 +79,34 @@ import Testing
       #expect(try await servers.request("PUT", 1, "members/4", servers.address(of: 4)).status == 409)
       #expect(servers.log(of: 3).contains("upgrade node 3") && servers.log(of: 1).contains("upgrade node 4"))
       #expect(try await servers.status(of: 4).voters.isEmpty)
+    }
+  }
+
+  @Test(
+    "Nodes go from 0.3 to this release and back, one at a time, and send each other snapshots",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3"))
+  func thereAndBack() async throws {
+    try await ServerProcesses.with { servers in
+      await servers.use(["--log-bytes", "1024", "--fast"])
+      for node in 1...3 { try await servers.start(node, executable: Self.previous) }
+      try await servers.retryUntilOK(1, "keys/large", put: String(repeating: "v", count: 600_000))
+      for executable in [nil, Self.previous] {
+        for node in 1...3 {
+          let (other, known) = (node % 3 + 1, servers.log(of: node).count)
+          try await servers.stop(node)
+          for number in 1...8 { try await servers.retryUntilOK(other, "keys/\(number)", put: String(repeating: "\(node)", count: 300_000)) }
+          try await servers.start(node, executable: executable)
+          try await servers.retryUntilOK(node, "keys/last", put: "\(node)")
+          #expect(servers.log(of: node).dropFirst(known).contains("fetching a snapshot"))
+          var states: Set<String> = []
+          for node in 1...3 {
+            states.insert(try await servers.retryUntilOK(node, "keys") + (servers.request("GET", node, "keys/last").headers["etag"] ?? ""))
+          }
+          #expect(states.count == 1)
+          // The next node to restart is of the other release, and gets its snapshot from this one.
+          try await servers.retryUntilOK(node, "leader/\(node)", put: "")
+        }
+      }
     }
   }
 

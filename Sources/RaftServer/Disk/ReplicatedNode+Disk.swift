@@ -1,4 +1,5 @@
 #if RealNodes
+  import Metrics
   import Raft
 
   extension ReplicatedNode {
@@ -7,6 +8,23 @@
     var diskProblem: String? {
       if let error: StorageError = writes.rejection { return "the disk rejects writes: \(error)" }
       return writes.isHanging(since: now - 10 * config.raft.electionTicks) ? "the disk has not finished a write for a long time" : nil
+    }
+
+    /// Logs once that a write has paused the node.
+    func reportHangingDisk() {
+      let limit: Int = now - 10 * config.raft.electionTicks
+      guard writes.isHanging(since: limit), !writes.isHanging(since: limit - 1) else { return }
+      logger.error("the disk has not finished a write for a long time; the node is paused until it does")
+    }
+
+    /// Runs a write on the disk's thread. If `isTimed`, measures it, and logs it if it takes longer than the longest election timeout.
+    func writeToDisk(isTimed: Bool, _ body: @escaping @Sendable (inout Store) throws -> Void) async throws {
+      let duration: Duration = try await disk.run { storage in try ContinuousClock().measure { try body(&storage) } }
+      guard isTimed else { return }
+      syncTimer.record(duration: duration)
+      if duration >= config.tick * (2 * config.raft.electionTicks) {
+        logger.warning("the disk is slow: a synced write took \(Int(duration / .milliseconds(1))) ms")
+      }
     }
 
     func startWriteIfDue() {
@@ -18,7 +36,9 @@
     }
 
     private func perform(_ write: StorageWrite, mustSync: Bool) async throws {
-      do { try await disk.run { try $0.write(write, mustSync: mustSync) } } catch let error as StorageError {
+      do {
+        try await writeToDisk(isTimed: mustSync && write.snapshot == nil) { try $0.write(write, mustSync: mustSync) }
+      } catch let error as StorageError {
         guard case .failed = error, !disk.summary.isBroken else { throw error }
         if writes.rejection == nil { logger.error("the disk rejects writes; the node is paused until it accepts them: \(error)") }
         return writes.failed(with: error, at: now)

@@ -28,6 +28,7 @@
     private var lastWrite: EventLoopFuture<Void>?
     private var timer: IdleTimer?
     private var executor: EventLoopTaskExecutor?
+    private var date: HTTPDate = HTTPDate()
 
     init(
       options: HTTPListener.Options, origins: OriginPolicy, connections: HTTPConnections,
@@ -52,7 +53,7 @@
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
       switch (unwrapInboundIn(data), state) {
-      case (.head(let head), .idle): begin(head, context)
+      case (.head(let head), .idle): begin(Self.trimmingValues(of: head), context)
       case (.body(let bytes), .reading(let head)):
         if body.count + bytes.readableBytes > options.bodyByteCountMax { return reject(head, with: tooLarge) }
         bytes.withUnsafeReadableBytes { body.append(contentsOf: $0) }
@@ -86,6 +87,18 @@
     }
 
     private var tooLarge: HTTPListener.Response { .init(status: 413, text: "the body may have at most \(options.bodyByteCountMax) bytes") }
+
+    /// Removes the whitespace after header values, which is not part of them (RFC 9110, section 5.5) but which the parser keeps.
+    private static func trimmingValues(of head: HTTPRequestHead) -> HTTPRequestHead {
+      func isBlank(_ byte: UInt8?) -> Bool { byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") }
+      guard head.headers.contains(where: { isBlank($0.value.utf8.last) }) else { return head }
+      var trimmed: HTTPRequestHead = head
+      trimmed.headers = HTTPHeaders(
+        head.headers.map { name, value in
+          (name, String(decoding: value.utf8.dropLast(value.utf8.reversed().prefix(while: isBlank).count), as: UTF8.self))
+        })
+      return trimmed
+    }
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
       if let security: any ConnectionSecurity = options.security {
@@ -139,6 +152,12 @@
     }
 
     private func finish(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
+      let isStreamed: Bool = response.stream != nil && head.method != .HEAD
+      let permit: StreamPermit? = isStreamed ? StreamPermit.take() : nil
+      if isStreamed && permit == nil {
+        let reason: String = "\(StreamPermit.countMax) large responses are already being sent; try again later"
+        return finish(head, with: HTTPListener.Response(status: 503, text: reason).with("retry-after", "5"))
+      }
       let keepsAlive: Bool = head.isKeepAlive && !isInputClosed && !connections.isClosing
       let connection: String? = keepsAlive ? (head.version == .http1_0 ? "keep-alive" : nil) : "close"
       let hasBody: Bool = sendHead(of: response, isHead: head.method == .HEAD, connection: connection)
@@ -146,6 +165,7 @@
       let (eventLoop, channel): (any EventLoop, any Channel) = (context.eventLoop, context.channel)
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: eventLoop)
       Worker("http").start {
+        defer { withExtendedLifetime(permit) {} }
         do {
           try source.forEachChunk { chunk in
             let buffer: ByteBuffer = ByteBuffer(bytes: chunk)
@@ -192,6 +212,7 @@
         headers.replaceOrAdd(name: "content-length", value: "\(response.stream?.byteCount ?? response.body.count)")
       }
       headers.replaceOrAdd(name: "x-content-type-options", value: "nosniff")
+      if response.headers["date"] == nil { headers.add(name: "date", value: date.text()) }
       if let connection { headers.replaceOrAdd(name: "connection", value: connection) }
       context.write(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))), promise: nil)
       if isHead || !status.mayHaveResponseBody { return false }

@@ -34,7 +34,7 @@
       public var status: Int
       /// The body.
       public var body: [UInt8]
-      /// The headers by lowercase name. The listener sets `content-length`, `connection` and `x-content-type-options`.
+      /// The headers by lowercase name. The listener sets `content-length`, `connection`, `date` and `x-content-type-options`.
       public var headers: [String: String] = ["content-type": "application/octet-stream"]
       /// If set, this stream is sent instead of `body`.
       var stream: (byteCount: Int, source: ByteSource)?
@@ -49,11 +49,12 @@
       }
 
       /// A binary response of any size. A background thread first reads the source to find its length. A source larger than 1 MiB is not
-      /// buffered, so it is read a second time while the response is being sent.
+      /// buffered, so it is read a second time while the response is being sent. A process sends at most 64 such responses at once, and
+      /// answers further requests for one with status 503.
       ///
       /// - Throws: any error from the first pass over the source. A later error closes the connection.
       public init(status: Int, streaming source: ByteSource) async throws {
-        let (byteCount, body): (Int, [UInt8]) = try await Worker("http").run {
+        let (byteCount, body): (Int, [UInt8]) = try await WorkerPool.shared.run {
           var (byteCount, body): (Int, [UInt8]) = (0, [])
           try source.write { piece in
             byteCount += piece.count

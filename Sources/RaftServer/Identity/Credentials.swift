@@ -23,25 +23,39 @@
       var watermark: Watermark = Watermark()
     }
 
-    /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``.
-    static let currentLevel: UInt64 = 1
+    /// Facts about the sender. Peers below level 2 send none.
+    struct Flags: OptionSet, Hashable {
+      let rawValue: UInt64
+
+      /// The sender has promised nothing in this run. See ``ProvisionalRuns``.
+      static let provisionalRun: Flags = Flags(rawValue: 1)
+      static let fastTrack: Flags = Flags(rawValue: 2)
+      /// The sender's cluster was restored from a backup, and has chosen its generation. See ``GenerationEntry``.
+      static let hasGeneration: Flags = Flags(rawValue: 4)
+    }
+
+    /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``. Version 2
+    /// adds ``Flags``, ``PeerSignal``, ``GenerationEntry`` and snapshot chunks of any size.
+    static let currentLevel: UInt64 = 2
 
     var sender: Identity
     var receiver: Memory?
     var level: UInt64 = Credentials.currentLevel
+    var flags: Flags = []
 
     var text: String {
-      let words: [UInt64] = sender.words + (receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount)) + [level]
+      let words: [UInt64] = sender.words + (receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount)) + [level, flags.rawValue]
       return words.map { String($0, radix: 16) }.joined(separator: ":")
     }
   }
 
   extension Credentials {
     init?(_ text: String) {
-      let words: [UInt64] = text.split(separator: ":").prefix(11).compactMap { UInt64($0, radix: 16) }
+      let words: [UInt64] = text.split(separator: ":").prefix(12).compactMap { UInt64($0, radix: 16) }
       guard words.count >= 10 else { return nil }
       self.init(sender: Identity(words: Array(words[..<4])), receiver: words[4] == 0 ? nil : Memory(words: Array(words[4...])))
       level = words.count > 10 ? words[10] : 0
+      flags = Flags(rawValue: words.count > 11 ? words[11] : 0)
     }
   }
 

@@ -6,7 +6,7 @@
     struct Verifier: PeerVerifier {
       weak var node: ReplicatedNode?
 
-      func credentials(for peer: NodeID) -> String { node?.assumeIsolated { $0.identity.credentials(for: peer).text } ?? "none" }
+      func credentials(for peer: NodeID) -> String { node?.assumeIsolated { $0.credentials(for: peer).text } ?? "none" }
 
       func check(_ credentials: String?, of peer: NodeID) throws {
         guard let node else { throw ServerError.notRunning }
@@ -17,25 +17,20 @@
         guard let node else { throw ServerError.notRunning }
         try node.assumeIsolated { try $0.accept(credentials, of: peer) }
       }
+
+      func connectionRefused(by peer: NodeID, reason: String) { node?.assumeIsolated { $0.connectionRefused(by: peer, reason: reason) } }
     }
 
-    /// Reads the node's identity from storage, or creates one. Then records this start of the node as a new run in the identity's history.
-    static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
-      var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
-      if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
-      // Refuse a downgrade, because the cluster may already have upgraded to the version that this node advertised earlier.
-      if config.stateMachineVersion < identity.stateMachineVersion {
-        throw StartupError(
-          "node \(config.raft.id) has run with state machine version \(identity.stateMachineVersion) and cannot go back to "
-            + "\(config.stateMachineVersion)")
-      }
-      let start: Watermark = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
-      identity.beginRun(at: start, stateMachineVersion: config.stateMachineVersion)
-      return identity
+    private func credentials(for peer: NodeID) -> Credentials {
+      var credentials: Credentials = identity.credentials(for: peer)
+      if runs.confirmedAt == nil { credentials.flags.insert(.provisionalRun) }
+      if config.raft.enableFastPath { credentials.flags.insert(.fastTrack) }
+      if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
+      return credentials
     }
 
     private func checkLegacy(_ peer: NodeID) throws {
-      if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 {
+      if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 || state.cluster.generation != nil {
         throw PeerRejection(
           "node \(peer) has gone back to peer protocol 1, or the cluster no longer supports that protocol; upgrade node \(peer)")
       }
@@ -45,6 +40,8 @@
     private func check(_ text: String, of peer: NodeID) throws -> Credentials {
       if phase == .ended || failure != nil { throw ServerError.notRunning }
       guard let credentials: Credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
+      try checkTrack(of: peer, credentials)
+      try checkRestore(of: peer, credentials)
       // Check the peer's identity first, so that a peer with the wrong data directory cannot stop this node by reporting a false data loss.
       if let objection: String = identity.objection(to: credentials.sender, of: peer) { throw PeerRejection(objection) }
       if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.loss(accordingTo: memory, of: peer) {
@@ -58,20 +55,69 @@
       return credentials
     }
 
-    /// Records the identity from a peer's handshake. The peer's messages are delayed until that identity is durable.
+    /// Rule R17: all nodes must agree on whether the fast track is on. If a node that is joining disagrees, it is the one that is wrong.
+    private func checkTrack(of peer: NodeID, _ credentials: Credentials) throws {
+      guard credentials.level >= 2, credentials.flags.contains(.fastTrack) != config.raft.enableFastPath else { return }
+      let (fast, classic): (NodeID, NodeID) = config.raft.enableFastPath ? (config.raft.id, peer) : (peer, config.raft.id)
+      let reason: String = "node \(classic) runs classic Raft (--classic) and node \(fast) does not; all nodes need the same setting"
+      // Earlier releases let such nodes meet. Raft keeps that safe, so a cluster that already runs this way may go on.
+      if identity.peers[peer] != nil && node.storage.lastIndex() > 0 { return logger.warning("\(reason)") }
+      if node.storage.lastIndex() == 0 { fail(StartupError(settings: reason)) }
+      throw PeerRejection(reason)
+    }
+
+    /// Until both nodes know their generation, the cluster ID cannot tell two restores of one backup apart. A peer that remembers another
+    /// directory for this node then belongs to the other restore, and is no evidence that this node has lost anything.
+    private func checkRestore(of peer: NodeID, _ credentials: Credentials) throws {
+      guard let generation: UInt64 = state.cluster.generation else { return }
+      if credentials.level < 2 { throw PeerRejection("this cluster was restored by a later release; upgrade node \(peer)") }
+      if generation > 0 && credentials.flags.contains(.hasGeneration) { return }
+      let storageID: UInt64? = credentials.receiver?.identity.storageID
+      let remembersAnother: Bool = storageID != nil && storageID != identity.credentials(for: peer).sender.storageID
+      if remembersAnother || identity.objection(to: credentials.sender, of: peer) != nil {
+        throw PeerRejection("nodes \(config.raft.id) and \(peer) belong to different restores of the same backup")
+      }
+    }
+
+    /// Records the identity from a peer's handshake.
     private func accept(_ text: String, of peer: NodeID) throws {
       let credentials: Credentials = try check(text, of: peer)
-      if identity.peers[peer]?.identity != credentials.sender {
-        guard identity.remember(credentials.sender, of: peer, members: state.members) else {
-          throw PeerRejection("node \(peer) has restarted since this handshake")
-        }
-        legacyPeers.remove(peer)
-        unsavedPeers.insert(peer)
-        hasUnsavedIdentity = true
-        saveIdentity()
+      let known: Credentials.Identity? = identity.peers[peer]?.identity
+      // A provisional run outranks an older one only while a handshake of that older run can still be on its way.
+      let recent: Credentials.Identity? = runs.peers[peer].flatMap { now - $0.tick < 10 * config.raft.electionTicks ? $0.identity : nil }
+      if credentials.sender.runNumber < max(known?.runNumber ?? 0, recent?.runNumber ?? 0) {
+        throw PeerRejection("node \(peer) has restarted since this handshake")
       }
+      var sender: Credentials.Identity = credentials.sender
+      runs.peers[peer] = nil
+      if credentials.flags.contains(.provisionalRun) && sender.runID != known?.runID {
+        runs.peers[peer] = (sender, now)
+        (sender.runNumber, sender.runID) = (known?.runNumber ?? 0, known?.runID ?? 0)
+      }
+      remember(sender, of: peer)
+      runs.peers = runs.peers.filter { identity.peers[$0.key] != nil }
       peerLevels = peerLevels.filter { identity.peers[$0.key] != nil }
       peerLevels[peer] = credentials.level
+      refusals.connected(to: peer)
+    }
+
+    /// Records a peer's identity. The peer's messages are delayed until that identity is durable.
+    func remember(_ run: Credentials.Identity, of peer: NodeID) {
+      if identity.peers[peer]?.identity == run { return }
+      identity.remember(run, of: peer, members: state.members)
+      legacyPeers.remove(peer)
+      unsavedPeers.insert(peer)
+      hasUnsavedIdentity = true
+      saveIdentity()
+    }
+
+    private func connectionRefused(by peer: NodeID, reason: String) {
+      let duration: Int = refusals.add(reason, of: peer, at: now)
+      // The peer would have dropped a dead connection by now, so the other process is alive.
+      if duration >= 20 * config.raft.electionTicks, runs.confirmedAt == nil, reason.hasPrefix(Handshake.duplicateReply(to: config.raft.id))
+      {
+        fail(StartupError(settings: "node \(peer) reports that \(reason); this process may have started from a copy of its directory"))
+      }
     }
 
     /// Saves this node's ``StorageIdentity`` in the background. A write that only updates the peers' ``Watermark``s is not synced, because
@@ -89,7 +135,7 @@
     private func writeIdentity() async -> Bool {
       let (saved, mustSync): (StorageIdentity, Bool) = (identity, !unsavedPeers.isEmpty)
       hasUnsavedIdentity = false
-      do { try await disk.run { try $0.saveMetadata(saved.encoded, mustSync: mustSync) } } catch {
+      do { try await writeToDisk(isTimed: mustSync) { try $0.saveMetadata(saved.encoded, mustSync: mustSync) } } catch {
         hasUnsavedIdentity = true
         if disk.summary.isBroken { fail(error) }
         return false

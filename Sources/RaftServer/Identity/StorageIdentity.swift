@@ -14,7 +14,6 @@
       var start: Watermark
     }
 
-    private static let formatVersion: UInt8 = 1
     private static let runCountMax: Int = 64
     private static let peerCountMax: Int = 256
 
@@ -27,8 +26,13 @@
     /// The evidence that this node's storage has lost acknowledged state, if any. It is persisted so that the node refuses to restart even
     /// if the peer that reported the loss is down.
     var evidenceOfLoss: String?
+    /// Whether the node's cluster has a generation (see ``GenerationEntry``). The identity is then saved in format 2, which differs only in
+    /// its number, so that releases that would skip the generation entry refuse the storage.
+    var isRestored: Bool = false
 
     init() {}
+
+    var runID: UInt64 { runs.last?.id ?? 0 }
 
     mutating func beginRun(at start: Watermark, stateMachineVersion: UInt16) {
       runNumber += 1
@@ -38,7 +42,7 @@
 
     func credentials(for peer: NodeID) -> Credentials {
       Credentials(
-        sender: .init(storageID: storageID, runNumber: runNumber, runID: runs.last?.id ?? 0, stateMachineVersion: stateMachineVersion),
+        sender: .init(storageID: storageID, runNumber: runNumber, runID: runID, stateMachineVersion: stateMachineVersion),
         receiver: peers[peer])
     }
 
@@ -63,15 +67,12 @@
         "node \(peer) saw it reach index \(seen.index) in term \(seen.term), but its log ended at index \(found.index) in term \(found.term)"
     }
 
-    /// Records the identity from a peer's handshake. Returns false if the handshake is stale, that is, if the peer is known to have
-    /// restarted since sending it.
-    mutating func remember(_ identity: Credentials.Identity, of peer: NodeID, members: ConfState) -> Bool {
-      if identity.runNumber < peers[peer]?.identity.runNumber ?? 0 { return false }
+    /// Records the identity from a peer's handshake.
+    mutating func remember(_ identity: Credentials.Identity, of peer: NodeID, members: ConfState) {
       peers[peer, default: Credentials.Memory(identity: identity)].identity = identity
       if peers.count > Self.peerCountMax, let oldest: NodeID = peers.keys.filter({ $0 != peer && !members.names($0) }).min() {
         peers[oldest] = nil
       }
-      return true
     }
 
     /// Updates the sender's stored ``Watermark`` if `message` implies a higher one. Returns whether the watermark changed.
@@ -91,7 +92,7 @@
       var words: [UInt64] = [storageID, runNumber, UInt64(stateMachineVersion), UInt64(runs.count), UInt64(peers.count)]
       for run in runs { words += [run.id, run.start.term, run.start.index] }
       for (peer, memory) in peers.sorted(by: { $0.key < $1.key }) { words += [peer.value] + memory.words }
-      var buffer: ByteBuffer = ByteBuffer(integer: Self.formatVersion)
+      var buffer: ByteBuffer = ByteBuffer(integer: UInt8(isRestored ? 2 : 1))
       for word in words { buffer.writeInteger(word) }
       buffer.writeString(evidenceOfLoss ?? "")
       return Array(buffer.readableBytesView)
@@ -106,7 +107,8 @@
           return word
         }
       }
-      guard buffer.readInteger(as: UInt8.self) == Self.formatVersion else { throw unreadable }
+      guard let format: UInt8 = buffer.readInteger(), (1...2).contains(format) else { throw unreadable }
+      isRestored = format == 2
       let header: [UInt64] = try read(5)
       (storageID, runNumber, stateMachineVersion) = (header[0], header[1], UInt16(clamping: header[2]))
       for _ in 0..<header[3] {
@@ -119,12 +121,5 @@
       }
       evidenceOfLoss = buffer.readableBytes == 0 ? nil : String(buffer: buffer)
     }
-  }
-
-  /// Why a node cannot start from its storage.
-  struct StartupError: Error, CustomStringConvertible {
-    let description: String
-
-    init(_ description: String) { self.description = description }
   }
 #endif

@@ -14,6 +14,8 @@
       var match: [NodeID: LogIndex]
       /// The index of the last membership change, or of a snapshot that includes it.
       var membershipIndex: LogIndex
+      /// Why the connection to a node is refused, for each node that has such a problem.
+      var refusals: [NodeID: String]
     }
 
     enum Action {
@@ -139,8 +141,9 @@
       if !unknown.isEmpty { return .addLearners(unknown) }
       if let node: NodeID = newcomers.first(where: { !responds($0) }) ?? newcomers.first(where: { !hasCaughtUp($0, view) }) {
         let next: String = view.cluster.awaitingPromotion.contains(node) ? "it will be promoted" : "repeat the request"
-        let problem: String =
-          responds(node) ? "is still catching up" : "does not respond at \(view.cluster.addresses[node] ?? "its address")"
+        let address: String = view.cluster.addresses[node] ?? "its address"
+        let silence: String = view.refusals[node].map { "cannot be connected at \(address) (\($0))" } ?? "does not respond at \(address)"
+        let problem: String = responds(node) ? "is still catching up" : silence
         return .wait(
           MembershipRefusal(
             reason: responds(node) ? .catchingUp : .unreachable,

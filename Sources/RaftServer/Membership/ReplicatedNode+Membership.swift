@@ -2,15 +2,22 @@
   import Raft
 
   extension ReplicatedNode {
+    static var removalReason: String { "this node is not a member of the cluster" }
+
+    /// Whether this node has been removed from the cluster, and not added again since.
+    var isRemoved: Bool { removalIndex.map { state.membershipIndex <= $0 || !state.members.names(config.raft.id) } ?? false }
+
     /// Changes the membership. Multiple steps are applied atomically, through a joint configuration.
     ///
     /// Before adding a node, start it with an empty directory and no list of members. The leader adds the node as a learner and promotes it
     /// to voter once it has caught up. If adding the node is the only step, the node is promoted even if this call has already timed out.
     ///
     /// - Throws: ``MembershipRefusal`` if the change would leave no reachable majority, or a new voter has not caught up in time;
-    ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``.
+    ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``;
+    ///   ``ServerError/notProposed(_:)`` on a node that has been removed.
     public func changeMembership(_ steps: [MembershipStep]) async throws {
       try requireRunning()
+      if isRemoved { throw ServerError.notProposed(Self.removalReason) }
       for step in steps {
         if let address: String = step.address { _ = try NetworkAddress(address) }
         if step.change.node == noNode || step.change.node.isLocalThread {
@@ -42,7 +49,8 @@
       var match: [NodeID: LogIndex] = [:]
       node.withProgress { match[$0] = $1.match }
       let view: MembershipGate.View = MembershipGate.View(
-        leader: leader, members: state.members, cluster: state.cluster, match: match, membershipIndex: state.membershipIndex)
+        leader: leader, members: state.members, cluster: state.cluster, match: match, membershipIndex: state.membershipIndex,
+        refusals: refusals.reasons)
       for action in gate.actions(in: view, at: now) {
         switch action {
         case .propose(let change): _ = try? node.proposeConfChange(.v2(change))
@@ -58,10 +66,15 @@
     }
 
     /// Handles a membership change that was forwarded to this node, or the leader's refusal of a change. These two kinds of message must
-    /// not be passed directly to Raft. Returns false for any other message.
+    /// not be passed directly to Raft. Also drops proposals from removed nodes, which would never learn the outcome. Returns false for any other message.
     func interceptMembershipMessage(_ message: Message) -> Bool {
       if let (request, refusal) = MembershipRefusal.unwrap(message) {
         if request.session == session { changes.refuse(request.number, refusal) }
+        return true
+      }
+      if message.kind == .propose || message.kind == .fastProposal, !state.members.names(message.from),
+        node.basicStatus.softState.role == .leader || message.kind == .fastProposal
+      {
         return true
       }
       guard message.kind == .propose, message.entries.contains(where: { $0.kind != .normal }) else { return false }
@@ -76,8 +89,11 @@
       do {
         guard let change: AnyConfChange = try entry.confChange() else { return }
         let note: MembershipNote = MembershipNote(decoding: change.asV2.context)
-        let former: ClusterInfo = state.cluster
+        let (former, formerMembers): (ClusterInfo, [NodeID]) = (state.cluster, state.members.all)
         state.changeMembers(to: try node.applyConfChange(change), by: change.asV2, note.cluster, at: entry.index)
+        let removed: [NodeID] = formerMembers.filter { !state.members.names($0) }
+        if removed.contains(config.raft.id) { removalIndex = max(removalIndex ?? 0, entry.index) }
+        if !removed.isEmpty { signal(.removed(index: entry.index, request: note.request), to: removed) }
         updateTransport(since: former)
         logger.info("the voters are \(state.members.voters) and the learners are \(state.members.learners)")
         gate.applied(note.request)
@@ -90,7 +106,7 @@
     }
 
     func updateTransport(since former: ClusterInfo) {
-      if former.founders != state.cluster.founders { transport.setFounders(state.cluster.founders) }
+      if former.id != state.cluster.id { transport.setFounders(state.cluster.id) }
       for node in former.addresses.keys where state.cluster.addresses[node] == nil { transport.setAddress(nil, of: node) }
       for (node, address) in state.cluster.addresses where former.addresses[node] != address { transport.setAddress(address, of: node) }
     }

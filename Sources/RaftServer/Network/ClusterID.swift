@@ -1,5 +1,6 @@
 #if RealNodes
-  /// Identifies a cluster in a handshake: its name and a hash of its founding members, as in `fastraft#3f0a9c1b52d7e684`.
+  /// Identifies a cluster in a handshake: its name and a hash of its founding members, as in `fastraft#3f0a9c1b52d7e684`. In a restored
+  /// cluster, a dot and the generation follow once the node knows it.
   struct ClusterID: Hashable, Sendable {
     var name: String
     /// The hash of the founding members. It is empty on a joining node until the node has received the first entry or a snapshot.
@@ -19,7 +20,9 @@
     func mismatch(with other: ClusterID) -> String? {
       if other.name != name { return "it belongs to cluster \"\(other.name)\", not \"\(name)\"" }
       if founders.isEmpty || other.founders.isEmpty || founders == other.founders { return nil }
-      return "it belongs to another cluster, which was founded with other members or addresses"
+      let (own, theirs): ([Substring], [Substring]) = (founders.split(separator: "."), other.founders.split(separator: "."))
+      if own.first != theirs.first { return "it belongs to another cluster, which was founded with other members or addresses" }
+      return own.count == theirs.count ? "it belongs to another cluster, which was restored from the same backup" : nil
     }
   }
 #endif

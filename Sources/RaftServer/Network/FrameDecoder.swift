@@ -19,6 +19,8 @@
 
     mutating func decode(context: ChannelHandlerContext, buffer: inout ByteBuffer) throws -> DecodingState {
       guard let count = buffer.getInteger(at: buffer.readerIndex, as: UInt32.self) else { return .needMoreData }
+      // TLS starts with a handshake record or an alert.
+      if !hasHandshake && [0x1603, 0x1503].contains(count >> 16) { throw PeerRejection(PeerRejection.tlsMismatch) }
       let limit = hasHandshake ? byteCountMax : Handshake.byteCountMax
       if count > limit { throw FrameTooLong(byteCount: Int(count), byteCountMax: limit) }
       guard buffer.readableBytes >= 4 + Int(count) else { return .needMoreData }

@@ -16,6 +16,9 @@
     /// The reply to a version 2 handshake from a node that supports only version 1. The exact text is part of the protocol.
     static let unknownVersionReply: String = "it does not greet as a node does"
 
+    /// The start of the reply to a second process that claims to be `node`. The exact text is part of the protocol.
+    static func duplicateReply(to node: NodeID) -> String { "node \(node) is already running at " }
+
     var cluster: String
     var from: NodeID
     var to: NodeID
@@ -47,6 +50,12 @@
   struct PeerRejection: Error, CustomStringConvertible {
     let description: String
 
+    /// The reason for a connection on which only one side uses TLS.
+    static let tlsMismatch: String = "only one of the two nodes uses TLS; give every node a certificate, or none"
+
     init(_ description: String) { self.description = description }
+
+    /// Describes a connection's error, replacing BoringSSL's code for bytes that are not TLS.
+    static func explaining(_ error: any Error) -> String { "\(error)".contains("WRONG_VERSION_NUMBER") ? tlsMismatch : "\(error)" }
   }
 #endif

@@ -1,12 +1,19 @@
 #if RealNodes
   import NIOCore
+  import NIOPosix
+  import RaftStorage
 
   /// A host and a port, written `host:port`, or `[host]:port` for IPv6.
-  struct NetworkAddress: Hashable, Sendable, CustomStringConvertible {
-    var host: String
-    var port: Int
+  public struct NetworkAddress: Hashable, Sendable, CustomStringConvertible {
+    /// A host name or an IP address.
+    public let host: String
+    /// The port.
+    public let port: Int
 
-    init(_ text: String) throws(ServerError) {
+    /// Parses an address.
+    ///
+    /// - Throws: ``ServerError/invalidAddress(_:)``.
+    public init(_ text: String) throws(ServerError) {
       // Addresses are embedded in handshakes and in `ClusterInfo`, which use spaces and commas as delimiters.
       guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != UInt8(ascii: ",") }),
         let colon: String.Index = text.lastIndex(of: ":"), let port: UInt16 = UInt16(text[text.index(after: colon)...])
@@ -22,7 +29,19 @@
       self.port = Int(port)
     }
 
-    var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
+    /// The address in the form that ``init(_:)`` reads.
+    public var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
+
+    /// Listens at the address for a moment. A program can use this to find a wrong address before it opens its storage.
+    ///
+    /// - Throws: ``ServerError/unprotectedAddress(_:)``; `SystemError` if the address cannot be bound; the resolver's error.
+    public func checkListening(security: (any ConnectionSecurity)?) async throws {
+      if security == nil && !isLoopback { throw ServerError.unprotectedAddress(description) }
+      do {
+        try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+          .serverChannelOption(.autoRead, value: false).bind(host: host, port: port).get().close()
+      } catch let error as IOError { throw SystemError("listen at", description, number: error.errnoCode) }
+    }
 
     /// Whether the host is a loopback address. This resolves the host name, so it may block.
     var isLoopback: Bool { (try? SocketAddress.makeAddressResolvingHost(host, port: port))?.isLoopback ?? false }

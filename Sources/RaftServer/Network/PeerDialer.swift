@@ -40,13 +40,22 @@
           onReply(.legacy)
         } else {
           shared.logger.warning("the peer refused this node: \(quotedText(bytes))", metadata: ["raft.peer": "\(peer)"])
+          let printable: [UInt8] = bytes.map { (0x20...0x7E).contains($0) ? $0 : UInt8(ascii: "?") }
+          shared.verifier?.connectionRefused(by: peer, reason: String(decoding: printable, as: UTF8.self))
         }
-      } catch { shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)"]) }
+      } catch {
+        shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)"])
+        shared.verifier?.connectionRefused(by: peer, reason: "\(error)")
+      }
       context.close(promise: nil)
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-      shared.logger.warning("connection lost: \(error)", metadata: ["raft.peer": "\(peer)"])
+      let reason: String = PeerRejection.explaining(error)
+      shared.logger.warning("connection lost: \(reason)", metadata: ["raft.peer": "\(peer)"])
+      // Only the first error during the handshake is a refusal. A reset connection says nothing about the peer's settings.
+      if onReply != nil && !(error is IOError) { shared.verifier?.connectionRefused(by: peer, reason: reason) }
+      onReply = nil
       context.close(promise: nil)
     }
   }

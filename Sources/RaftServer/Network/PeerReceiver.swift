@@ -16,6 +16,8 @@
     }
 
     private let shared: PeerContext
+    /// Throws if the transport has no room for the peer.
+    private let admit: (Handshake) throws -> Void
     private let onOpen: (Handshake) -> Void
     private let deliver: @Sendable (TransportEvent) -> Void
     private var state: State = .awaitingHandshake
@@ -24,8 +26,11 @@
     /// The messages of the current read burst, which are delivered as one batch.
     private var messages: [Message] = []
 
-    init(shared: PeerContext, onOpen: @escaping (Handshake) -> Void, deliver: @escaping @Sendable (TransportEvent) -> Void) {
-      (self.shared, self.onOpen, self.deliver) = (shared, onOpen, deliver)
+    init(
+      shared: PeerContext, admit: @escaping (Handshake) throws -> Void, onOpen: @escaping (Handshake) -> Void,
+      deliver: @escaping @Sendable (TransportEvent) -> Void
+    ) {
+      (self.shared, self.admit, self.onOpen, self.deliver) = (shared, admit, onOpen, deliver)
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
@@ -67,6 +72,7 @@
       }
       peer = handshake.from
       try shared.check(handshake, on: channel)
+      try admit(handshake)
       guard let credentials: String = handshake.credentials else { return open(handshake) }
       state = .awaitingConfirmation(handshake, credentials: credentials)
       channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
@@ -95,9 +101,10 @@
       state = .closed
       messages = []
       let address: String = context.channel.remoteAddress.map { "\($0)" } ?? "unknown"
-      shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
+      let reason: String = PeerRejection.explaining(error)
+      shared.logger.warning("connection refused: \(reason)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
       // Send the reason, so that it appears in the peer's log too.
-      if peer != noNode || error is PeerRejection { context.channel.sendFrame(Array("\(error)".utf8.prefix(Handshake.byteCountMax))) }
+      if peer != noNode || error is PeerRejection { context.channel.sendFrame(Array(reason.utf8.prefix(Handshake.byteCountMax))) }
       context.close(promise: nil)
     }
   }

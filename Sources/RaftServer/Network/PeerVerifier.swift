@@ -16,5 +16,13 @@
 
     /// Records the credentials of `peer`, or throws if the connection must be closed.
     func accept(_ credentials: String, of peer: NodeID) throws
+
+    /// Reports that a connection to `peer` was refused by either side, so that the node can tell its operator why.
+    func connectionRefused(by peer: NodeID, reason: String)
+  }
+
+  extension PeerVerifier {
+    /// The default implementation does nothing.
+    public func connectionRefused(by peer: NodeID, reason: String) {}
   }
 #endif

@@ -16,11 +16,17 @@
       /// TCP_USER_TIMEOUT, in milliseconds.
       static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 18)
       static let timeout: SocketOptionValue = 5_000
+      /// TCP_KEEPIDLE.
+      static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 4)
     #else
       /// TCP_RXT_CONNDROPTIME, in seconds.
       static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x80)
       static let timeout: SocketOptionValue = 5
+      /// TCP_KEEPALIVE.
+      static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x10)
     #endif
+    static let keepAliveIntervalOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: TCP_KEEPINTVL)
+    static let keepAliveSeconds: SocketOptionValue = 2
 
     /// How many files this process may open.
     static var descriptorCountMax: Int {

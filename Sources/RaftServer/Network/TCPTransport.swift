@@ -36,8 +36,8 @@
     private var deliver: (@Sendable (TransportEvent) -> Void)?
     private var listener: (any Channel)?
     private var incoming: [ObjectIdentifier: any Channel] = [:]
-    /// The incoming connections that have completed the handshake.
-    private var incomingByPeer: [NodeID: any Channel] = [:]
+    /// The incoming connections that have completed the handshake, each with the address that its peer advertised.
+    private var incomingByPeer: [NodeID: (channel: any Channel, address: String)] = [:]
     /// Peers whose address is known only from their handshake.
     private var handshakeOnlyPeers: Set<NodeID> = []
 
@@ -62,6 +62,10 @@
     /// Listens, and connects to every peer whose address is known.
     public func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws {
       let listener: any Channel = try await ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+        .childChannelOption(.socketOption(.so_keepalive), value: 1)
+        .childChannelOption(.tcpOption(SocketLimits.keepAliveIdleOption), value: SocketLimits.keepAliveSeconds)
+        .childChannelOption(.tcpOption(SocketLimits.keepAliveIntervalOption), value: SocketLimits.keepAliveSeconds)
+        .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
         .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try self.receive(on: channel, deliver) } }
         .bind(host: shared.address.host, port: shared.address.port).get()
       try await eventLoop.submit {
@@ -76,9 +80,17 @@
       incoming[ObjectIdentifier(channel)] = channel
       channel.closeFuture.whenComplete { _ in self.incoming[ObjectIdentifier(channel)] = nil }
       try shared.options.security?.protect(channel, isServer: true)
-      let receiver: PeerReceiver = PeerReceiver(shared: shared, onOpen: { self.register($0, on: channel) }, deliver: deliver)
+      let receiver: PeerReceiver = PeerReceiver(shared: shared, admit: admit, onOpen: { self.register($0, on: channel) }, deliver: deliver)
       try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: shared.options.frameByteCountMax)))
       try channel.pipeline.syncOperations.addHandler(receiver)
+    }
+
+    /// Refuses a second process with the ID of a connected peer, unless it is at the address that this node has for that peer. A peer that
+    /// has really moved gets in once its old connection has closed, which keep-alive probes ensure even after a power failure.
+    private func admit(_ handshake: Handshake) throws {
+      guard let current: String = incomingByPeer[handshake.from]?.address else { return }
+      if handshake.address == current || handshake.address == addresses[handshake.from] { return }
+      throw PeerRejection(Handshake.duplicateReply(to: handshake.from) + current)
     }
 
     /// Registers a peer's connection and closes the peer's previous connection, which may still be open if the peer lost power.
@@ -87,7 +99,7 @@
     /// its handshake is forgotten when it disconnects.
     private func register(_ handshake: Handshake, on channel: any Channel) {
       let peer: NodeID = handshake.from
-      incomingByPeer.updateValue(channel, forKey: peer)?.close(promise: nil)
+      incomingByPeer.updateValue((channel, handshake.address), forKey: peer)?.channel.close(promise: nil)
       if addresses[peer] == nil {
         handshakeOnlyPeers.insert(peer)
         addresses[peer] = handshake.address
@@ -96,7 +108,7 @@
       // The peer is up, so skip the backoff.
       links[peer]?.connect()
       channel.closeFuture.whenComplete { _ in
-        guard self.incomingByPeer[peer] === channel else { return }
+        guard self.incomingByPeer[peer]?.channel === channel else { return }
         self.incomingByPeer[peer] = nil
         if self.handshakeOnlyPeers.contains(peer) { self.forget(peer) }
       }

@@ -62,6 +62,8 @@
           _ = state.apply(entry)
         } else if let version: UInt16 = state.upgradeVersion(in: entry.data) {
           state.upgrade(to: version)
+        } else {
+          _ = state.beginGeneration(in: entry.data)
         }
       }
       self.init(version: state.cluster.stateMachineVersion, snapshot: state.machine.snapshot)
@@ -81,8 +83,9 @@
     /// Initializes empty storage from this backup, for a founding member of a new cluster. Restore the same backup, with the same
     /// `members`, on every founding member.
     ///
-    /// The cluster gets a new ID, so nodes of the old one are refused. The old log entries are not copied, so their content IDs cannot
-    /// collide with those of new proposals.
+    /// The cluster gets a new ID, so nodes of the old one are refused. Its first leader adds a random number to that ID, so nodes of
+    /// another restore of the same backup are refused too. The old log entries are not copied, so their content IDs cannot collide with
+    /// those of new proposals.
     ///
     /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; any error from the storage.
     public func restore(into storage: inout some ServerStorage, members: [NodeID: String]) throws {
@@ -91,14 +94,16 @@
       }
       if members.isEmpty { throw Unusable(description: "a new cluster needs at least one member") }
       for address in members.values { _ = try NetworkAddress(address) }
-      var cluster: ClusterInfo = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine))
-      cluster.stateMachineVersion = version
+      // The extra byte keeps out nodes that were restored by a release without generations.
+      var cluster: ClusterInfo = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine + [1]))
+      (cluster.stateMachineVersion, cluster.generation) = (version, 0)
       let data: [UInt8] = try SnapshotStore(directory: storage.snapshotDirectory).save(
         ByteSource(snapshot).prefixed(with: cluster.snapshotHeader), at: 1, inlineByteCountMax: SnapshotStore.inlineByteCountMax)
       let first: Snapshot = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
       try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
-      // Saving metadata also raises the log's format version, so that older releases refuse to open the log.
-      try storage.saveMetadata(StorageIdentity().encoded, mustSync: true)
+      var identity: StorageIdentity = StorageIdentity()
+      identity.isRestored = true
+      try storage.saveMetadata(identity.encoded, mustSync: true)
     }
   }
 
@@ -108,7 +113,7 @@
     /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backup() async throws -> Backup {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
-      return Backup(version: version, snapshot: try await Worker("backup").run { try source.collect() })
+      return Backup(version: version, snapshot: try await WorkerPool.shared.run { try source.collect() })
     }
 
     /// The ``Backup/encoded`` bytes of ``backup()``, without holding them in memory.
@@ -116,7 +121,7 @@
     /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backupSource() async throws -> ByteSource {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
-      return try await Worker("backup").run {
+      return try await WorkerPool.shared.run {
         var sum: UInt32 = UInt32(version)
         try source.write { piece in sum = piece.withUnsafeBytes { [sum] in CheckSum.sum(of: $0, after: sum) } }
         return source.prefixed(with: Backup.firstLine(version: version, checksum: sum))

@@ -10,6 +10,11 @@
     /// Nodes that were requested as voters, but remain learners until they have caught up.
     var awaitingPromotion: Set<NodeID> = []
     var stateMachineVersion: UInt16 = 0
+    /// Nil unless the cluster was restored from a backup. It is then 0 until a ``GenerationEntry`` has been applied.
+    var generation: UInt64?
+
+    /// What follows the cluster's name in a ``ClusterID``.
+    var id: String { generation.flatMap { $0 > 0 ? "\(founders).\(String($0, radix: 16))" : nil } ?? founders }
 
     /// The text form, such as `0=FOUNDERS,1=host:port,promote=4,version=1`. Every release skips the keys that it does not know.
     var encoded: [UInt8] {
@@ -17,6 +22,7 @@
       parts += addresses.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
       parts += awaitingPromotion.sorted().map { "promote=\($0)" }
       if stateMachineVersion > 0 { parts.append("version=\(stateMachineVersion)") }
+      if let generation { parts.append("generation=\(generation)") }
       return Array(parts.joined(separator: ",").utf8)
     }
 
@@ -35,9 +41,18 @@
         case "0": founders = words[1]
         case "promote": if let node: NodeID = NodeID(words[1]) { awaitingPromotion.insert(node) }
         case "version": stateMachineVersion = UInt16(words[1]) ?? 0
+        case "generation": generation = UInt64(words[1])
         default: if let node: NodeID = NodeID(words[0]) { addresses[node] = words[1] }
         }
       }
+    }
+
+    /// Reads a ``snapshotHeader``.
+    init(snapshotHeaderIn reader: ByteReader) throws {
+      guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
+      let count: Int = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
+      guard reader.remainingCount >= count else { throw RaftError.malformedMessage("the snapshot is truncated in its list of addresses") }
+      self.init(decoding: try reader.read(count))
     }
 
     /// Hashes the founding members of a new cluster into 16 hexadecimal digits, the value of ``founders``.

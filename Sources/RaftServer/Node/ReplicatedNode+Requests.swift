@@ -9,6 +9,7 @@
     ///   ``ServerError/outcomeUnknown`` or `CancellationError` if it may still be applied. In that case, retry only idempotent commands.
     public func propose(_ command: [UInt8]) async throws -> Machine.Answer {
       try requireRunning()
+      if isRemoved { throw ServerError.notProposed(Self.removalReason) }
       let request: RequestID = nextRequestID()
       return try await withTaskCancellationHandler {
         try await withCheckedThrowingContinuation { waiter in

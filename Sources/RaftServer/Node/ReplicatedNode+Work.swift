@@ -33,7 +33,12 @@
         return
       }
       if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }
-      if writes.isSyncing {
+      if isRemoved {
+        proposals.lastRefusal = Self.removalReason
+      } else if state.cluster.generation == 0 {
+        proposals.lastRefusal = "the restored cluster has not chosen its generation yet"
+        if leader == status.id { proposeGeneration() }
+      } else if writes.isSyncing {
         // Hold proposals back while a sync is in progress, so that they form the next batch. Don't wait until the disk is idle, because
         // other nodes' proposals can keep it busy indefinitely.
         proposals.lastRefusal = "the disk is busy"
@@ -53,7 +58,13 @@
         if node.readIndex(context: request.bytes) == nil { reads.requested(request.number, at: now) }
       }
       submitMembershipChanges(leader: leader)
-      if leader == status.id { proposeUpgradeIfSupported() }
+      if leader == status.id && state.cluster.generation != 0 { proposeUpgradeIfSupported() }
+    }
+
+    private func proposeGeneration() {
+      if now < nextGenerationAt { return }
+      nextGenerationAt = now + config.raft.electionTicks
+      _ = try? node.propose(GenerationEntry.randomData())
     }
 
     private func proposeUpgradeIfSupported() {
@@ -114,11 +125,17 @@
         state.upgrade(to: version)
         logger.notice("the cluster uses state machine version \(version)")
       }
+      if state.beginGeneration(in: entry.data) {
+        transport.setFounders(state.cluster.id)
+        logger.notice("the restored cluster has the ID \(state.cluster.id)")
+        scheduleWork()
+      }
       state.skip(entry.index)
     }
 
     func send(_ messages: [Message]) {
       if messages.isEmpty { return }
+      confirmRun(ifBoundBy: messages)
       guard messages.contains(where: { $0.kind == .snapshot }) else { return transport.send(messages) }
       for message in messages { if message.kind == .snapshot { sendSnapshot(message) } else { transport.send([message]) } }
     }

@@ -1,5 +1,6 @@
 #if RealNodes
   import Logging
+  import Metrics
   import Raft
   import RaftObservation
   import RaftRecording
@@ -54,7 +55,12 @@
     var chooser: TrackChooser = TrackChooser()
     var latencySamples: [LatencySample] = []
     var metrics: NodeMetrics
+    let syncTimer: Metrics.Timer
     var identity: StorageIdentity
+    var runs: ProvisionalRuns = ProvisionalRuns()
+    var refusals: PeerRefusals
+    /// The index at which this node last learned that it was not a member. See ``isRemoved``.
+    var removalIndex: LogIndex?
     /// Initially true, so that the identity is written a second time soon after startup. Otherwise the identity could be the last record in
     /// the log, and a corrupt last record is mistaken for a torn write and truncated.
     var hasUnsavedIdentity: Bool = true
@@ -66,6 +72,7 @@
     /// The peers that have connected with version 1 of the handshake.
     var legacyPeers: Set<NodeID> = []
     var nextUpgradeAt: Int = 0
+    var nextGenerationAt: Int = 0
     var storedCommit: LogIndex
     var appliedTerm: Term = 0
     /// Ticks since the start.
@@ -80,7 +87,7 @@
     /// The transport's executor.
     public nonisolated var unownedExecutor: UnownedSerialExecutor { transport.executor.asUnownedSerialExecutor() }
 
-    /// Creates a node from its storage. Call ``run()`` to start it.
+    /// Creates a node from its storage. Call ``run()`` to start it. If the node refuses its storage or settings, it writes nothing.
     ///
     /// - Parameters:
     ///   - config: the settings.
@@ -89,8 +96,9 @@
     ///   - stateMachine: the initial state. If the storage holds a snapshot, the state is restored from the snapshot instead.
     ///   - logger: the logger.
     ///   - recorder: records every input to the node, for `fastraft open`.
-    /// - Throws: `ConfigError` if the settings are invalid, `RaftError` or `StorageError` if the storage is unusable, or ``DataLossError``
-    ///   if the node previously detected that it had lost acknowledged state. Also rethrows any error from restoring the state machine.
+    /// - Throws: `ConfigError` if the settings are invalid, `RaftError` or `StorageError` if the storage is unusable, ``StartupError``
+    ///   if the two do not fit together, or ``DataLossError`` if the node has lost acknowledged state. Also rethrows any error from
+    ///   restoring the state machine.
     public init(
       config: ServerConfig, transport: any Transport, storage: Store, stateMachine: Machine, logger: Logger = Logger(label: "raft"),
       recorder: FlightRecorder? = nil
@@ -106,10 +114,7 @@
       var logger: Logger = logger
       logger[metadataKey: "raft.node"] = "\(config.raft.id)"
       self.logger = logger
-      if storage.truncatedByteCount > 0 {
-        logger.warning("truncated \(storage.truncatedByteCount) bytes at the end of the log: the last record is incomplete or damaged")
-      }
-      let identity: StorageIdentity = try Self.beginRun(on: storage, config: config)
+      var identity: StorageIdentity = try Self.beginRun(on: storage, config: config)
       let latest: Snapshot = try storage.snapshot()
       // The log may still hold entries that the snapshot includes. Mark them as applied, so that they are not applied again.
       config.raft.applied = latest.index
@@ -117,18 +122,25 @@
       let state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
+      if storage.lastIndex() > 0 {
+        try Self.compareMembers(of: config, with: StoredCluster(storage, cluster: state.cluster, identity: identity), logger: logger)
+      }
+      identity.isRestored = state.cluster.generation != nil
       // Bootstrap whenever the log is empty. This is safe even after a crash, because a node acknowledges nothing before it writes its
       // first entry.
       let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
       let founders: String = members.isEmpty ? try storage.founders(state.cluster) : ClusterInfo.founders(members)
-      transport.setFounders(founders)
+      transport.setFounders(state.cluster.generation == nil ? founders : state.cluster.id)
       let peers: [Peer] = members.sorted { $0.key < $1.key }.map {
         Peer(id: $0.key, context: MembershipNote(cluster: ClusterInfo([$0.key: $0.value], founders: founders)).encoded)
       }
       storedCommit = try storage.initialState().hardState.commit
       var node: RawNode<MemoryStorage> = try RawNode(
-        config: config.raft, storage: MemoryStorage(mirroring: storage), logger: CoreLogger(logger))
+        config: config.raft, storage: Self.mirror(storage, config: config), logger: CoreLogger(logger))
       try storage.saveMetadata(identity.encoded, mustSync: true)
+      if storage.truncatedByteCount > 0 {
+        logger.warning("truncated \(storage.truncatedByteCount) bytes at the end of the log: the last record is incomplete or damaged")
+      }
       hasIdentity = !storage.metadata.isEmpty
       disk = Disk(storage)
       node.record(to: recorder)
@@ -141,6 +153,9 @@
       self.snapshots = snapshots
       schedule = SnapshotSchedule(thresholdBytes: config.snapshotThresholdBytes, latest: latest)
       metrics = NodeMetrics(node: config.raft.id)
+      syncTimer = Metrics.Timer(label: "raft_sync_duration_seconds", dimensions: [("node", "\(config.raft.id)")])
+      refusals = PeerRefusals(lifetimeTicks: 20 * config.raft.electionTicks)
+      removalIndex = latest.isEmpty || state.members.names(config.raft.id) ? nil : latest.index
     }
 
     /// Runs the node until the task is cancelled, its service group shuts down, or the node fails. A leader transfers leadership before it
@@ -222,8 +237,12 @@
       reads.retry(requestedBy: now - config.raft.electionTicks)
       changes.expire(at: now)
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
+      refusals.expire(at: now)
       if diskProblem == nil { node.tick() }
+      reportHangingDisk()
+      announceRun()
       tickTransfers()
+      repairSnapshotIfDamaged()
       tickThrottle()
       if schedule.isRunning && schedule.backoff.allowsAttempt(at: now) { announceSnapshot() }
       if now % 10 == 1 { metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil) }
@@ -248,7 +267,8 @@
     }
 
     func receive(_ message: Message) {
-      if delayUntilWritten(message) { return }
+      if message.bindsSender && !runs.peers.isEmpty { confirmRun(of: message.from) }
+      if interceptSignal(message) || delayUntilWritten(message) { return }
       checkForDataLoss(message)
       if failure != nil || interceptSnapshotMessage(message) || interceptMembershipMessage(message) { return }
       if identity.observe(message) { hasUnsavedIdentity = true }
@@ -304,12 +324,16 @@
       return status
     }
 
-    /// Why the node cannot serve requests now, or nil if there is no known problem.
+    /// Why the node cannot do its job now, or nil if there is no known problem.
     public var problem: String? {
       if let failure { return "\(failure)" }
       if phase != .running { return ServerError.notRunning.description }
       if let diskProblem { return diskProblem }
-      return node.basicStatus.softState.leader == nil ? "there is no leader" : nil
+      if isRemoved { return Self.removalReason }
+      if let damage: SnapshotTransfers.Damage = transfers.damage { return damage.description }
+      guard node.basicStatus.softState.leader == nil else { return nil }
+      let causes: [String] = refusals.reasons.sorted { $0.key < $1.key }.map { "node \($0.key) is not connected: \($0.value)" }
+      return (["there is no leader"] + causes).joined(separator: "; ")
     }
 
     /// The membership as of the last applied entry.

@@ -17,10 +17,7 @@
     /// length, and the state machine's snapshot.
     init(restoring snapshot: Snapshot, from store: SnapshotStore) throws {
       let reader: ByteReader = try store.reader(of: snapshot)
-      guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
-      let count: Int = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
-      guard reader.remainingCount >= count else { throw RaftError.malformedMessage("the snapshot is truncated in its list of addresses") }
-      cluster = ClusterInfo(decoding: try reader.read(count))
+      cluster = try ClusterInfo(snapshotHeaderIn: reader)
       machine = try Machine(readingSnapshot: reader)
       (appliedIndex, membershipIndex, members) = (snapshot.index, snapshot.index, snapshot.confState)
     }
@@ -44,6 +41,14 @@
     mutating func upgrade(to version: UInt16) {
       cluster.stateMachineVersion = version
       machine.upgrade(to: version)
+    }
+
+    /// Applies `data` if it is the first ``GenerationEntry`` of a restored cluster, and returns whether it was.
+    mutating func beginGeneration(in data: [UInt8]) -> Bool {
+      guard cluster.generation == 0, let generation: UInt64 = GenerationEntry.generation(in: data) else { return false }
+      cluster.generation = generation
+      machine.beginGeneration(generation)
+      return true
     }
 
     mutating func changeMembers(to members: ConfState, by change: ConfChangeV2, _ update: ClusterInfo, at index: LogIndex) {

@@ -26,6 +26,11 @@
     /// that version (``ServerConfig/stateMachineVersion``). Versions may be skipped. Include the version in ``snapshot``.
     mutating func upgrade(to version: UInt16)
 
+    /// Called once in a cluster that was restored from a ``Backup``, at the same log index on every node and before any new command.
+    /// `generation` is a random number below 2⁴⁸ that differs between restores. Use it to avoid issuing version numbers or other IDs again
+    /// that the original cluster issued after the backup was taken.
+    mutating func beginGeneration(_ generation: UInt64)
+
     /// The serialized state.
     var snapshot: [UInt8] { get }
 
@@ -48,6 +53,9 @@
   extension StateMachine {
     /// The default implementation does nothing.
     public mutating func upgrade(to version: UInt16) {}
+
+    /// The default implementation does nothing.
+    public mutating func beginGeneration(_ generation: UInt64) {}
 
     /// By default, serializes the whole state immediately.
     public func captureSnapshot() -> ByteSource { ByteSource(snapshot) }

@@ -97,7 +97,7 @@
       logger.info("saved a snapshot", metadata: ["raft.index": "\(snapshot.index)", "raft.bytes": "\(byteCount)"])
     }
 
-    private func snapshotFailed(_ error: any Error) {
+    func snapshotFailed(_ error: any Error) {
       if phase == .ended { return }
       if disk.summary.isBroken { return fail(error) }
       schedule.backoff.failed(at: now)
@@ -140,6 +140,7 @@
       state = restored
       try config.requireSupport(for: state.cluster.stateMachineVersion)
       updateTransport(since: former)
+      if state.cluster.generation != nil && !identity.isRestored { (identity.isRestored, hasUnsavedIdentity) = (true, true) }
       logger.info("installed the leader's snapshot", metadata: ["raft.index": "\(snapshot.index)"])
     }
   }

@@ -16,10 +16,18 @@
       let events: AsyncStream<SnapshotDownload.Event>.Continuation
     }
 
+    /// This node's current snapshot file has changed on disk, and has not been replaced yet.
+    struct Damage {
+      let file: SnapshotFile
+      let description: String
+    }
+
     /// For each follower that was offered a snapshot file, the tick at which the follower last requested a chunk.
     var outgoing: [NodeID: Int] = [:]
     var incoming: Incoming?
     var downloadCount: Int = 0
+    var damage: Damage?
+    var isVerifying: Bool = false
   }
 
   /// Sending snapshots, on the leader.
@@ -44,27 +52,25 @@
           server.transport.send([whole])
         } catch {
           server.logger.warning("could not read the snapshot for node \(peer): \(error)")
+          server.verifySnapshot()
           server.handle(.snapshotSent(peer, succeeded: false))
         }
       }
     }
 
-    private func serve(_ file: SnapshotFile, at offset: Int, to peer: NodeID) {
-      guard transfers.outgoing[peer] != nil, file == node.storage.snapshot().file, let directory: String = snapshots.directory else {
-        return
-      }
-      transfers.outgoing[peer] = now
+    /// Sends a chunk, even if the offer has timed out or this node no longer leads, so that a slow download can finish.
+    private func serve(_ file: SnapshotFile, at offset: Int, count: Int, to peer: NodeID) {
+      guard state.members.names(peer), file == node.storage.snapshot().file, transfers.damage == nil,
+        let directory: String = snapshots.directory
+      else { return }
+      if transfers.outgoing[peer] != nil { transfers.outgoing[peer] = now }
+      // A follower that finds a wrong checksum starts again at the beginning, so this also catches damage that occurs during a transfer.
+      if offset == 0 { verifySnapshot() }
       startJob { server in
         do {
-          let bytes: [UInt8] = try await server.transferWorker.run {
-            try file.read(at: offset, count: SnapshotSignal.chunkByteCount, in: directory)
-          }
+          let bytes: [UInt8] = try await server.transferWorker.run { try file.read(at: offset, count: count, in: directory) }
           server.send([SnapshotSignal.chunk(file, offset: offset, bytes: bytes).message(from: server.config.raft.id, to: peer)])
-        } catch {
-          guard file == server.node.storage.snapshot().file, !server.schedule.isRunning, !server.schedule.isRequested else { return }
-          server.logger.error("could not read the snapshot for node \(peer), will take a new one: \(error)")
-          server.schedule.isRequested = true
-        }
+        } catch { server.verifySnapshot() }
       }
     }
 
@@ -79,7 +85,9 @@
 
     func tickTransfers() {
       abortUploads { [limit = now - 4 * config.raft.electionTicks] in $0 < limit }
-      transfers.incoming?.events.yield(.tick)
+      guard let incoming: SnapshotTransfers.Incoming = transfers.incoming else { return }
+      // A download outlasts any pause. It ends only when it is no longer needed, or when a leader offers another file.
+      if incoming.file.index <= node.basicStatus.hardState.commit { incoming.events.finish() } else { incoming.events.yield(.tick) }
     }
   }
 
@@ -90,7 +98,7 @@
     func interceptSnapshotMessage(_ message: Message) -> Bool {
       switch SnapshotSignal(message) {
       case .busy?: schedule.peerIsBusy(at: now)
-      case .fetch(let file, let offset)?: serve(file, at: offset, to: message.from)
+      case .fetch(let file, let offset, let count)?: serve(file, at: offset, count: count, to: message.from)
       case .chunk(let file, let offset, let bytes)?:
         if transfers.incoming?.file == file { transfers.incoming?.events.yield(.chunk(offset: offset, bytes: bytes)) }
       case nil:
@@ -118,7 +126,9 @@
       logger.info("fetching a snapshot", metadata: ["raft.index": "\(file.index)", "raft.bytes": "\(file.byteCount)"])
       startJob { [number = transfers.downloadCount] server in
         var data: [UInt8]?
-        do { data = try await server.download(file, events) } catch { server.logger.error("could not fetch a snapshot: \(error)") }
+        do { data = try await server.download(file, from: message.from, events) } catch {
+          server.logger.error("could not fetch a snapshot: \(error)")
+        }
         guard let incoming: SnapshotTransfers.Incoming = server.transfers.incoming, incoming.number == number else { return }
         incoming.events.finish()
         server.transfers.incoming = nil
@@ -132,8 +142,13 @@
 
     /// Downloads a snapshot file. Returns a reference to it, or its contents if the storage has no snapshot directory. Returns nil if the
     /// download was cancelled.
-    private func download(_ file: SnapshotFile, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
-      var download: SnapshotDownload = SnapshotDownload(byteCount: file.byteCount, retryTicks: config.raft.electionTicks)
+    private func download(_ file: SnapshotFile, from peer: NodeID, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
+      // The file is already here if the node restarted, or the term changed, before it could install an earlier download.
+      if let directory: String = snapshots.directory, (try? await transferWorker.run { try file.verify(in: directory) }) != nil {
+        return file.reference
+      }
+      var download: SnapshotDownload = SnapshotDownload(
+        byteCount: file.byteCount, retryTicks: config.raft.electionTicks, hasFixedChunks: peerLevels[peer, default: 0] < 2)
       let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in
         try directory.map { try SnapshotFileWriter(index: file.index, directory: $0) }
       }
@@ -144,9 +159,9 @@
           if let writer { try await transferWorker.run { try writer.append(bytes) } } else { inline += bytes }
         }
         if download.isComplete { break }
-        if download.hasTimedOut { throw PeerRejection("the leader has stopped sending it") }
         guard let incoming: SnapshotTransfers.Incoming = transfers.incoming, incoming.file == file else { return nil }
-        send(download.requests().map { SnapshotSignal.fetch(file, offset: $0).message(from: config.raft.id, to: incoming.offer.from) })
+        let requests: [SnapshotSignal] = download.requests().map { .fetch(file, offset: $0.lowerBound, count: $0.count) }
+        send(requests.map { $0.message(from: config.raft.id, to: incoming.offer.from) })
       }
       guard download.isComplete else { return nil }
       guard writer?.contents == file || (writer == nil && file.matches(inline)) else { throw PeerRejection("its checksum is wrong") }

@@ -10,9 +10,11 @@
   enum SnapshotSignal {
     /// The sender is taking a snapshot.
     case busy
-    case fetch(SnapshotFile, offset: Int)
+    /// Asks for a chunk. Peers below level 2 neither send nor read `count`, and always use ``chunkByteCount``.
+    case fetch(SnapshotFile, offset: Int, count: Int)
     case chunk(SnapshotFile, offset: Int, bytes: [UInt8])
 
+    /// The largest size of a chunk.
     static let chunkByteCount: Int = 256 << 10
 
     init?(_ message: Message) {
@@ -20,7 +22,9 @@
       let offset: Int = Int(clamping: message.index)
       switch (tag, SnapshotFile(reference: Array(message.context.dropFirst()))) {
       case (1, _): self = .busy
-      case (2, let file?) where offset < file.byteCount: self = .fetch(file, offset: offset)
+      case (2, let file?) where offset < file.byteCount:
+        let count: Int = Int(clamping: message.commit)
+        self = .fetch(file, offset: offset, count: (1...Self.chunkByteCount).contains(count) ? count : Self.chunkByteCount)
       case (3, let file?): self = .chunk(file, offset: offset, bytes: message.entries.first?.data ?? [])
       default: return nil
       }
@@ -30,9 +34,9 @@
       var message: Message = Message(kind: .readIndexResponse, to: receiver, from: sender)
       switch self {
       case .busy: message.context = [1]
-      case .fetch(let file, let offset):
+      case .fetch(let file, let offset, let count):
         message.context = [2] + file.reference
-        message.index = LogIndex(offset)
+        (message.index, message.commit) = (LogIndex(offset), LogIndex(count))
       case .chunk(let file, let offset, let bytes):
         message.context = [3] + file.reference
         (message.index, message.entries) = (LogIndex(offset), [Entry(data: bytes)])

@@ -50,6 +50,8 @@
 
     func removeFiles(before index: LogIndex) { if let directory { SnapshotFile.removeAll(before: index, in: directory) } }
 
+    func removeFile(referencedBy data: [UInt8]) { if let directory { SnapshotFile(reference: data)?.remove(in: directory) } }
+
     private func checkCancellation() throws { if isCancelled.load(ordering: .relaxed) { throw CancellationError() } }
   }
 

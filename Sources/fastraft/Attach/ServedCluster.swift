@@ -44,7 +44,11 @@ struct ServedCluster {
       if let addresses = rest(of: lines, after: Self.attachPrefix) {
         return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)
       }
-      if hasEnded { throw Failure.unusable("the cluster did not start: \(lines.first.map(String.init) ?? "no output")") }
+      if hasEnded {
+        // Pass on the statuses for a wrong option and for damaged data.
+        let status: Int32 = [64, 65].first { process.exit == .status($0) } ?? 2
+        throw Failure(message: "the cluster did not start: \(lines.first.map(String.init) ?? "no output")", status: status)
+      }
       usleep(20_000)
     }
     throw Failure.unusable("the cluster did not print its observer addresses within 10 seconds")

@@ -34,6 +34,9 @@ struct ClientAPI {
     let segments: [[UInt8]] = try Self.segments(of: request.path)
     let name: String = String(decoding: segments.first ?? [], as: UTF8.self)
     let isRead: Bool = request.method == "GET" || request.method == "HEAD"
+    if request.method == "PUT" && request.headers["content-range"] != nil {
+      throw HTTPError(400, "a PUT replaces the whole value, so it cannot have a Content-Range")
+    }
     switch (name, segments.dropFirst().first) {
     case ("keys", let key?): return try await keys.respond(to: request, key: key)
     case ("leader", let id?):
@@ -79,7 +82,12 @@ struct ClientAPI {
     let step: MembershipStep
     switch request.method {
     case "PUT": step = .add(id, at: String(decoding: request.body, as: UTF8.self))
-    case "DELETE": step = .remove(id)
+    case "DELETE":
+      // The read brings this node's copy of the membership up to date.
+      try await node.read { _ in }
+      let members: ConfState = await node.members
+      if !(members.voters + members.learners + members.votersOutgoing).contains(id) { throw HTTPError(404, "node \(id) is not a member") }
+      step = .remove(id)
     default: return .methodNotAllowed("PUT, DELETE")
     }
     do { try await node.changeMembership([step]) } catch ServerError.notRunning {
@@ -102,9 +110,11 @@ struct ClientAPI {
 
   private func exposition() async -> Response {
     let status: BasicStatus = await node.status
-    for (name, isSet) in [("raft_is_leader", status.softState.role == .leader), ("raft_has_leader", status.softState.leader != nil)] {
-      metrics.makeMeter(label: name, dimensions: [("node", "\(status.id)")]).set(Int64(isSet ? 1 : 0))
-    }
+    let gauges: [String: Int] = [
+      "raft_is_leader": status.softState.role == .leader ? 1 : 0, "raft_has_leader": status.softState.leader != nil ? 1 : 0,
+      "raft_store_size_bytes": await node.readLocally { $0.byteCount }, "raft_store_quota_bytes": keys.quota.byteCountMax,
+    ]
+    for (name, value) in gauges { metrics.makeMeter(label: name, dimensions: [("node", "\(status.id)")]).set(Int64(value)) }
     return Response(text: metrics.exposition).with("content-type", "text/plain; version=0.0.4; charset=utf-8")
   }
 

@@ -1,4 +1,3 @@
-import Foundation
 import Raft
 import RaftRecording
 import RaftServer
@@ -20,7 +19,8 @@ struct FaultAPI {
       guard request.path == "/orders" else { return .init(status: 404, text: "unknown route; expected /orders") }
       guard ["GET", "POST"].contains(request.method) else { return .init(status: 405, text: "send fault commands with POST") }
       if request.method == "POST" {
-        guard let order = FaultCommand(String(decoding: request.body, as: UTF8.self).trimmingCharacters(in: .newlines)) else {
+        let lines: [Substring] = String(decoding: request.body, as: UTF8.self).split(whereSeparator: \.isNewline)
+        guard lines.count == 1, let order = FaultCommand(String(lines[0])) else {
           return .init(status: 400, text: "expected \(FaultCommand.usage)")
         }
         if !order.nodes.isEmpty && !order.nodes.contains(where: nodes.contains) {

@@ -6,9 +6,11 @@ struct KeysAPI {
   typealias Response = HTTPListener.Response
 
   private static let idempotencyKeyByteCountMax: Int = 255
+  /// How long a write waits for the writes in flight, if they decide whether it fits in the quota.
+  private static let quotaTimeout: Duration = .seconds(5)
 
   let node: StoreNode
-  let quota: Int
+  let quota: Quota
 
   func list() async throws -> Response {
     let json: ByteSource = try await node.read { $0.json }
@@ -24,7 +26,7 @@ struct KeysAPI {
     command.ifMatch = try request.headers["if-match"].map { try Self.revisions(in: $0, allowingWeak: false) }
     command.ifNoneMatch = try request.headers["if-none-match"].map { try Self.revisions(in: $0, allowingWeak: true) }
     switch request.method {
-    case "GET", "HEAD": return try await read(command)
+    case "GET", "HEAD": return try await read(command, asBytes: request.headers["accept"].map(AcceptHeader.init)?.prefersBytes ?? false)
     case "PUT":
       guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value must be UTF-8 text") }
       command.value = request.body[...]
@@ -40,15 +42,17 @@ struct KeysAPI {
     return try await write(command)
   }
 
-  private func read(_ query: KeyValueCommand) async throws -> Response {
+  /// Reads a value. As text, it ends with an added newline.
+  private func read(_ query: KeyValueCommand, asBytes: Bool) async throws -> Response {
     guard let (value, revision) = try await node.read({ $0.lookUp(query.key) }) else {
       return Response(status: 404, text: "there is no value under \"\(String(decoding: query.key, as: UTF8.self))\"")
     }
     // State machine version 0 has no revisions, so fall back to revision 0, which matches only `*`.
     if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the ETag does not match") }
     var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
-    response.body = Array(value) + [UInt8(ascii: "\n")]
-    return response.with("etag", revision.map { "\"\($0)\"" })
+    response.body = Array(value) + (asBytes ? [] : [UInt8(ascii: "\n")])
+    if asBytes { response.headers["content-type"] = "application/octet-stream" }
+    return response.with("etag", revision.map { "\"\($0)\"" }).with("vary", "Accept")
   }
 
   func write(_ command: KeyValueCommand) async throws -> Response {
@@ -63,10 +67,40 @@ struct KeysAPI {
   /// Validates and proposes a command. This function is isolated to the node's actor, so the two operations share a single actor hop.
   private func submit(_ command: KeyValueCommand, encoded: [UInt8], to node: isolated StoreNode) async throws -> WriteResult {
     if node.readLocally({ $0.version == 0 }) { try await requireSupport(for: command) }
-    if node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
-      throw HTTPError(507, "the store has reached its quota of \(quota) bytes; delete keys or raise --quota-bytes")
+    let growth: Int = try await reserveRoom(for: command, on: node)
+    do {
+      let result: WriteResult = try await node.propose(encoded)
+      quota.release(growth, isOutcomeKnown: true)
+      return result
+    } catch {
+      quota.release(growth, isOutcomeKnown: HTTPError(error).outcome == "not-applied")
+      throw error
     }
-    return try await node.propose(encoded)
+  }
+
+  /// Reserves room in the quota, and returns how much. A write is refused only if it does not fit after a linearizable read, since this
+  /// node's copy of the store may be stale.
+  private func reserveRoom(for command: KeyValueCommand, on node: isolated StoreNode) async throws -> Int {
+    var deadline: ContinuousClock.Instant?
+    while true {
+      let growth: Int = node.readLocally { $0.growth(by: command) }
+      if growth == 0 { return 0 }
+      let size: Int = node.readLocally { $0.byteCount }
+      if size + quota.reservedByteCount + growth <= quota.byteCountMax {
+        quota.reserve(growth)
+        return growth
+      }
+      if let deadline {
+        if size + growth > quota.byteCountMax {
+          throw HTTPError(507, "the store has reached its quota of \(quota.byteCountMax) bytes; delete keys or raise --quota-bytes")
+        }
+        guard .now < deadline, (try? await Task.sleep(for: .milliseconds(10))) != nil else {
+          throw HTTPError(503, "the writes in flight may fill the quota; try again")
+        }
+      }
+      deadline = deadline ?? .now + Self.quotaTimeout
+      try await quota.catchUp { try await node.read { _ in } }
+    }
   }
 
   /// Throws if the state machine is still at version 0 and would misinterpret the command. Before throwing, waits up to one second, because
@@ -83,7 +117,7 @@ struct KeysAPI {
     let outdated: [String] = await node.memberVersions.filter { $0.value == 0 }.keys.sorted().map { "node \($0)" }
     throw HTTPError(
       409,
-      "this key, value or header needs every member to have joined with a release after f82a46a"
+      "this key, value or header needs every member to have joined with fastraft 0.3 or later"
         + (outdated.isEmpty ? "" : "; waiting for \(outdated.joined(separator: ", "))"))
   }
 
@@ -91,7 +125,7 @@ struct KeysAPI {
   private static func revisions(in header: String, allowingWeak: Bool) throws -> KeyValueCommand.Revisions {
     if header == "*" { return .any }
     var revisions: [UInt64] = []
-    var rest: ArraySlice<UInt8> = Array(header.utf8)[...]
+    var rest: ArraySlice<UInt8> = Array(header.utf8).drop { ", \t".utf8.contains($0) }
     repeat {
       let isWeak: Bool = rest.starts(with: "W/".utf8)
       rest = rest.dropFirst(isWeak ? 2 : 0)

@@ -27,9 +27,13 @@ struct ByteStore {
   /// The keys of `receipts`, oldest first.
   private var receiptOrder: ArraySlice<[UInt8]> = []
 
-  init(_ legacy: LegacyStore) {
-    for (key, value) in legacy.values { set(Array(key.utf8), to: Item(value: ArraySlice(value.utf8), revision: 1)) }
+  init(_ legacy: LegacyStore, revision: UInt64 = 1) {
+    self.revision = revision
+    for (key, value) in legacy.values { set(Array(key.utf8), to: Item(value: ArraySlice(value.utf8), revision: revision)) }
   }
+
+  /// Leaves `count` revisions unused. Stored values keep theirs.
+  mutating func skipRevisions(_ count: UInt64) { revision &+= count }
 
   var sortedItems: [(key: [UInt8], value: Item)] { items.elements.sorted { $0.key.lexicographicallyPrecedes($1.key) } }
 
@@ -49,7 +53,7 @@ struct ByteStore {
   private mutating func execute(_ command: KeyValueCommand) -> UInt64? {
     let current: UInt64? = items[command.key]?.revision
     if command.ifMatch?.contains(current) == false || command.ifNoneMatch?.contains(current) == true { return nil }
-    revision += 1
+    revision &+= 1
     set(command.key, to: command.value.map { Item(value: $0, revision: revision) })
     return revision
   }

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 import RaftServer
 
 enum JSON {

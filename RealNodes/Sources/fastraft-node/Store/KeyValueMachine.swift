@@ -53,6 +53,13 @@ struct KeyValueMachine: StateMachine {
 
   mutating func upgrade(to version: UInt16) { if store == nil { (store, legacy) = (ByteStore(legacy), LegacyStore()) } }
 
+  /// Jumps to a random revision far ahead, so that no ETag from after the backup, or from another restore, is issued again. A store of
+  /// version 0 has no revision to carry the jump, so it is upgraded now: every release that knows generations supports version 1.
+  mutating func beginGeneration(_ generation: UInt64) {
+    let distance: UInt64 = 1 << 40 + generation
+    if store == nil { (store, legacy) = (ByteStore(legacy, revision: distance), LegacyStore()) } else { store?.skipRevisions(distance) }
+  }
+
   func lookUp(_ key: [UInt8]) -> (value: ArraySlice<UInt8>, revision: UInt64?)? {
     if let store { return store.items[key].map { ($0.value, $0.revision) } }
     return legacy.values[String(decoding: key, as: UTF8.self)].map { (ArraySlice($0.utf8), nil) }
@@ -61,10 +68,12 @@ struct KeyValueMachine: StateMachine {
   /// Whether the current state machine version would apply `command` without misinterpreting it.
   func supports(_ command: KeyValueCommand) -> Bool { store != nil || legacy.appliesExactly(to: command) }
 
-  /// Whether `command` would grow the keys and values beyond `quota`. Version 0 does not track its size.
-  func exceeds(_ quota: Int, with command: KeyValueCommand) -> Bool {
-    guard let store, let value: ArraySlice<UInt8> = command.value, !store.hasReceipt(for: command) else { return false }
-    let growth: Int = value.count - (store.items[command.key]?.value.count ?? -command.key.count)
-    return growth > 0 && store.byteCount + growth > quota
+  /// The size of all keys and values. Version 0 does not track it, and has to add it up.
+  var byteCount: Int { store?.byteCount ?? legacy.values.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count } }
+
+  /// By how many bytes `command` would grow the keys and values. Always 0 in version 0, which has no quota.
+  func growth(by command: KeyValueCommand) -> Int {
+    guard let store, let value: ArraySlice<UInt8> = command.value, !store.hasReceipt(for: command) else { return 0 }
+    return max(value.count - (store.items[command.key]?.value.count ?? -command.key.count), 0)
   }
 }

@@ -1,6 +1,6 @@
-import Foundation
+import Platform
 
-/// Version 0 of the state machine, as released in commit f82a46a.
+/// Version 0 of the state machine, as released in fastraft 0.2.
 ///
 /// It splits commands by `Character` and compares keys by canonical equivalence. Both are bugs, but they must not be fixed here: stored logs
 /// and older members of a cluster rely on the same result.
@@ -17,9 +17,9 @@ struct LegacyStore {
       }
       guard let text: String = String(validating: bytes, as: UTF8.self) else { return nil }
       let parts: [Substring] = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      if parts.count == 2, let key: String = parts[0].removingPercentEncoding {
+      if parts.count == 2, let key: String = LegacyStore.decodeKey(parts[0]) {
         self = .put(key: key, value: String(parts[1]))
-      } else if text.hasPrefix("-"), let key: String = text.dropFirst().removingPercentEncoding {
+      } else if text.hasPrefix("-"), let key: String = LegacyStore.decodeKey(text.dropFirst()) {
         self = .delete(key: key)
       } else {
         return nil
@@ -60,7 +60,16 @@ struct LegacyStore {
     if let stored: Dictionary<String, String>.Index = values.index(forKey: key) { return values[stored].key.utf8.elementsEqual(key.utf8) }
     // Version 0 treats canonically equivalent keys as equal. Require Unicode normalization form C for a new key, so that concurrent writes
     // cannot create two such keys with different bytes.
-    return key.utf8.allSatisfy { $0 < 0x80 } || key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8)
+    return key.utf8.allSatisfy { $0 < 0x80 } || Self.isComposed(key)
+  }
+
+  /// Whether `key` is in Unicode normalization form C. The standard library's normalizer is used because Foundation's needs ICU.
+  static func isComposed(_ key: String) -> Bool { key._nfcCodeUnits.elementsEqual(key.utf8) }
+
+  /// Decodes a key exactly as Foundation's `removingPercentEncoding` did in that release, which drops a leading byte order mark.
+  static func decodeKey(_ text: Substring) -> String? {
+    guard let bytes: [UInt8] = PercentEncoding.decode(ArraySlice(text.utf8)) else { return nil }
+    return String(validating: bytes.dropFirst(bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0), as: UTF8.self)
   }
 
   private func survivesSnapshot(_ bytes: [UInt8]) -> Bool {

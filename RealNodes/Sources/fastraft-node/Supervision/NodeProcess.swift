@@ -1,4 +1,4 @@
-import Foundation
+import Dispatch
 import Platform
 import RaftRecording
 
@@ -8,7 +8,8 @@ final class NodeProcess {
   var isStoppedOnPurpose = false
   private(set) var isPaused = false
   private let process: Subprogram
-  private let input = Pipe()
+  /// The writing end of the pipe to the process's standard input.
+  private let input: Int32
   private let messages: String
   private let start = ContinuousClock.now
 
@@ -19,27 +20,32 @@ final class NodeProcess {
   ///   - directory: the node's data directory. Its output goes to `messages.txt` there.
   ///   - ended: called with the process id when it exits.
   init(arguments: [String], directory: String, ended: @escaping @Sendable (Int32) -> Void) throws {
-    try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+    try DataDirectory.create(directory)
     messages = "\(directory)/messages.txt"
-    if !FileManager.default.fileExists(atPath: messages) { try Data().write(to: URL(filePath: messages)) }
-    let output = try FileHandle(forWritingTo: URL(filePath: messages))
-    defer { try? output.close() }
-    try output.seekToEnd()
+    let output: Int32 = open(messages, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666)
+    if output < 0 { throw NodeError.system(messages) }
+    defer { close(output) }
+    var ends: [Int32] = [0, 0]
+    if pipe(&ends) != 0 { throw NodeError.system("pipe") }
+    defer { close(ends[0]) }
+    input = ends[1]
     process = try Subprogram(
-      Bundle.main.executablePath ?? CommandLine.arguments[0], arguments + ["--data=\(directory)", "--end-with-input"],
-      files: [input.fileHandleForReading, output, output].map(\.fileDescriptor), isIsolated: true)
-    Thread.detachNewThread { [id = process.id] in
+      Self.program, arguments + ["--data=\(directory)", "--end-with-input"], files: [ends[0], output, output], isIsolated: true)
+    DispatchQueue(label: "node-exit").async { [id = process.id] in
       // WNOWAIT leaves the reaping to the supervisor's thread, so the process ID stays valid for as long as that thread may signal it.
       var information: siginfo_t = siginfo_t()
       while waitid(P_PID, id_t(id), &information, WEXITED | WNOWAIT) < 0 && errno == EINTR {}
       ended(id)
     }
-    try input.fileHandleForReading.close()
     // A paused node does not read, and must not block the supervisor.
-    _ = fcntl(input.fileHandleForWriting.fileDescriptor, F_SETFL, O_NONBLOCK)
+    _ = fcntl(input, F_SETFL, O_NONBLOCK)
   }
 
-  deinit { try? input.fileHandleForWriting.close() }
+  deinit { close(input) }
+
+  /// This program's file. It is looked up once, because the link changes when an upgrade replaces the file.
+  private static let program: String =
+    (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? CommandLine.arguments[0]
 
   var number: Int32 { process.id }
   var isRunning: Bool { process.isRunning }
@@ -52,7 +58,8 @@ final class NodeProcess {
     }
   }
 
-  var hasLostData: Bool { if case .status(NodeError.dataLossStatus) = process.exit { true } else { false } }
+  /// The exit status, if it says that a restart does not help.
+  var permanentFailure: NodeError.Status? { [.badOption, .badData].first { process.exit == .status($0.rawValue) } }
 
   /// Whether the process exited so soon after its launch that a restart would fail too.
   var hasFailedAtStartup: Bool {
@@ -68,7 +75,7 @@ final class NodeProcess {
   /// Writes a line to the process's standard input. The line is short enough that the write to the pipe is atomic.
   func send(line: String) throws {
     let bytes = Array("\(line)\n".utf8)
-    if write(input.fileHandleForWriting.fileDescriptor, bytes, bytes.count) < 0 && errno == EAGAIN {
+    if write(input, bytes, bytes.count) < 0 && errno == EAGAIN {
       throw NodeError("too many commands are queued for a paused node")
     }
   }

@@ -1,4 +1,5 @@
-import Foundation
+import Dispatch
+import Platform
 import RaftRecording
 
 /// Standard input, which is a pipe from the parent process.
@@ -9,7 +10,7 @@ enum ParentInput {
   ///   before the node sends its first message.
   static func follow(awaitingInitialFaults: Bool = false, _ execute: @escaping @Sendable (FaultCommand) -> Void = { _ in }) {
     while awaitingInitialFaults, let order = nextLine().flatMap(FaultCommand.init) { execute(order) }
-    Thread.detachNewThread {
+    DispatchQueue(label: "parent-input").async {
       while let line = nextLine() { FaultCommand(line).map(execute) }
       kill(getpid(), SIGTERM)
     }
@@ -18,7 +19,7 @@ enum ParentInput {
   /// Reads a line. This avoids `readLine`, which holds a lock on standard input that would block `fflush(nil)`.
   private static func nextLine() -> String? {
     var line: [UInt8] = []
-    while let byte = try? FileHandle.standardInput.read(upToCount: 1)?.first {
+    while let byte = SystemFile.bytes(from: STDIN_FILENO, countMax: 1)?.first {
       if byte == UInt8(ascii: "\n") { return String(decoding: line, as: UTF8.self) }
       line.append(byte)
     }

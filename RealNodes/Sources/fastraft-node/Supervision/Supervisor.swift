@@ -1,5 +1,5 @@
 import Dispatch
-import Foundation
+import Platform
 import Raft
 import RaftRecording
 
@@ -11,9 +11,7 @@ actor Supervisor {
     case shutdown
   }
 
-  private let nodes: [NodeID]
-  private let port: Int
-  private let directory: String
+  private let cluster: LocalCluster
   private let options: [String]
   private let faults: FaultAPI?
   private var processes: [NodeID: NodeProcess] = [:]
@@ -22,8 +20,10 @@ actor Supervisor {
   private var links: [FaultCommand.Direction: LinkFaults] = [:]
   private let events = AsyncStream.makeStream(of: Event.self)
 
-  init(nodeCount: Int, port: Int, directory: String, options: [String], faults: FaultAPI?) {
-    (nodes, self.port, self.directory, self.faults) = (Array(1...NodeID(nodeCount)), port, directory, faults)
+  private var nodes: [NodeID] { cluster.nodes }
+
+  init(cluster: LocalCluster, options: [String], faults: FaultAPI?) {
+    (self.cluster, self.faults) = (cluster, faults)
     self.options = options + (faults == nil ? [] : ["--allow-faults"])
   }
 
@@ -54,8 +54,8 @@ actor Supervisor {
 
   private func printAddresses() {
     for node in nodes {
-      report(
-        "node \(node): process \(processes[node]?.number ?? 0), clients at http://\(address(of: node, 100)), data in \(directory)/\(node)")
+      let process: Int32 = processes[node]?.number ?? 0
+      report("node \(node): process \(process), clients at http://\(address(of: node, 100)), data in \(cluster.directory(of: node))")
     }
     report(
       "try: curl -X PUT --data hello \(address(of: 1, 100))/keys/greeting; curl \(address(of: NodeID(nodes.count), 100))/keys/greeting")
@@ -65,12 +65,17 @@ actor Supervisor {
 
   private func handleExit(of node: NodeID, _ process: NodeProcess) throws {
     if process.isStoppedOnPurpose { return report("node \(node) ended \(process.ending); \"restart \(node)\" starts it again") }
-    if process.hasLostData {
-      if processes.values.allSatisfy(\.hasLostData) { throw NodeError("no node can run; node \(node): \(process.lastLine)") }
-      return report("node \(node) has stopped, and stays down: \(process.lastLine.trimmingPrefix("Error: "))")
+    if let status: NodeError.Status = process.permanentFailure {
+      let reason: Substring = process.lastLine.trimmingPrefix("Error: ")
+      // All nodes have the same options, so one that is wrong at the first start ends the cluster.
+      if status == .badOption && !restarted.contains(node) { throw NodeError("node \(node): \(reason)", status: status) }
+      if processes.values.allSatisfy({ $0.permanentFailure != nil }) {
+        throw NodeError("no node can run; node \(node): \(reason)", status: status)
+      }
+      return report("node \(node) has stopped, and stays down: \(reason)")
     }
     if process.hasFailedAtStartup {
-      let ports = [0, 100, 200].map { "\(port + $0 + Int(node))" }.joined(separator: ", ")
+      let ports = [0, 100, 200].map { "\(cluster.port + $0 + Int(node))" }.joined(separator: ", ")
       let words = "node \(node) (ports \(ports)) ended \(process.ending): \(process.lastLine)"
       // If this was a restart, the cluster is already running and can continue without the node.
       if restarted.contains(node) { return report("\(words). It stays down") }
@@ -81,14 +86,14 @@ actor Supervisor {
   }
 
   /// Prints a line without buffering.
-  private func report(_ line: String) { try? FileHandle.standardOutput.write(contentsOf: Data("\(line)\n".utf8)) }
+  private func report(_ line: String) { _ = SystemFile.write("\(line)\n", to: STDOUT_FILENO) }
 
-  private func address(of node: NodeID, _ distance: Int) -> String { "127.0.0.1:\(port + distance + Int(node))" }
+  private func address(of node: NodeID, _ distance: Int) -> String { cluster.address(of: node, distance) }
 
   private func start(_ node: NodeID) throws {
     let members = nodes.map { "\($0)=\(address(of: $0, 0))" }.joined(separator: ",")
     let arguments = ["--id", "\(node)", "--members", members, "--observers", address(of: node, 200)] + options
-    let process = try NodeProcess(arguments: arguments, directory: "\(directory)/\(node)") { [events] in
+    let process = try NodeProcess(arguments: arguments, directory: cluster.directory(of: node)) { [events] in
       events.continuation.yield(.ended(node, process: $0))
     }
     if processes.updateValue(process, forKey: node) != nil { restarted.insert(node) }

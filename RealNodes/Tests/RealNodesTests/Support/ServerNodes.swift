@@ -35,7 +35,7 @@ struct History: StateMachine {
   }
 }
 
-/// A transport written against the API of commit f82a46a. It has no `setVerifier`, so it uses version 1 of the peer protocol.
+/// A transport written against the API of fastraft 0.2. It has no `setVerifier`, so it uses version 1 of the peer protocol.
 private struct LegacyTransport: Transport {
   let base: any Transport
 
@@ -74,7 +74,7 @@ actor ServerNodes {
   @discardableResult
   func start(
     _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
-    recorder: FlightRecorder? = nil, isLegacy: Bool = false, hasSnapshotDirectory: Bool = true,
+    recorder: FlightRecorder? = nil, isLegacy: Bool = false, hasSnapshotDirectory: Bool = true, lines: LogLines? = nil,
     adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
   ) throws -> Node {
     var options = TCPTransport.Options()
@@ -88,6 +88,7 @@ actor ServerNodes {
     if isLegacy { config.stateMachineVersion = 0 }
     var logger = Logger(label: "test")
     logger.logLevel = ProcessInfo.processInfo.environment["FASTRAFT_LOG"].flatMap { Logger.Level(rawValue: $0) } ?? .critical
+    logger = lines?.logger ?? logger
     let transport = FaultyTransport(try TCPTransport(node: id, address: address(of: id), options: options, logger: logger))
     links[id] = transport
     let log = GatedLog(

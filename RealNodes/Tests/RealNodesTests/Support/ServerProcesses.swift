@@ -23,6 +23,7 @@ actor ServerProcesses {
     var voters: [Int]
     var learners: [Int]
     var storeVersion: Int?
+    var problem: String?
   }
 
   let directory: URL
@@ -67,9 +68,25 @@ actor ServerProcesses {
       + ["--clients", address(of: 100 + node)] + (node > founderCount ? ["--join", address(of: node)] : ["--members", members])
   }
 
+  /// Runs the program until it exits. A program that is still running after 40 seconds is stopped, and has the status 124.
+  nonisolated func run(_ arguments: [String]) async throws -> (status: Int32, output: String) {
+    try await Shell.run(["timeout", "40", program.path] + arguments)
+  }
+
+  /// The value of `--members` for these nodes.
+  nonisolated func members(_ nodes: ClosedRange<Int>) -> String { nodes.map { "\($0)=\(address(of: $0))" }.joined(separator: ",") }
+
+  /// The contents of every file below a directory, by relative path.
+  nonisolated func contents(of url: URL) throws -> [String: Data] {
+    let paths = try FileManager.default.subpathsOfDirectory(atPath: url.path)
+    return Dictionary(uniqueKeysWithValues: paths.map { ($0, FileManager.default.contents(atPath: "\(url.path)/\($0)") ?? Data()) })
+  }
+
   nonisolated func data(of node: Int) -> URL { directory.appending(path: "\(node)") }
   nonisolated func address(of node: Int) -> String { "127.0.0.1:\(port + node)" }
   nonisolated func observersAddress(of node: Int) -> String { address(of: 150 + node) }
+
+  func send(_ signal: Int32, to node: Int) { processes[node]?.send(signal) }
 
   func kill(_ node: Int) { processes.removeValue(forKey: node)?.terminate() }
 

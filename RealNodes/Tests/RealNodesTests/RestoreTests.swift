@@ -1,0 +1,114 @@
+import Foundation
+import Testing
+
+@Suite("Restoring a backup", .serialized, .timeLimit(.minutes(2))) struct RestoreTests {
+  private struct Expected: Decodable {
+    var keys: [String: String]
+    var etags: [String: String]
+  }
+
+  private let files = FileManager.default
+
+  /// Unpacks the data that fastraft 0.3 wrote, and returns the path of its backup.
+  private func releasedBackup(_ servers: ServerProcesses) async throws -> String {
+    let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Tests/Compatibility/cd5349e2/data.tar.gz")
+    try await Shell.run(["tar", "xzf", archive.standardized.path, "-C", servers.directory.path])
+    return servers.directory.appending(path: "backup").path
+  }
+
+  private func restore(_ backup: String, _ node: Int, of count: Int, _ servers: ServerProcesses) async throws -> Int32 {
+    let directory = servers.data(of: node).path
+    return try await servers.run(["--id", "\(node)", "--members", servers.members(1...count), "--data", directory, "--restore", backup])
+      .status
+  }
+
+  @Test("A restore that fails or is killed does not start as an empty cluster, and can be repeated") func unfinished() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let (backup, damaged, pipe) = (try await releasedBackup(servers), servers.data(of: 8), servers.data(of: 9).path)
+      func expectRefusedStart() async throws {
+        try await servers.start(1)
+        #expect(try await servers.exitStatus(of: 1) == 65 && servers.log(of: 1).contains("a restore has not finished"))
+      }
+      try Data(contentsOf: URL(filePath: backup)).dropLast().write(to: damaged)
+      #expect(try await restore(damaged.path, 1, of: 1, servers) == 65)
+      try await expectRefusedStart()
+      try files.removeItem(at: servers.data(of: 1))
+
+      // Nothing writes to the pipe, so the restore waits until it is killed.
+      mkfifo(pipe, 0o600)
+      await servers.use(["--restore", pipe])
+      try await servers.start(1)
+      try await eventually("the restore begins") { (try? files.contentsOfDirectory(atPath: servers.data(of: 1).path))?.isEmpty == false }
+      await servers.kill(1)
+      await servers.use([])
+      try await expectRefusedStart()
+
+      #expect(try await restore(backup, 1, of: 1, servers) == 0)
+      try await servers.start(1)
+      #expect(try await servers.retryUntilOK(1, "keys").count > 100)
+    }
+  }
+
+  @Test("Two restores of one backup are different clusters, and issue different ETags") func twice() async throws {
+    try await ServerProcesses.with { servers in
+      let backup = try await releasedBackup(servers)
+      func write(_ value: String, _ headers: String...) async throws -> RawHTTP.Reply {
+        try await servers.leader(of: 1...2)
+        return try await servers.request("PUT", 1, "keys/new", value, headers: headers)
+      }
+      for node in 1...3 { try #require(try await restore(backup, node, of: 3, servers) == 0) }
+      try await servers.start(1...3)
+      let stale = try #require(try await write("first").headers["etag"])
+      #expect(try await servers.retryUntilOK(3, "keys/new") == "first")
+
+      for node in 1...2 {
+        await servers.kill(node)
+        try files.removeItem(at: servers.data(of: node))
+        try #require(try await restore(backup, node, of: 3, servers) == 0)
+      }
+      try await servers.start(1)
+      try await eventually("the refusal") { try await servers.status(of: 1).problem?.contains("different restores") == true }
+      try await servers.start(2)
+      let fresh = try #require(try await write("second").headers["etag"])
+      #expect(try await write("third", "If-Match: \(stale)").status == 412)
+      try await eventually("the other refusal") { servers.log(of: 3).contains("restored from the same backup") }
+
+      await servers.kill(3)
+      try files.removeItem(at: servers.data(of: 3))
+      try #require(try await restore(backup, 3, of: 3, servers) == 0)
+      try await servers.start(3)
+      #expect(try await servers.retryUntilOK(3, "keys/new") == "second")
+      await servers.kill(1)
+      try await servers.start(1)
+      #expect(try await write("third", "If-Match: \(fresh)").status == 200)
+    }
+  }
+
+  @Test("The directories and the backup of 0.3 serve every key with its ETag") func released() async throws {
+    try await ServerProcesses.with(port: PortBlock.compatibilityClusterPort) { servers in
+      let backup = try await releasedBackup(servers)
+      let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
+      func expectKeys(at node: Int) async throws {
+        let found = try JSONDecoder().decode([String: String].self, from: Data(try await servers.retryUntilOK(node, "keys").utf8))
+        // Two keys are spellings of "café", which a dictionary of strings cannot tell apart.
+        #expect(found.filter { $0.key != "café" } == expected.keys.filter { $0.key != "café" })
+        #expect(try await servers.retryUntilOK(node, "keys/caf%C3%A9") == "composed")
+        for (key, etag) in expected.etags where key != "café" {
+          let path = try #require(key.addingPercentEncoding(withAllowedCharacters: .alphanumerics))
+          #expect(try await servers.request("GET", node, "keys/\(path)").headers["etag"] == etag)
+        }
+      }
+      for node in 1...4 { try files.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node)) }
+      try await servers.start(1...4)
+      try await servers.leader(of: 1...4)
+      try await expectKeys(at: 4)
+      for node in 1...4 { await servers.kill(node) }
+      for node in 1...2 {
+        try files.removeItem(at: servers.data(of: node))
+        try #require(try await restore(backup, node, of: 3, servers) == 0)
+      }
+      try await servers.start(1...2)
+      try await expectKeys(at: 1)
+    }
+  }
+}

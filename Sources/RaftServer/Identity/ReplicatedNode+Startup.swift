@@ -1,0 +1,48 @@
+#if RealNodes
+  import Logging
+  import Raft
+  import RaftStorage
+
+  /// The checks that a node makes before its first write, so that a start that is refused changes nothing.
+  extension ReplicatedNode {
+    /// Reads the node's identity from storage, or creates one. Then records this start of the node as a new run in the identity's history.
+    static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
+      var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
+      if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
+      // Only a download can put a snapshot beyond the end of the log, and a node saves its peer's identity before it downloads anything.
+      if !storage.metadata.isEmpty, identity.peers.isEmpty, let directory: String = storage.snapshotDirectory,
+        let index: LogIndex = SnapshotFile.newestIndex(in: directory), index > storage.lastIndex()
+      {
+        let evidence: String = "its log ends at index \(storage.lastIndex()) but it has a snapshot at \(index), so the log is an old copy"
+        throw DataLossError.ownState(of: config.raft.id, evidence: evidence)
+      }
+      // Refuse a downgrade, because the cluster may already have upgraded to the version that this node advertised earlier.
+      if config.stateMachineVersion < identity.stateMachineVersion {
+        throw StartupError(
+          "node \(config.raft.id) has run with state machine version \(identity.stateMachineVersion) and cannot go back to "
+            + "\(config.stateMachineVersion)")
+      }
+      let start: Watermark = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
+      identity.beginRun(at: start, stateMachineVersion: config.stateMachineVersion)
+      return identity
+    }
+
+    static func compareMembers(of config: ServerConfig, with stored: StoredCluster, logger: Logger) throws {
+      let strangers: [NodeID] = try stored.strangers(among: config.members)
+      if !strangers.isEmpty { logger.warning("the configured members \(strangers) are not in the stored cluster; listing them adds none") }
+    }
+
+    /// Copies the log for the Raft node.
+    static func mirror(_ storage: Store, config: ServerConfig) throws -> MemoryStorage {
+      var memory: MemoryStorage = try MemoryStorage(mirroring: storage)
+      // Starting with the fast track marks the hard state. A node that has never seen a leader has not used that track, so it may drop the
+      // mark. This lets an operator correct the setting after a classic cluster has refused the node.
+      if !config.raft.enableFastPath && memory.hardState.term <= 1 {
+        var hardState: HardState = memory.hardState
+        hardState.incarnation = 0
+        memory.setHardState(hardState)
+      }
+      return memory
+    }
+  }
+#endif

@@ -1,0 +1,52 @@
+#if RealNodes
+  import Raft
+
+  /// What a stopped node's storage says about its cluster. A program that starts several nodes can compare this with its options first.
+  public struct StoredCluster: Sendable {
+    /// The voters after the last membership change in the log.
+    public private(set) var voters: Set<NodeID>
+    /// The nodes that are members, or that the storage still remembers as former members.
+    public private(set) var knownNodes: Set<NodeID>
+    /// The nodes that have connected to this node.
+    public let contactedNodes: Set<NodeID>
+    private let founders: String
+
+    /// Reads a storage without changing it. Returns nil if the node does not belong to a cluster yet.
+    ///
+    /// - Throws: any error from the storage; ``StartupError``.
+    public init?(_ storage: some ServerStorage) throws {
+      if storage.lastIndex() == 0 { return nil }
+      let latest: Snapshot = try storage.snapshot()
+      let files: SnapshotStore = SnapshotStore(directory: storage.snapshotDirectory)
+      try self.init(
+        storage, cluster: latest.isEmpty ? ClusterInfo() : ClusterInfo(snapshotHeaderIn: files.reader(of: latest)),
+        identity: storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata))
+    }
+
+    init(_ storage: some Storage, cluster: ClusterInfo, identity: StorageIdentity) throws {
+      let latest: Snapshot = try storage.snapshot()
+      (founders, contactedNodes) = (try storage.founders(cluster), Set(identity.peers.keys))
+      (voters, knownNodes) = (Set(latest.confState.voters), Set(identity.peers.keys).union(latest.confState.all))
+      if storage.lastIndex() <= latest.index { return }
+      for entry in try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max) {
+        for step in (try? entry.confChange())?.asV2.changes ?? [] where step.kind != .updateNode {
+          knownNodes.insert(step.node)
+          if step.kind == .addNode { voters.insert(step.node) } else { voters.remove(step.node) }
+        }
+      }
+    }
+
+    /// Whether the cluster was founded with exactly these members and addresses.
+    public func wasFounded(by members: [NodeID: String]) -> Bool { founders == ClusterInfo.founders(members) }
+
+    /// Returns the nodes in `members` that this cluster has never had. Throws if they are a majority of `members`, because they would then
+    /// found a second cluster when they start with the same list.
+    func strangers(among members: [NodeID: String]) throws -> [NodeID] {
+      let strangers: [NodeID] = wasFounded(by: members) ? [] : members.keys.filter { !knownNodes.contains($0) }.sorted()
+      if strangers.count <= members.count / 2 { return strangers }
+      throw StartupError(
+        settings: "the stored cluster has the voters \(voters.sorted()), so the configured members \(strangers) would found a second "
+          + "cluster. Start this node with its original members, let each new node join, and add it with a membership change")
+    }
+  }
+#endif
