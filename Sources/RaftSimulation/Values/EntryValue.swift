@@ -106,7 +106,12 @@ extension EntryValue {
   /// number and a counter. A payload is assumed to start with an ID if the counter's upper four bytes are zero.
   private static func text(afterRequestIDIn bytes: [UInt8]) -> String? {
     guard bytes.count > 16, bytes[12..<16].allSatisfy({ $0 == 0 }) else { return nil }
-    return text(in: bytes[16...])
+    // The key-value server puts a write's conditions and idempotency key before the write, as `%(…)`.
+    let command: ArraySlice<UInt8> = bytes[16...]
+    guard command.starts(with: "%(".utf8), let end: Int = command.firstIndex(of: UInt8(ascii: ")")), end + 1 < bytes.count else {
+      return text(in: command)
+    }
+    return text(in: command[(end + 1)...])
   }
 
   private static func words(for change: AnyConfChange?) -> String {
