@@ -11,9 +11,10 @@ struct ChaosCommand: ParsableCommand {
     commandName: "chaos",
     abstract: "Inject faults into real nodes while clients read and write, and check the results.",
     discussion: """
-      Processes are killed and paused, links are cut, disks stall and fail, directories are lost, logs are damaged, and unreachable \
-      members are added. At the end, all nodes must hold the same data, the client history must be linearizable, and the recordings must \
-      replay correctly. Afterwards, fastraft open can show the recordings and the client history, which is in clients.log.
+      Processes are killed and paused, links are cut or slowed, disks stall and fail, directories are lost or replaced by old copies, \
+      files are damaged or removed, and unreachable members are added. At the end, all nodes must hold the same data, the client history \
+      must be linearizable, and the recordings must replay correctly. \
+      Afterwards, fastraft open can show the recordings and the client history, which is in clients.log.
 
       Exit status: 0 all checks pass; 1 a check failed; 2 the nodes cannot run; 64 a bad argument.
       """)
@@ -132,8 +133,14 @@ struct ChaosCommand: ParsableCommand {
       default: break
       }
     }
+    try Output.line(Self.verdict(checkedCount: clients.history.count - undecidedCount, undecidedCount: undecidedCount))
+  }
+
+  /// The summary of a history without a violation. Throws if the check has shown nothing.
+  static func verdict(checkedCount: Int, undecidedCount: Int) throws -> String {
     let rest: String = undecidedCount == 0 ? "" : "; \(undecidedCount) had too many concurrent requests to check"
-    try Output.line("linearizable, and no acknowledged write is lost: \(counted(clients.history.count - undecidedCount, "key"))\(rest)")
+    if checkedCount == 0 { throw Failure.failed("no key could be checked for linearizability\(rest); try a lower --rate") }
+    return "linearizable, and no acknowledged write is lost: \(counted(checkedCount, "key"))\(rest)"
   }
 
   /// Replays and checks the nodes' recordings. Every restart leaves a gap in a recording, so gaps are counted but are not errors.

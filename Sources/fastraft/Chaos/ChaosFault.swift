@@ -16,6 +16,9 @@ enum ChaosFault: String, CaseIterable {
   case blackout = "all processes are killed"
   case lostDirectory = "a node starts with an empty directory"
   case damagedLog = "a node starts with a damaged log"
+  case copiedDirectory = "a node starts from an old copy of its directory"
+  case missingFile = "a node starts without its log or its snapshot"
+  case slowLink = "a node catches up over a slow link"
   case unreachableMember = "an unreachable member is added while a node is down"
 
   /// Returns the commands that inject this fault at `node`, and the commands that heal it.
@@ -25,7 +28,10 @@ enum ChaosFault: String, CaseIterable {
     let incoming = others.map { FaultCommand.Direction(from: $0, to: node) }
     let restart: [FaultCommand] = [.node(node, .crash), .node(node, .restart)]
     return switch self {
-    case .crash, .lostDirectory, .damagedLog, .unreachableMember: ([.node(node, .crash)], [.node(node, .restart)])
+    case .crash, .lostDirectory, .damagedLog, .missingFile, .unreachableMember: ([.node(node, .crash)], [.node(node, .restart)])
+    case .copiedDirectory: ([.node(node, .pause)], [.node(node, .restart)])
+    // The delay is longer than an election timeout, and than the shortest wait before a snapshot chunk is requested again.
+    case .slowLink: ([.node(node, .crash), .links(incoming, .latency(milliseconds: 1200))], [.heal])
     case .isolation: ([.links(outgoing + incoming, .cut(true))], [.heal])
     case .pause: ([.node(node, .pause)], [.node(node, .resume)])
     case .deafness: ([.links(incoming, .cut(true))], [.heal])

@@ -5,9 +5,10 @@ import RaftSimulation
 
 /// Injects one fault after another into real nodes while clients read and write.
 struct ChaosRun {
-  private struct Status: Decodable {
+  struct Status: Decodable {
     var leader: UInt64
     var term: UInt64
+    var commitIndex: UInt64
     var voters: [UInt64]
   }
 
@@ -45,6 +46,12 @@ struct ChaosRun {
       switch fault {
       case .lostDirectory: try startWithoutDirectory(node)
       case .damagedLog: try startWithDamagedLog(node, round: round)
+      case .copiedDirectory: try startFromCopy(node)
+      case .missingFile: try startWithMissingFile(node)
+      case .slowLink:
+        try work()
+        try send(.node(node, .restart))
+        for _ in 1...3 { try work() }
       case .unreachableMember: try addUnreachableMember(besides: node)
       default: try work()
       }
@@ -63,7 +70,7 @@ struct ChaosRun {
     }
   }
 
-  private mutating func send(_ command: FaultCommand) throws {
+  mutating func send(_ command: FaultCommand) throws {
     try faultSender.send(command)
     if case .node(let node, .crash) = command { clients.mark(.crash, at: Int(node)) }
     if case .node(let node, .restart) = command { clients.mark(.restart, at: Int(node)) }
@@ -89,7 +96,7 @@ struct ChaosRun {
     }
   }
 
-  private mutating func work(until isDone: () -> Bool, orFail problem: String) throws {
+  mutating func work(until isDone: () -> Bool, orFail problem: String) throws {
     let deadline: ContinuousClock.Instant = .now + Self.timeout
     repeat {
       if .now > deadline { throw Failure.failed(problem) }
@@ -103,7 +110,7 @@ struct ChaosRun {
     usleep(3000)
   }
 
-  private func status(at position: Int) -> Status? {
+  func status(at position: Int) -> Status? {
     guard case .answered(200, let text) = HTTPExchange("GET", addresses[position], "/status", timeout: .seconds(6)).wait() else {
       return nil
     }
@@ -124,70 +131,5 @@ struct ChaosRun {
       }
     }
     throw Failure.failed("\(address.text) served no read for a minute after the faults had stopped")
-  }
-}
-
-/// Faults that attempt an unsafe operation, which the node or the cluster must reject. One node is killed before each of these faults.
-extension ChaosRun {
-  private mutating func startWithoutDirectory(_ node: NodeID) throws {
-    let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
-    try FileManager.default.moveItem(atPath: path, toPath: aside)
-    try expectExit(of: node, printing: "has lost acknowledged state", after: "an empty directory")
-    try FileManager.default.removeItem(atPath: path)
-    try FileManager.default.moveItem(atPath: aside, toPath: path)
-  }
-
-  private mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
-    let log: URL = URL(filePath: "\(directory)/\(node)/log")
-    let intact: Data = try Data(contentsOf: log)
-    // Flip a bit between the first line and the last record. Stay well before the last record, because recovery may truncate a damaged
-    // last record instead of reporting an error.
-    let start: Int = intact.prefix { $0 != UInt8(ascii: "\n") }.count + 1
-    let bit: Int = Int(
-      Randomness(seed: seed).draw(.target, subject: 2, ordinal: UInt64(round), below: UInt64((intact.count - start) / 3 * 8)))
-    var damaged: Data = intact
-    damaged[start + bit / 8] ^= 1 << (bit % 8)
-    try damaged.write(to: log)
-    try expectExit(of: node, printing: "is damaged", after: "a damaged log")
-    if try Data(contentsOf: log) != damaged {
-      throw Failure.failed("node \(node) modified its damaged log file instead of leaving it untouched")
-    }
-    try intact.write(to: log)
-  }
-
-  private mutating func expectExit(of node: NodeID, printing words: String, after cause: String) throws {
-    let path: String = "\(directory)/\(node)/messages.txt"
-    let known: Int = SystemFile.bytes(of: path, countMax: .max)?.count ?? 0
-    try faultSender.send(.node(node, .restart))
-    try work(
-      until: {
-        let output: String = String(decoding: (SystemFile.bytes(of: path, countMax: .max) ?? []).dropFirst(known), as: UTF8.self)
-        return output.split(separator: "\n").contains { $0.hasPrefix("Error: ") && $0.contains(words) }
-      }, orFail: "node \(node) did not exit after starting with \(cause)")
-    try? faultSender.send(.node(node, .crash))
-  }
-
-  private var unreachableMember: String { "/members/\(addresses.count + 1)" }
-
-  private mutating func addUnreachableMember(besides dead: NodeID) throws {
-    let position: Int = Int(dead) % addresses.count
-    let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
-    // `poll()` is what opens the connection and, once connected, sends the request, so call it right away.
-    var outcome: HTTPExchange.Outcome? = exchange.poll()
-    try work(
-      until: {
-        outcome = outcome ?? exchange.poll()
-        return outcome != nil
-      }, orFail: "the request to add a member got no response")
-    if outcome?.isOK == true || status(at: position)?.voters.contains(UInt64(addresses.count + 1)) == true {
-      throw Failure.failed("an unreachable node was made a voter")
-    }
-  }
-
-  private mutating func removeUnreachableMember() throws {
-    let (address, path): (HostAddress, String) = (addresses[0], unreachableMember)
-    try work(
-      until: { HTTPExchange("DELETE", address, path, timeout: .seconds(6)).wait().isOK }, orFail: "the unreachable member cannot be removed"
-    )
   }
 }
