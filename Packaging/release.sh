@@ -29,6 +29,29 @@ commit() {
   fi
 }
 
+is_static() {
+  ! grep -q 'NEEDED\|INTERP' <<<"$(readelf --program-headers --dynamic "$1")"
+}
+
+# notice TITLE FILE: prints one licence or notice.
+notice() {
+  printf '\n==> %s <==\n' "$1"
+  cat "$2"
+}
+
+# notices CHECKOUTS: prints the licences of fastraft, of Swift's libraries, and of the packages in the directory CHECKOUTS.
+notices() {
+  local file boringssl=$1/swift-nio-ssl/Sources/CNIOBoringSSL
+  notice fastraft Packaging/copyright
+  notice Apache-2.0 LICENSE
+  file=$(dirname "$(readlink -f "$(command -v swift)")")/../share/swift/LICENSE.txt
+  if [ -e "$file" ]; then notice Swift "$file"; fi
+  [ -d "$1" ] || return 0
+  find "$1" -maxdepth 4 -type f \( -name 'LICENSE*' -o -name 'NOTICE*' \) | sort | while read -r file; do notice "${file#"$1"/}" "$file"; done
+  # The copy of BoringSSL has no licence file. Each source file names its copyright holders.
+  if [ -d "$boringssl" ]; then notice "BoringSSL, under Apache-2.0" <(grep -rhIo 'Copyright .*' "$boringssl" | sort -u); fi
+}
+
 # put FILE: writes standard input to FILE, and creates its directory.
 put() {
   mkdir -p "$(dirname "$1")"
