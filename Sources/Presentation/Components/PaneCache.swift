@@ -1,3 +1,4 @@
+import RaftExplanation
 import RaftSession
 import TerminalUI
 
@@ -51,5 +52,6 @@ struct PaneCache: Sendable {
 /// The results that a frame can reuse from the previous frame.
 struct FrameCache: Sendable {
   var viewModel: CachedViewModel?
+  var history = RecentHistory()
   var panes: PaneCache = PaneCache()
 }

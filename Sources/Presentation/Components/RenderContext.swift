@@ -20,8 +20,10 @@ struct RenderContext: Sendable {
     var isFocused = false
     /// Whether presenter mode is on.
     var isPresented = false
-    /// The message that is being animated, if any.
-    var travel: MessagePosition?
+    /// Whether messages move between events.
+    var isAnimated = false
+    /// The simulated time to draw while messages move. Nil for a still picture of the current event.
+    var time: UInt64?
     /// Descriptions of a live cluster's latest events. Set only while the screen is following the cluster.
     var liveLines: [EventLine]?
     /// One line per follower of a live cluster, saying whether it proposes on the fast or the classic track, and why.
@@ -45,8 +47,11 @@ struct RenderContext: Sendable {
   let source: any EventSource
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
+  var course: Course = Course()
   @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
+  /// The headline of an earlier event that is still being read.
+  var playingHeadline: Headline?
 
   /// Creates a context with the default UI state.
   ///
@@ -64,7 +69,7 @@ struct RenderContext: Sendable {
   /// The number of the current event.
   var cursor: Int { source.bookmark.event }
 
-  var headline: Headline? { viewModel?.headline }
+  var headline: Headline? { playingHeadline ?? viewModel?.headline }
 
   /// Builds the inspector's contents for the selected node and message. The result is not cached.
   func inspector(isBrief: Bool) -> InspectorView {

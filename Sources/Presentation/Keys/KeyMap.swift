@@ -13,7 +13,7 @@ public struct KeyMap: Sendable {
 
   init(_ bindings: [KeyBinding]) {
     self.bindings = bindings
-    keysByAction = Dictionary(bindings.map { ($0.action, $0.keys) }) { first, _ in first }
+    keysByAction = Dictionary(keepingFirst: bindings.map { ($0.action, $0.keys) })
   }
 
   /// The keys bound to an action. Hints show the first one.
@@ -43,6 +43,11 @@ public struct KeyMap: Sendable {
     bindings[position].keys = keys
     keysByAction[bindings[position].action] = keys
     rebound.insert(bindings[position].action)
+  }
+
+  /// Replaces an action's sentence in the help.
+  mutating func describe(_ action: Action, as help: String) {
+    for position in bindings.indices where bindings[position].action == action { bindings[position].help = help }
   }
 
   /// Resolves a conflict between two actions that share a key, by removing the key from the action that the user didn't rebind. This way a

@@ -28,8 +28,9 @@ package enum Legend {
       title: "Nodes",
       entries: [
         LegendEntry("▸", "The selected node. Your key presses act on it."),
-        LegendEntry("━━━──", sign: "━", "The election timer. When it expires, the node campaigns."),
-        LegendEntry("stale", "A node that acts as leader although a newer leader exists.", Style(.conflict, .bold)),
+        LegendEntry("━━── 7", sign: "━", "The ticks until the node times out and starts an election."),
+        LegendEntry("stale", "A node that acts as leader although a newer leader exists.", Style(.leader)),
+        LegendEntry("•• x→ ··", sign: ": delay", "A message on its way. With +1, another one follows it.", Style(.selfApproved)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
     Group(
@@ -42,7 +43,7 @@ package enum Legend {
         LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with a committed entry or the latest leader's log.", Style(.conflict, .reverse)),
         LegendEntry("underlined", sign: "index", "An entry that was written in the current event.", Style(.text, .underline)),
         LegendEntry("{ x t1 }", sign: "{", "Not on disk yet. If self-approved, \"}\" is drawn as \")\"."),
-        LegendEntry("--", sign: "in snapshot", "Compacted into a snapshot.", Style(.missing)),
+        LegendEntry("next match", "The next index that the leader will send, and the last that matches.", Style(.dim)),
         LegendEntry("!!", "This entry violates a safety property.", Style(.error, [.bold, .reverse])),
       ]),
     Group(

@@ -98,7 +98,7 @@ struct LinksOverlay: Component {
         canvas.write(Self.text(from, to, view, messages, canvas.glyphs), row: row + 1, column: 6 + column * 5, in: room)
         let place = room.row(row + 1).columns(5 + column * 5, count: 5)
         if from != to { canvas.hit(place, .link(row: row, column: column)) }
-        if row == self.row && column == self.column { canvas.buffer.select(place.columns(0, count: 4)) }
+        if row == self.row && column == self.column { canvas.buffer.select(place) }
       }
     }
     writeImpairment(from: ids, row: ids.count + 1, in: room, on: &canvas, view)
@@ -121,7 +121,7 @@ struct LinksOverlay: Component {
   /// messages.
   private static func text(_ from: NodeID, _ to: NodeID, _ view: LinkView, _ messages: [InFlightMessage], _ glyphs: GlyphSet) -> StyledText
   {
-    if from == to { return StyledText(glyphs.middleDot, .dim) }
+    if from == to { return StyledText(" " + glyphs.middleDot, .dim) }
     if view.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }
     let count = messages.count { $0.sender == from && $0.message.to == to }
     let isImpaired = view.impairment(from: from, to: to) != nil

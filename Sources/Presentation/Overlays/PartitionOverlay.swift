@@ -16,18 +16,22 @@ struct PartitionOverlay: Component {
   static let opener: Opener = Opener(
     [.character("|")], .partition, .network, "partition",
     "Partition the network. Press Enter to put the leader in a minority, or type node numbers to choose the sides."
-  ) { context, run in
-    run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(context, run))]
+  ) { context, run in opening(for: run, selectedNode: context.ui.selectedNode) }
+
+  static func opening(for run: Run, selectedNode: NodeID) -> [ScreenAction] {
+    run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(run, selectedNode))]
   }
 
   private let nodes: [NodeID]
   private let proposal: [NodeID]
+  private let cutLinks: [Link]
   /// The sides of the partition that the user has typed so far. All remaining nodes form one more side.
   private var typed: [[NodeID]] = [[]]
 
-  private init(_ context: RenderContext, _ run: Run) {
+  private init(_ run: Run, _ selectedNode: NodeID) {
     nodes = run.nodeIDs
-    let first: NodeID = context.cluster.leader ?? context.ui.selectedNode
+    cutLinks = run.cluster.network.cutLinks
+    let first: NodeID = run.leaderID ?? selectedNode
     let voters: [NodeID] = run.membership.voters
     proposal = ([first] + voters.filter { $0 != first }).prefix(max((voters.count - 1) / 2, 1)).sorted()
   }
@@ -43,7 +47,7 @@ struct PartitionOverlay: Component {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     switch press.key {
     case .escape: return [.close]
-    case .enter: return [.close] + screenActions(context)
+    case .enter: return [.close] + screenActions
     case .backspace: if typed[typed.count - 1].popLast() == nil && typed.count > 1 { typed.removeLast() }
     case .character("|"): if typed.last?.isEmpty == false { typed.append([]) }
     default:
@@ -55,15 +59,14 @@ struct PartitionOverlay: Component {
     return []
   }
 
-  private func screenActions(_ context: RenderContext) -> [ScreenAction] {
+  private var screenActions: [ScreenAction] {
     let sides: [[NodeID]] = sides
     guard sides.count > 1 else { return [.problem("A partition needs at least two sides.")] }
     // The new partition replaces any earlier one, so first heal the cut links between nodes that are now on the same side.
-    let inside: [Link] = (context.source.run?.cluster.network.cutLinks ?? []).filter { link in
+    let inside: [Link] = cutLinks.filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }
-    let line: String = "partition " + sides.map { $0.map { $0.description }.joined(separator: " ") }.joined(separator: " | ")
-    return (inside.isEmpty ? [] : [.apply(.mend(inside))]) + [.line(line)]
+    return (inside.isEmpty ? [] : [.apply(.mend(inside))]) + [.perform(.partition(sides.map { $0.map { .id($0) } }))]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {

@@ -2,13 +2,14 @@ import RaftExplanation
 import RaftLessons
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 extension LessonPane {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard let stop else { return }
     isAway = isAway(context.source.bookmark)
     let note = StyledText("\(position + 1) of \(stops.count)", .dim)
-    let title = StyledText("\(title) \(canvas.glyphs.middleDot) \(stop.title)", .title, .bold)
+    let title = StyledText(titles(stop).first { $0.columns + 6 <= rect.width } ?? "Lesson", .title, .bold)
     let room = canvas.panel(.lesson, title, note: note, isFocused: context.ui.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
@@ -29,6 +30,15 @@ extension LessonPane {
   /// Returns the height needed to show the whole lesson page in a pane of the given width.
   func height(width: Int, _ context: RenderContext) -> Int {
     stop.map { lines($0, width: max(width - 4, 1), context, context.ui.glyphs).count + 2 } ?? 0
+  }
+
+  /// The titles for the frame, longest first.
+  private func titles(_ stop: LessonStop) -> [String] { ["\(title) · \(stop.title)", title] }
+
+  /// The titles for which there is no room on the frame.
+  private func headings(_ stop: LessonStop, width: Int) -> [StyledText] {
+    let fitting: Int = titles(stop).firstIndex { $0.columns + 2 <= width } ?? 2
+    return [title, stop.title].suffix(fitting).map { StyledText($0, .title, .bold) }
   }
 
   private func drawHints(in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
@@ -57,7 +67,7 @@ extension LessonPane {
   }
 
   private func lines(_ stop: LessonStop, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
-    var lines = revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? []
+    var lines = headings(stop, width: width) + (revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? [])
     lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
     if let question = stop.question {
       lines.append(StyledText(question.text, .title, .bold))
@@ -96,7 +106,7 @@ extension LessonPane {
   /// Formats a question and its options, marking the correct answer and the user's choice.
   private static func verdict(_ question: LessonQuestion, _ chosen: Int?, _ glyphs: GlyphSet) -> [StyledText] {
     // Repeat only the question's last sentence.
-    let start = question.text.ranges(of: ". ").last?.upperBound ?? question.text.startIndex
+    let sentence = question.text.split(atText: ". ", omittingEmptySubsequences: false).last ?? ""
     var line = StyledText()
     for (number, option) in question.options.enumerated() {
       if !line.isEmpty { line.append("   ", .text) }
@@ -109,6 +119,6 @@ extension LessonPane {
         line.append(name, .dim)
       }
     }
-    return [StyledText(String(question.text[start...]), .explanation), line]
+    return [StyledText(String(sentence), .explanation), line]
   }
 }

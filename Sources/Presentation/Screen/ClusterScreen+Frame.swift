@@ -38,17 +38,17 @@ extension ClusterScreen {
 
   /// Draws everything except the overlays and the footer, and returns the render context that it used.
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
-    let viewModel: CachedViewModel = viewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
-    cache.viewModel = viewModel
+    let viewModel: CachedViewModel = updateViewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size, isPresenting: presenter.isOn))
     var context: RenderContext = context(viewModel)
     context.ui.glyphs = canvas.glyphs
     let needs: ScreenLayout.Requirements = ScreenLayout.Requirements(
       nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
+      focusedPane: focus.pane,
       lessonRows: lesson.pane?.height(width: canvas.bounds.width, context), isPresenting: presenter.isOn,
       enlargesMessages: focus.enlargesMessages, onlyPane: source.traits.panes.count == 1 ? focus.pane : nil)
     let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
     context.ui.layout = layout
-    context.ui.travel = playback.motion.map { MessagePosition(message: $0.message, part: $0.part) }
+    context.ui.time = shownTime
     playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
 
     StatusLine(
@@ -81,8 +81,8 @@ extension ClusterScreen {
     var context: RenderContext = context
     context.ui.isFocused = pane == focus.pane
     context.ui.hideAll(but: component.kind.observedAspects)
-    // If the cluster pane is visible, animate the message only there, so that the other panes can be drawn from the cache.
-    if pane != .cluster && context.ui.layout?[.cluster].isEmpty == false { context.ui.travel = nil }
+    // If the cluster pane is visible, move the messages only there, so that the other panes can be drawn from the cache.
+    if pane != .cluster && context.ui.layout?[.cluster].isEmpty == false { context.ui.time = nil }
     let key = cache.viewModel.map {
       PaneCache.Key(component: component, rect: rect, viewModel: $0.key, ui: context.ui)
     }
@@ -99,15 +99,22 @@ extension ClusterScreen {
     }
   }
 
-  /// Returns the view model at the cursor, reusing the cached one if nothing has changed.
-  ///
   /// - Parameter width: The width of the logs pane.
-  func viewModel(width: Int) -> CachedViewModel {
+  func viewModelKey(width: Int) -> CachedViewModel.Key {
     let source = source
-    let key = CachedViewModel.Key(
+    return CachedViewModel.Key(
       position: CachedViewModel.Position(source), indexes: panes.logs.window(width: width, lastIndex: source.lastIndex))
+  }
+
+  /// Returns the view model at the cursor, reusing the cached one if nothing has changed.
+  private mutating func updateViewModel(width: Int) -> CachedViewModel {
+    let key: CachedViewModel.Key = viewModelKey(width: width)
     if let cached = cache.viewModel, cached.key == key { return cached }
-    return CachedViewModel(source, key)
+    var source: any EventSource = source
+    if let run = source.run, !run.isAtLiveHead { source = SimulationSource(run, history: cache.history.history(of: run)) }
+    let viewModel = CachedViewModel(source, key)
+    cache.viewModel = viewModel
+    return viewModel
   }
 
   /// How many times a pane was drawn instead of copied from the cache.

@@ -1,5 +1,7 @@
 import ClusterView
 import Raft
+import RaftExplanation
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -137,6 +139,7 @@ extension ClusterScreen {
       return
     }
     if refuse(action) { return }
+    if action == .drop, let node = crashedSender { return perform(.drop(.all(MessagePattern(from: .id(node))))) }
     focus.pane = .messages
     let isEmpty = !isReadOnly && run.messagesInFlight.isEmpty
     let next =
@@ -226,10 +229,21 @@ extension ClusterScreen {
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
     let branching = wasLive ? liveBranching : "   started a new branch (\(keyName(of: .branches)) lists all branches)"
     notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
+    if let node = crashedSender, focus.pane != .messages {
+      let offer: String = "   \(nodeName(node))'s last messages can still arrive. Press \(keyName(of: .drop)) to drop them."
+      notice?.text += offer
+    }
     if input.isIntervention { autosave.unsavedCount += 1 }
     bookmarks.undone = []
     showNewest()
     if !record.violations.isEmpty { stopForViolation(record) }
+  }
+
+  /// The node that crashed in the current event, if it has left messages other than heartbeats in flight.
+  private var crashedSender: NodeID? {
+    guard !isReadOnly, !run.isAtLiveHead, case .crash(let node, .now)? = run.input(of: run.cursor) else { return nil }
+    let network: Network = run.cluster.network
+    return network.messages.contains { $0.sender == node && !$0.isHeartbeat && network.status(of: $0) == .inFlight } ? node : nil
   }
 
   /// Runs lines from the command palette in order, stopping if one fails or opens a dialog or a file.

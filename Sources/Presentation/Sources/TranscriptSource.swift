@@ -4,6 +4,7 @@ import RaftExport
 import RaftSession
 import RaftTranscripts
 import TerminalUI
+import TextFormats
 
 /// An etcd/raft test transcript, after one of its directives. Each directive is an event, and those whose output differs are milestones.
 final class TranscriptSource: EventSource {
@@ -50,6 +51,7 @@ final class TranscriptSource: EventSource {
 
   var traits: SourceTraits { Self.traits }
   var run: Run? { nil }
+  var transcript: TranscriptSource? { self }
   var eventCount: Int { steps.count }
 
   func moved(to bookmark: Bookmark) -> any EventSource { TranscriptSource(name: name, steps: steps, event: bookmark.event) }
@@ -59,7 +61,7 @@ final class TranscriptSource: EventSource {
   func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
     let found = events.filter { event in
       let step = steps[event - 1]
-      return [step.directive.text, step.directive.expected, step.actual].contains { $0.contains(text) }
+      return [step.directive.text, step.directive.expected, step.actual].contains { $0.contains(text: text) }
     }
     return isFirst ? found.first : found.last
   }

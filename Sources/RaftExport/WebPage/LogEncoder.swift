@@ -72,11 +72,12 @@ struct LogEncoder {
       case .conflict: "conflict"
       }
     let flags: [(name: String, isSet: Bool)] = [
-      ("rival", cell.isRival), ("volatile", !cell.isDurable), ("violation", cell.isViolation), ("unknown", !cell.isKnown),
+      ("volatile", !cell.isDurable), ("violation", cell.isViolation), ("unknown", !cell.isKnown),
     ]
     let members: [(String, String)] = [
       ("state", state.json), ("value", labels[cell.value].json), ("term", cell.term.jsonOrNull { "\($0)" }),
     ]
-    return JSONText.object(members + flags.filter { $0.isSet }.map { ($0.name, "true") })
+    let rival: [(String, String)] = cell.rivalRank > 0 ? [("rival", "\(cell.rivalRank)")] : []
+    return JSONText.object(members + rival + flags.filter { $0.isSet }.map { ($0.name, "true") })
   }
 }

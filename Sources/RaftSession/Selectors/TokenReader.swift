@@ -135,13 +135,27 @@ extension TokenReader {
     else { return }
     for count in (2...words.count).reversed() {
       let block: String = words[..<count].joined(separator: " ")
-      guard
-        let (_, value, term) = block.wholeMatch(of: /[\[({] ?(\S+?)( t\d+)?(?: ?[✓≠])? ?[\])}]/)?.output
-          ?? block.wholeMatch(of: /(\S+)( t\d+)? ?✓/)?.output
-      else { continue }
-      if term != nil { warnings.append("only the value in \(SourceText.excerpt(block)) is checked; expect log checks terms too") }
-      return tokens.replaceSubrange(position..<position + count, with: [Token(String(value), isQuoted: true)])
+      guard let (value, hasTerm) = Self.logEntry(in: block) else { continue }
+      if hasTerm { warnings.append("only the value in \(SourceText.excerpt(block)) is checked; expect log checks terms too") }
+      return tokens.replaceSubrange(position..<position + count, with: [Token(value, isQuoted: true)])
     }
+  }
+
+  /// Parses a log entry as the screen draws it: a value and an optional term, either in brackets or followed by a check mark.
+  private static func logEntry(in block: String) -> (value: String, hasTerm: Bool)? {
+    var scanner: ScalarScanner = ScalarScanner(block)
+    if scanner.takeLast("✓") {
+      scanner.takeLast(" ")
+    } else {
+      guard scanner.take(oneOf: "[({") != nil, scanner.takeLast(oneOf: "])}") != nil else { return nil }
+      _ = scanner.take(" ")
+      scanner.takeLast(" ")
+      // A mark with nothing before it is the value itself.
+      if scanner.rest.unicodeScalars.count > 1, scanner.takeLast(oneOf: "✓≠") != nil { scanner.takeLast(" ") }
+    }
+    let hasTerm: Bool = scanner.takeLastNumber(after: " t")
+    let value: String = scanner.take { !$0.properties.isWhitespace }
+    return value.isEmpty || !scanner.isAtEnd ? nil : (value, hasTerm)
   }
 
   private mutating func warn(about token: Token, _ reason: String) {
@@ -149,22 +163,27 @@ extension TokenReader {
   }
 
   /// Reads an integer, which may contain thousands separators and may be followed by one of `units`.
-  package mutating func number(
-    _ expected: String, in range: ClosedRange<Int> = 0...Int.max, units: [String] = []
-  ) throws(CommandSyntaxError) -> Int {
+  package mutating func number<Number: FixedWidthInteger>(
+    _ expected: String, in range: ClosedRange<Number>, units: [String] = []
+  ) throws(CommandSyntaxError) -> Number {
     guard let word: String = keyword else { throw unexpected(expected) }
     let unit: String = units.first(where: word.hasSuffix) ?? ""
     let groups: [Substring] = word.dropLast(unit.count).split(omittingEmptySubsequences: false) { $0 == "," || $0 == "_" }
-    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Int = Int(groups.joined()),
+    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Number = Number(groups.joined()),
       range.contains(number)
     else { throw unexpected(expected) }
     position += unit.isEmpty && units.contains(keyword(at: 1) ?? "") ? 2 : 1
     return number
   }
 
+  /// Reads an integer that has no upper limit. It has 64 bits, so that the browser accepts the same numbers as the terminal program.
+  package mutating func number(_ expected: String, from lowest: Int64 = 0) throws(CommandSyntaxError) -> Int64 {
+    try number(expected, in: lowest...Int64.max)
+  }
+
   package mutating func index(_ expected: String = "an index") throws(CommandSyntaxError) -> LogIndex {
     skip("index")
-    return LogIndex(try number(expected, in: 1...Int.max))
+    return LogIndex(try number(expected, from: 1))
   }
 
   /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as an integer in the given unit.

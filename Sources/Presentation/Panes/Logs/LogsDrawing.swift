@@ -10,8 +10,13 @@ struct LogsDrawing {
   /// Whether each row also shows the node's term and election timer. Set when the cluster pane, which normally shows them, is hidden.
   var showsTimers: Bool = false
   var highlights: Set<Highlight> = []
+  /// Whether a classic cluster's entries are coloured by term. Beside a fast cluster they aren't, so that each colour has one meaning.
+  var allowsTermColours: Bool = true
 
-  private static let timerWidth: Int = 4
+  private static let timerWidth: Int = 7
+  private static let progressTitle: String = " next match"
+
+  private var coloursByTerm: Bool { allowsTermColours && view.fastTrack == .unsupported }
 
   /// Returns the height needed to show all nodes, the partition dividers and the fault notes, without the legend.
   static func height(for view: ClusterView) -> Int { 1 + view.nodes.count + wallCount(view) + notes(view).count }
@@ -47,19 +52,24 @@ struct LogsDrawing {
     guard !rect.isEmpty else { return }
     let labels: [StyledText] = labels(canvas.glyphs)
     let labelWidth: Int = max(labels.map { $0.columns }.max() ?? 0, 10) + 1
-    let columns: LogColumns = LogColumns(view, width: rect.width - labelWidth, glyphs: canvas.glyphs)
+    let showsProgress: Bool = view.nodes.contains { $0.progress != nil } && rect.width - labelWidth >= 36
+    let table: Rect = rect.columns(0, count: rect.width - (showsProgress ? Self.progressTitle.count : 0))
 
     // Use spare rows for the legend first, then for a taller header, and then for spacing between the nodes.
     var spare: Int = rect.height - Self.height(for: view)
     let hasKey: Bool = spare >= 1
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
-    let step: Int = spare >= gapCount + 3 ? 2 : 1
-    spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount
+    // Where there is room, blocks are three rows high.
+    let margin: Int = spare >= 3 * gapCount + 2 * Self.wallCount(view) + 5 && rect.width >= 70 && view.nodes.count > 1 ? 1 : 0
+    let step: Int = margin > 0 ? 4 : spare >= 2 * gapCount + 5 ? 3 : spare >= gapCount + 3 ? 2 : 1
+    spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount + 2 * margin * (1 + Self.wallCount(view))
+    let columns = LogColumns(view, width: table.width - labelWidth - laterText.columns, isLarge: margin > 0, glyphs: canvas.glyphs)
     // An imported trace has no "delays" row in its header, and has a "committed" row only if the cluster runs classic Raft.
     let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : view.fastTrack == .unsupported ? 1 : 0)
-    drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: rect, on: &canvas)
+    drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: table, on: &canvas)
+    if showsProgress { canvas.write(StyledText(Self.progressTitle, .dim), row: 0, column: table.width, in: rect) }
 
-    var line: Int = headerHeight + (spare >= 5 ? 1 : 0)
+    var line: Int = headerHeight + margin + (spare >= 5 ? 1 : 0)
     var nodes: ArraySlice<NodeView> = view.nodesBySide[...]
     var footer: [StyledText] = Self.notes(view) + (hasKey ? [key(width: rect.width, canvas.glyphs)] : [])
     let rowCount: Int = rect.height - line - Self.wallCount(view)
@@ -73,15 +83,19 @@ struct LogsDrawing {
     for node in nodes {
       if node.id != nodes.first?.id {
         if Self.wallCount(view) > 0, view.network.sides.contains(where: { $0.nodes.first == node.id }) {
-          drawWall(in: rect.row(line), on: &canvas)
-          line += 1
+          drawWall(in: rect.row(line + margin), on: &canvas)
+          line += 1 + 2 * margin
         } else {
           line += step - 1
         }
       }
       guard let position = view.nodes.firstIndex(where: { $0.id == node.id }) else { continue }
       canvas.write(labels[position], row: line, in: rect)
-      drawBlocks(of: position, columns, labelWidth: labelWidth, in: rect.row(line), on: &canvas)
+      drawBlocks(of: position, columns, labelWidth: labelWidth, in: table.rows(line - margin, count: 1 + 2 * margin), on: &canvas)
+      if showsProgress, let progress = node.progress {
+        let text: String = "\(progress.next)".padded(toColumns: 5, .right) + "\(progress.match)".padded(toColumns: 6, .right)
+        canvas.write(StyledText(text, .leader), row: line, column: table.width, in: rect)
+      }
       line += 1
     }
     for (offset, text) in footer.enumerated() { canvas.write(text, row: max(rect.height - footer.count, line) + offset, in: rect) }
@@ -102,30 +116,66 @@ struct LogsDrawing {
     }
   }
 
-  private func drawBlocks(of position: Int, _ columns: LogColumns, labelWidth: Int, in row: Rect, on canvas: inout Canvas) {
-    let node: NodeView = view.nodes[position]
-    canvas.hit(row, .node(node.id))
+  /// - Parameter area: The rows that the blocks fill. Their text is in the middle one.
+  private func drawBlocks(of position: Int, _ columns: LogColumns, labelWidth: Int, in area: Rect, on canvas: inout Canvas) {
+    let (node, row): (NodeView, Rect) = (view.nodes[position], area.row(area.height / 2))
+    canvas.hit(area, .node(node.id))
     var x: Int = labelWidth
     for column in columns.columns {
-      let text: StyledText = column.blocks[position].text(
-        width: column.width, isRunning: node.isRunning, coloursByTerm: view.fastTrack == .unsupported)
+      let text: StyledText = column.blocks[position].text(width: column.width, isRunning: node.isRunning, coloursByTerm: coloursByTerm)
+      if area.height > 1, var style = text.spans.first?.style {
+        style.attributes.remove(.underline)
+        canvas.buffer.fill(area.columns(x, count: column.width), style)
+      }
       canvas.buffer.write(text, row: 0, column: x, in: row)
-      canvas.hit(row.columns(x, count: column.width), .cell(node.id, view.columns[column.position].index))
+      canvas.hit(area.columns(x, count: column.width), .cell(node.id, view.columns[column.position].index))
       if !highlights.isEmpty, highlights.contains(.cell(node.id, view.columns[column.position].index)) {
         canvas.point(at: x..<x + column.width, in: row)
       }
       x += column.width + 1
     }
+    drawSnapshot(of: node, columns, in: area.columns(labelWidth), on: &canvas)
     if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
     if isFocused && node.id == selectedNode { canvas.buffer.select(row.columns(1, count: node.name.columns)) }
+  }
+
+  /// Draws the indexes that a node has compacted as one block.
+  private func drawSnapshot(of node: NodeView, _ columns: LogColumns, in area: Rect, on canvas: inout Canvas) {
+    let covered: ArraySlice<LogColumns.Column> = columns.columns.prefix { node.cells[$0.position].state == .compacted }
+    guard let last = covered.last.map({ view.columns[$0.position].index }) else { return }
+    let block: Rect = area.columns(0, count: covered.reduce(-1) { $0 + $1.width + 1 })
+    // The snapshot may go on beyond the indexes that are shown.
+    let hasEnd: Bool = covered.count < columns.columns.count || last == view.lastIndex
+    let forms: [String] = (hasEnd ? ["snapshot up to index \(last)", "snapshot to \(last)"] : []) + ["snapshot", "snap", "sn."]
+    let style: Style = node.isRunning ? Style(.dim, .reverse) : Style(.crashed)
+    canvas.buffer.fill(block, style)
+    canvas.buffer.write(
+      StyledText(forms.first { $0.count <= block.width } ?? "", style), row: block.height / 2, aligned: .center, in: block)
+  }
+
+  /// The header's mark for the indexes that are scrolled out of view on the right, if there are any.
+  private var laterText: String {
+    guard let last = view.columns.last?.index, last < view.lastIndex else { return "" }
+    return " " + Self.text(of: last + 1...view.lastIndex) + "→"
+  }
+
+  private static func text(of indexes: ClosedRange<LogIndex>) -> String {
+    indexes.lowerBound == indexes.upperBound ? "\(indexes.lowerBound)" : "\(indexes.lowerBound)-\(indexes.upperBound)"
   }
 
   private func drawHeader(_ columns: LogColumns, height: Int, labelWidth: Int, in rect: Rect, on canvas: inout Canvas) {
     let titles: [String] = [" index", " committed", " delays"]
     for row in 0..<height { canvas.write(StyledText(titles[row], .dim), row: row, in: rect) }
+    var end: Int = labelWidth - 1
     if showsTimers && view.isComplete {
-      canvas.write(StyledText("timer", .dim), row: 0, column: labelWidth - Self.timerWidth - 2, in: rect)
+      end -= Self.timerWidth
+      canvas.write(StyledText("timer", .dim), row: 0, column: end, in: rect)
     }
+    if let first = columns.columns.first.map({ view.columns[$0.position].index }), first > 1 {
+      let forms: [String] = ["←" + Self.text(of: 1...first - 1), "←more", "←"]
+      canvas.write(StyledText(forms.first { 7 + $0.columns < end } ?? "←", .warning), row: 0, column: 7, in: rect)
+    }
+    canvas.buffer.write(canvas.glyphs.show(StyledText(laterText, .warning)), row: 0, aligned: .right, in: rect)
     var x: Int = labelWidth
     var index: LogIndex = 0
     for column in columns.columns {
@@ -142,7 +192,7 @@ struct LogsDrawing {
     }
     // The header's third row shows how many message delays each index took. If there is no room for that row, show only the latest count,
     // in the unused space on the right.
-    if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
+    if height < 3, laterText.isEmpty, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
       // If the text is drawn right next to the column that it describes, it doesn't need to name the log index.
       let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
@@ -176,12 +226,11 @@ struct LogsDrawing {
     if cells.contains(where: { $0.isViolation }) { parts.append(StyledText("!! unsafe", .error, [.bold, .reverse])) }
     if cells.contains(where: { !$0.isKnown || (!view.isComplete && $0.value == "?") }) { parts.append(StyledText("? not reported", .dim)) }
     if !isClassic { parts.append(StyledText("(self-approved)", Style(.selfApproved, .bold, on: .slot))) }
-    parts.append(isClassic ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApproved, .reverse))
-    parts.append(StyledText(" committed \(glyphs.tick) ", isClassic ? .text : .committedFast, [.bold, .reverse]))
+    parts.append(coloursByTerm ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApproved, .reverse))
+    parts.append(StyledText(" committed \(glyphs.tick) ", coloursByTerm ? .text : .committedFast, [.bold, .reverse]))
     if cells.contains(where: { $0.state == .conflict }) { parts.append(StyledText("conflict ≠", .conflict, .reverse)) }
     if cells.contains(where: { !$0.isDurable }) { parts.append(StyledText("{ not on disk", .dim)) }
-    if cells.contains(where: { $0.state == .compacted }) { parts.append(StyledText("-- in snapshot", .dim)) }
-    parts.append(StyledText(isClassic ? "t1 = term 1, by colour" : "t1 = term 1", .dim))
+    parts.append(StyledText(coloursByTerm ? "t1 = term 1, by colour" : "t1 = term 1", .dim))
     return StyledText(" ") + StyledText.joining(parts, within: width - 1, glyphs)
   }
 }

@@ -146,7 +146,7 @@ struct MessagesPane: Component, Hashable {
 extension SequenceDrawing {
   init(_ context: RenderContext) {
     self.init(
-      view: context.cluster, names: context.ui.names, prefersNames: context.ui.prefersNames, travel: context.ui.travel,
+      view: context.cluster, names: context.ui.names, prefersNames: context.ui.prefersNames, time: context.ui.time,
       highlights: context.ui.highlights)
   }
 }

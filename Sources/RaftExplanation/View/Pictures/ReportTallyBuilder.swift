@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Builds tallies of the entries that voters report in an election. A new leader uses these reports to recover values beyond the end of its
 /// log.
@@ -45,8 +46,11 @@ struct ReportTallyBuilder {
         ($0.voter, $0.content == .none && $0.term == 0 ? nil : $0.content, $0.voter == election.candidate ? .own : .counted)
       }
       var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
-      let needed: String = counted(QuorumSize.reports(grants: reports.count), "equal report")
-      tally.thresholds = [VoteTally.Threshold("\(needed) to force the choice", isReached: recovery.isByMajority)]
+      tally.thresholds = [
+        VoteTally.Threshold(
+          reports.count { $0.content == recovery.content }, of: QuorumSize.reports(grants: reports.count), "equal report",
+          to: "force the choice", isReached: recovery.isByMajority)
+      ]
       tally.outcome = .reached("kept")
       return tally
     }
@@ -72,7 +76,7 @@ struct ReportTallyBuilder {
           known.first { $0.index == index && $0.content == content }.map { EntryValue($0) } ?? cluster.values.value(of: content)
         return value.map { values.label($0.displayText) } ?? "a value"
       }
-      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(marks) { first, _ in first })
+      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(keepingFirst: marks))
       option.hasLost = chosen != nil && content != chosen
       return option
     }

@@ -1,0 +1,22 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// The details of a message that was delivered or dropped in an event.
+  func endedMessage(_ number: MessageNumber, in event: Int) -> MessageDetails? {
+    for fact in record(of: event)?.facts ?? [] {
+      switch fact {
+      case .delivered(let item) where item.number == number, .dropped(let item) where item.number == number:
+        return MessageDetails(item: item, text: text(of: item), status: .inFlight, statusIfReleased: .inFlight)
+      case .lost(let item, let status) where item.number == number:
+        return MessageDetails(item: item, text: text(of: item), status: status, statusIfReleased: status)
+      default: continue
+      }
+    }
+    return nil
+  }
+
+  /// A summary of a message's contents, without its type, sender or receiver.
+  public func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
+}
