@@ -7,17 +7,9 @@ import Testing
 @Suite("Copies of a node's directory", .serialized, .timeLimit(.minutes(2))) struct CopiedDirectoryTests {
   private let files = FileManager.default
 
-  /// Nodes whose elections only the test starts.
-  private func quietNodes() throws -> ServerNodes { try ServerNodes { ($0.raft.electionTicks, $0.requestTimeoutTicks) = (100_000, 3000) } }
-
-  private func elect(_ id: NodeID, _ servers: ServerNodes) async throws -> ServerNodes.Node {
-    let node = try #require(await servers.nodes[id])
-    try await eventually("the election") {
-      if await node.status.softState.role == .leader { return true }
-      if await node.status.softState.role != .candidate { try? await node.campaign() }
-      return false
-    }
-    return node
+  /// Nodes whose leader stays in office on a busy machine.
+  private func steadyNodes() throws -> ServerNodes {
+    try ServerNodes { ($0.raft.electionTicks, $0.raft.checkQuorum, $0.requestTimeoutTicks) = (30, false, 3000) }
   }
 
   private func waitUntil(_ id: NodeID, meets peer: NodeID, _ servers: ServerNodes) async throws {
@@ -31,52 +23,48 @@ import Testing
   }
 
   @Test("After a copy that a follower accepted and the leader refused, the intact directory still works") func refusedCopy() async throws {
-    let servers = try quietNodes()
-    for id: NodeID in 1...2 { try await servers.start(id) }
-    try await waitUntil(1, meets: 2, servers)
-    try await waitUntil(2, meets: 1, servers)
-    let leader = try await elect(1, servers)
+    let servers = try steadyNodes()
+    let leader = try await servers.start(1)
+    try await servers.start(2, mayCampaign: false)
     _ = try await leader.propose([1])
     try files.copyItem(at: servers.directory.appending(path: "2"), to: servers.directory.appending(path: "copy"))
     _ = try await leader.propose([2])
-    for id: NodeID in 1...2 { try await servers.stop(id) }
+    for id: NodeID in [2, 1] { try await servers.stop(id) }
 
     try swap(servers)
-    let copy = try await servers.start(2)
-    try await servers.start(3)
+    let copy = try await servers.start(2, mayCampaign: false)
+    try await servers.start(3, mayCampaign: false)
     try await waitUntil(3, meets: 2, servers)
-    try await servers.start(1)
+    try await servers.start(1, mayCampaign: false)
     try await eventually("the refusal") { await copy.problem?.contains("has lost acknowledged state") == true }
     await #expect(throws: DataLossError.self) { try await servers.stop(2) }
 
     try swap(servers)
     try await servers.stop(1)
-    try await servers.start(2)
-    try await waitUntil(2, meets: 3, servers)
-    #expect(try await elect(2, servers).propose([3]) == 3)
+    #expect(try await servers.start(2).propose([3]) == 3)
     try await servers.end()
   }
 
   @Test("A follower remembers a run in which its peer acknowledged writes to the leader") func confirmedRun() async throws {
-    let servers = try quietNodes()
-    for id: NodeID in 1...3 { try await servers.start(id) }
-    for (id, peer): (NodeID, NodeID) in [(1, 2), (1, 3), (2, 1), (3, 1)] { try await waitUntil(id, meets: peer, servers) }
-    let leader = try await elect(1, servers)
+    let servers = try steadyNodes()
+    let (leader, follower) = (try await servers.start(1), try await servers.start(3, mayCampaign: false))
+    try await servers.start(2, mayCampaign: false)
+    _ = try await leader.propose([1])
     try await servers.stop(2)
     try files.copyItem(at: servers.directory.appending(path: "2"), to: servers.directory.appending(path: "copy"))
-    await servers.links[1]?.change(linkTo: 2, .hold(true))
-    let run = try await servers.start(2).identity.runID
-    let follower = try #require(await servers.nodes[3])
+    await servers.links[1]?.change(linkTo: 2, .cut(true))
+    let run = try await servers.start(2, mayCampaign: false).identity.runID
     try await eventually("the provisional run") {
       let runs = await follower.runs
       return runs.peers[2]?.identity.runID == run
     }
+    try await waitUntil(2, meets: 3, servers)
     await servers.links[1]?.heal()
-    _ = try await leader.propose([1])
+    _ = try await leader.propose([2])
     try await eventually("the confirmation") { await follower.identity.peers[2]?.identity.runID == run }
-    for id: NodeID in 1...2 { try await servers.stop(id) }
+    for id: NodeID in [2, 1] { try await servers.stop(id) }
     try swap(servers)
-    let copy = try await servers.start(2)
+    let copy = try await servers.start(2, mayCampaign: false)
     try await eventually("the refusal") { await copy.problem?.contains("the directory is an old copy") == true }
     await #expect(throws: DataLossError.self) { try await servers.stop(2) }
     try await servers.end()

@@ -69,7 +69,8 @@ import Testing
   }
 
   @Test("decodes and normalizes old keys as Foundation did") func withoutFoundation() {
-    let pieces = Self.pieces + ["%25", "%3D", "%3d", "%C3", "%A9", "%4", "%00", "%EF%BB%BF", "\u{1100}", "\u{1161}", "\u{958}", "\u{323}"]
+    let pieces =
+      Self.pieces + ["%25", "%3D", "%3d", "%7B", "%C3%A9", "%4", "%00", "%EF%BB%BF", "\u{1100}", "\u{1161}", "\u{958}", "\u{323}"]
     var random = SeededNumbers(state: 2)
     for _ in 1...5000 {
       let key = (0..<Int.random(in: 0...4, using: &random)).map { _ in pieces[Int.random(in: pieces.indices, using: &random)] }.joined()

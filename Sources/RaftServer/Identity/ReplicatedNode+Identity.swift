@@ -38,6 +38,8 @@
     }
 
     private func check(_ text: String, of peer: NodeID) throws -> Credentials {
+      // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
+      if let refusal: StartupError = failure as? StartupError { throw refusal }
       if phase == .ended || failure != nil { throw ServerError.notRunning }
       guard let credentials: Credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
       try checkTrack(of: peer, credentials)

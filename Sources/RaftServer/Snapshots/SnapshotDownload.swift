@@ -32,7 +32,7 @@
     private var windowByteCount: Int = 2 * SnapshotDownload.chunkByteCountMin
     private var now: Int = 0
     private var lastArrivalAt: Int = 0
-    private var shortestRoundTrip: Int = .max
+    private var shortestRoundTrip: Int?
     /// The ticks of silence before the first retry, and the number of retries during this silence.
     private var timeoutTicks: Int
     private var retryCount: Int = 0
@@ -71,8 +71,9 @@
       let request: Request? = position.map { pending.remove(at: $0) }
       // The first answer to a repeated request says nothing about the link's speed, since it is unknown which transmission it answers.
       if request.map({ $0.firstNumber == $0.lastNumber }) ?? true {
-        timeoutTicks = min(max(3 * (now - lastArrivalAt), timeoutTicks * 3 / 4, retryTicks), 16 * retryTicks)
         if let request { adjustWindow(after: request) }
+        let expected: Int = max(3 * (now - lastArrivalAt), 2 * (shortestRoundTrip ?? 0))
+        timeoutTicks = min(max(expected, timeoutTicks * 3 / 4, retryTicks), 16 * retryTicks)
       }
       (lastArrivalAt, retryCount, retryAt) = (now, 0, now + timeoutTicks)
       guard let request else { return }
@@ -82,8 +83,9 @@
 
     private mutating func adjustWindow(after request: Request) {
       let roundTrip: Int = now - request.sentAt
-      shortestRoundTrip = min(shortestRoundTrip, roundTrip)
-      let change: Int = roundTrip - shortestRoundTrip <= retryTicks / 2 ? request.range.count : -request.range.count / 2
+      let shortest: Int = min(shortestRoundTrip ?? .max, roundTrip)
+      shortestRoundTrip = shortest
+      let change: Int = roundTrip - shortest <= retryTicks / 2 ? request.range.count : -request.range.count / 2
       windowByteCount = min(max(windowByteCount + change, 2 * Self.chunkByteCountMin), Self.windowByteCountMax)
     }
 

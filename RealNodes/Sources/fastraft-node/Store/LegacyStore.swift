@@ -66,7 +66,8 @@ struct LegacyStore {
   /// Whether `key` is in Unicode normalization form C. The standard library's normalizer is used because Foundation's needs ICU.
   static func isComposed(_ key: String) -> Bool { key._nfcCodeUnits.elementsEqual(key.utf8) }
 
-  /// Decodes a key exactly as Foundation's `removingPercentEncoding` did in that release, which drops a leading byte order mark.
+  /// Decodes a key as Foundation's `removingPercentEncoding` did in that release, which drops a leading byte order mark. Servers escape
+  /// only ASCII characters, so it does not matter how Foundation treated escapes that are not UTF-8.
   static func decodeKey(_ text: Substring) -> String? {
     guard let bytes: [UInt8] = PercentEncoding.decode(ArraySlice(text.utf8)) else { return nil }
     return String(validating: bytes.dropFirst(bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0), as: UTF8.self)

@@ -75,6 +75,7 @@ actor ServerNodes {
   func start(
     _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
     recorder: FlightRecorder? = nil, isLegacy: Bool = false, hasSnapshotDirectory: Bool = true, lines: LogLines? = nil,
+    mayCampaign: Bool = true,
     adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
   ) throws -> Node {
     var options = TCPTransport.Options()
@@ -91,6 +92,7 @@ actor ServerNodes {
     logger = lines?.logger ?? logger
     let transport = FaultyTransport(try TCPTransport(node: id, address: address(of: id), options: options, logger: logger))
     links[id] = transport
+    for peer: NodeID in 1...3 where !mayCampaign { transport.change(linkTo: peer, .block(.preVote, true)) }
     let log = GatedLog(
       base: try WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), hasSnapshotDirectory: hasSnapshotDirectory)
     gates[id] = log.gate
