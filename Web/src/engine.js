@@ -21,6 +21,7 @@ export class Engine {
     this.queue = [];
     this.current = null;
     this.wake = null;
+    this.hasLoaded = false;
     this.sentAt = performance.now();
     this.address = this.address || URL.createObjectURL(new Blob([element("worker").textContent], { type: "text/javascript" }));
     this.worker = new Worker(this.address);
@@ -63,7 +64,8 @@ export class Engine {
     this.sentAt += elapsed;
     this.worker.postMessage([this.current.verb, this.wake === null ? 0 : Math.min(elapsed, this.wake + LATE_MILLISECONDS),
       ...this.current.values]);
-    this.timer = setTimeout(() => this.listener.onSlow(), SLOW_MILLISECONDS);
+    // The first request also waits for the module to load.
+    if (this.hasLoaded) this.timer = setTimeout(() => this.listener.onSlow(), SLOW_MILLISECONDS);
   }
 
   receive({ response, failure, hasLoaded }) {
@@ -74,6 +76,7 @@ export class Engine {
     }
     const parsed = JSON.parse(response);
     this.wake = parsed.wake;
+    this.hasLoaded = true;
     try {
       this.listener.onResponse(parsed);
     } finally {

@@ -91,6 +91,6 @@ export class Keyboard {
     this.mode = mode;
     if (hasEnded && document.activeElement === this.field) focusScreen();
     // On a touch screen, the keyboard would cover the prompt and its suggested answer, so it opens only on request.
-    if (hasBegun && !hasOpenDialog() && !matchMedia("(any-pointer: coarse)").matches) this.field.focus({ preventScroll: true });
+    if (hasBegun && !hasOpenDialog() && !matchMedia("(pointer: coarse)").matches) this.field.focus({ preventScroll: true });
   }
 }

@@ -154,6 +154,8 @@ const reloaded = session.reloaded();
 if (reloaded) start(session.requestsFor(reloaded));
 else if (address.fragment) start([["link", address.fragment]]);
 else greet();
-if (matchMedia("(any-pointer: coarse) and (max-width: 600px)").matches) showMessage("turn", "Turn your phone sideways for larger text.");
+const isUpright = matchMedia("(any-pointer: coarse) and (max-width: 600px) and (orientation: portrait)");
+if (isUpright.matches) showMessage("turn", "Turn your phone sideways for larger text.");
+isUpright.addEventListener("change", () => removeMessage("turn"));
 // Taking the focus in a frame would scroll the page around it.
 if (window === window.top) focusScreen();

@@ -1,6 +1,6 @@
 // Tests the built page in headless Chromium.
 //
-// usage: node Web/tests/page.js [PART-OF-A-NAME]
+// usage: node Web/tests/page.js [PATTERN]
 //
 // FASTRAFT_PAGE names another page, FASTRAFT_PROGRAM the terminal program, and FASTRAFT_SCREENSHOTS a folder for each test's last screen.
 // FASTRAFT_PATIENCE is the number of seconds to wait for a condition.
@@ -21,7 +21,7 @@ assert.ok(existsSync(PAGE), `${PAGE} is missing; build it with Packaging/make-we
 const screenshots = process.env.FASTRAFT_SCREENSHOTS;
 if (screenshots) mkdirSync(screenshots, { recursive: true });
 const cases = [display, input, touch, links, files, failures].flatMap((group) => Object.entries(group.cases))
-  .filter(([name]) => name.includes(process.argv[2] || ""));
+  .filter(([name]) => new RegExp(process.argv[2]).test(name));
 assert.ok(cases.length > 0, "no test has such a name");
 
 async function check(browser, name, act, context) {

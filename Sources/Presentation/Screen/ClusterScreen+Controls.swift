@@ -24,7 +24,7 @@ package struct Control: Hashable, Sendable {
 // The buttons come from the key hints, so that a new dialog or lesson key gets its button without further work.
 extension ClusterScreen {
   /// How many buttons fit beside the screen on a phone.
-  private static let controlCountWanted: Int = 9
+  private static let controlCountWanted: Int = 10
 
   /// The buttons for what the screen is showing now.
   package var controls: [Control] {
@@ -36,7 +36,9 @@ extension ClusterScreen {
     // If the lesson leaves stepping to the main screen, the user is driving the cluster.
     guard keyHints.contains(where: { $0.actions == [.forward] }) else { return controls(for: keyHints) + clusterControls }
     let own: [Control] = controls(for: [KeyHintSpec(.previousMilestone, label: "back")] + keyHints.filter { $0.actions != [.back] })
-    let others: [Control] = [control(.propose, "propose"), leaderControl, control(.partition, "partition"), control(.why, "why")]
+    let others: [Control] = [
+      control(.why, "why"), control(.propose, "propose"), leaderControl, control(.partition, "partition"), control(.playPause, "play"),
+    ]
     return arranged(own, first: own.first?.key) + others.prefix(max(Self.controlCountWanted - own.count, 0))
   }
 
@@ -59,8 +61,8 @@ extension ClusterScreen {
     let isPlaying: Bool = playback.play.isPlaying || playback.autoplay.isRunning
     return [
       control(.back, "back"), control(.forward, "step", isPrimary: lesson.pane == nil), control(.playPause, isPlaying ? "pause" : "play"),
-      control(.why, "why"), control(.propose, "propose"), leaderControl, control(.restart, "restart"), control(.partition, "partition"),
-      control(.heal, "heal"),
+      control(.why, "why"), control(.propose, "propose"), control(.restart, "restart"), leaderControl,
+      control(.crash, "crash S\(focus.node)"), control(.partition, "partition"), control(.heal, "heal"),
     ]
   }
 
