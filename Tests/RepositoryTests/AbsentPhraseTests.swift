@@ -15,7 +15,8 @@ import Testing
     }
     #expect(scan.phrases.count > 100)
     for phrase in scan.impossible {
-      Issue.record("\(phrase)\nNothing shows that this can occur. Use the current wording, expect it where it occurs, or assert on a value.")
+      Issue.record(
+        "\(phrase)\nNothing shows that this can occur. Use the current wording, expect it where it occurs, or assert on a value.")
     }
   }
 
@@ -39,6 +40,8 @@ import Testing
         """#, path: "T")
     #expect(scan.phrases.count == 10)
     #expect(
-      scan.impossible == ["T:3: finish 3 writes", "T:4: steps down", "T:5: lease ended", "T:5: timed out", "T:6: timed out", "T:7: Loading"])
+      scan.impossible == [
+        "T:3: finish 3 writes", "T:4: steps down", "T:5: lease ended", "T:5: timed out", "T:6: timed out", "T:7: Loading",
+      ])
   }
 }

@@ -195,6 +195,10 @@ extension WhyNot.Need {
 extension Claim {
   /// A prediction is exported as the claim that it predicts, with the commands that lead there.
   fileprivate var flatStatement: Statement {
-    if case .after(let inputs, let inner) = self { inner.statement.adding("after", .text(commands(inputs, isExported: true))) } else { statement }
+    if case .after(let inputs, let inner) = self {
+      inner.statement.adding("after", .text(commands(inputs, isExported: true)))
+    } else {
+      statement
+    }
   }
 }

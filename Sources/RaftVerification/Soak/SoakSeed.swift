@@ -48,6 +48,7 @@ public struct SoakSeed: Sendable {
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }
-    return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: !ignoredCheckers.isEmpty).shrunk().text
+    return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: !ignoredCheckers.isEmpty).shrunk()
+      .text
   }
 }
