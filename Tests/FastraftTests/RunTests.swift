@@ -17,7 +17,7 @@ struct RunTests {
     let results = result.output.split(separator: "\n")
     #expect(results.count == names.count)
     for (line, name) in zip(results, names) {
-      #expect(line.hasPrefix("\(name): holds; ") && line.contains(/ [1-9]\d* expectation/), "\(line)")
+      #expect(line.hasPrefix("\(name): holds; ") && line.contains(/\b[1-9]\d* expectation/), "\(line)")
     }
   }
 
