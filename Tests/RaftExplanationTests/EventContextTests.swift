@@ -108,8 +108,8 @@ import Testing
     for words in example.absent { #expect(!text.contains(words), "\(text)") }
   }
 
-  @Test("A line that does not apply is absent", arguments: EventContextTests.absentLines) func absence(_ example: Case) throws {
-    let story = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n"))
-    #expect(!story.texts.contains { $0.hasPrefix(example.line) })
+  @Test("A line that does not apply is absent", arguments: EventContextTests.roundTrips) func absence(_ changes: String) throws {
+    let story = try Story("nodes=3 classic", "campaign 1; settle; \(changes); settle".replacingOccurrences(of: "; ", with: "\n"))
+    #expect(!story.texts.contains { $0.hasPrefix("already has that configuration") })
   }
 }

@@ -6,7 +6,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=4 fast", lines: "campaign 1; settle; propose 2 x; deliver all MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil), present: ["S3: MsgFastVote #24 from S3 to S1 (a vote for ‘x’ at index 2) is in flight"],
-      absent: ["no proposal or vote"]),
+      absent: ["is in flight between"]),
     Case(
       cluster: "nodes=4 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
@@ -25,7 +25,7 @@ extension WhyNotEndTests {
       present: ["would not commit on the fast track", "S2 is down", "S3 is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
-      present: ["has moved on from term 1 to term 2", "`campaign 2` 3 times"], absent: ["MsgVote 6"]),
+      present: ["has moved on from term 1 to term 2", "`campaign 2` 3 times"], absent: ["MsgVote #6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
       present: ["would not commit on the fast track", "S3 cannot cast a fast vote", "link from S1 to S3 blocks MsgApp"]),

@@ -45,7 +45,7 @@ import Testing
   @Test("A solution includes no more disk writes than it needs") func severalWrites() throws {
     let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
     let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
-    #expect(commit.ways.count == 1 && !text(commit).contains("finish 3 writes"), "\(text(commit))")
+    #expect(commit.ways.map { $0.steps.map(\.writeCount) } == [[2]], "\(text(commit))")
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil)))
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 3, content: nil)))
   }

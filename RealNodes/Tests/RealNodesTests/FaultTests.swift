@@ -32,7 +32,7 @@ import Testing
         ("heal", 302, token, nil), ("heal", 102, token, "403 fault commands have thei"),
         ("heal", 301, "x" + token.dropFirst(), "403 missing or wrong token\n"),
         ("crash 1", 301, token, "409 only fastraft serve --no"), ("cut 2>1", 301, token, "421 node 2 is not controlled"),
-        ("cut", 301, token, "400 expected cut|mend|hold|r"), ("cut 1>2", 301, token, "200 ok 1\n"),
+        ("cut", 301, token, "400 expected cut|reconnect|h"), ("cut 1>2", 301, token, "200 ok 1\n"),
       ] { #expect(try await order(line, port: servers.port + distance, token: token) == answer) }
       #expect(await servers.ask(1, "keys/second", put: "value") == nil)
       _ = try await order("heal", port: servers.port + 301, token: token)
@@ -83,7 +83,7 @@ import Testing
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
-    let result = try await Shell.run([fastraft.path, "chaos", "--time", "60", "--port", "\(PortBlock.take())", "--data", directory.path])
+    let result = try await Shell.run([fastraft.path, "chaos", "--time", "85", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
     #expect(result.output.hasSuffix("all checks passed\n") && !result.output.contains("unknown"), "\(result.output)")
     let clients = try await Shell.run([fastraft.path, "open", "--check", directory.appending(path: "clients.log").path])

@@ -94,7 +94,7 @@ extension ClusterScreen {
     live?.faults.note(fault)
     guard let live else { return }
     _ = follow([RecordedStep(node: fault.nodes.first ?? focus.node, time: 0, event: fault.event)], live)
-    notice = Notice(text: ":\(fault)   applied to the live cluster", kind: .command)
+    notice = Notice(text: ":\(fault.shownText)   applied to the live cluster", kind: .command)
   }
 
   /// Shows an error if the current run is live. A live run can't be replaced: the cluster's events would go to the new run, and keys meant

@@ -43,7 +43,7 @@ func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
 func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }
 
 /// Formats inputs as the commands that a user would type. Repeated commands are merged, as in `` `persist 2` twice ``.
-func commands(_ inputs: [Input]) -> String {
+func commands(_ inputs: [Input], isExported: Bool = false) -> String {
   var runs: [(input: Input, count: Int)] = []
   for input in inputs {
     if runs.last?.input == input { runs[runs.count - 1].count += 1 } else { runs.append((input, 1)) }
@@ -51,7 +51,8 @@ func commands(_ inputs: [Input]) -> String {
   return list(
     runs.map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
-      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
+      let command: Command = Command(for: input)
+      return "`\(isExported ? command.exportedText : command.description)`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
     })
 }
 

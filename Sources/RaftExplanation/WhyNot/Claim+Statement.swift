@@ -8,7 +8,7 @@ extension Claim {
     case .notYet: Statement("notYet")
     case .noSuchNode(let node): Statement("noSuchNode", ["node": .node(node)])
     case .unrecorded(let node): Statement("unrecorded", ["node": .node(node)])
-    case .fault(let fault): Statement("fault", ["fix": .text(commands(fault.fix))])
+    case .fault(let fault): Statement("fault", ["fix": .text(commands(fault.fix, isExported: true))])
     case .ruleOff: Statement("ruleOff")
     case .inFlight(let message): Statement("inFlight", ["message": .message(message)])
     case .undeliverable(let message): Statement("undeliverable", ["message": .message(message)])

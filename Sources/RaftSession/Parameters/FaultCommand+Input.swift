@@ -25,8 +25,14 @@ extension FaultCommand {
     }
   }
 
+  /// The command as the screen shows it. Nodes are sent `description`, which says `mend` for `reconnect`.
+  package var shownText: String {
+    guard case .links(_, .cut(false)) = self else { return description }
+    return Command.reconnect.name + description.drop { $0 != " " }
+  }
+
   /// The event that represents this fault command in a run's journal.
-  package var event: RecordedStep.Event { .faultApplied(description, links: linkInput) }
+  package var event: RecordedStep.Event { .faultApplied(shownText, links: linkInput) }
 
   /// The input that makes the same link change in the simulation, or nil if there is none. Recordings contain node state but not link
   /// state, so link faults must be applied to the simulated network separately.

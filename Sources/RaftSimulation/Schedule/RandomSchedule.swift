@@ -36,7 +36,7 @@ public struct RandomSchedule: Sendable {
   public init(
     seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(), mutants: [Mutant] = [],
     bootstrap: Bool = false,
-    passingOver ignoredCheckers: [String] = []
+    ignoredCheckers: [String] = []
   ) {
     self.ignoredCheckers = ignoredCheckers
     randomness = Randomness(seed: seed)

@@ -63,7 +63,7 @@ struct Roster {
 
   /// Whether the text stands for "no vote". Call it only if the text is not the name of a node.
   private static func meansNoVote(_ text: String) -> Bool {
-    ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int(text) ?? 0) < 0
+    ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int64(text) ?? 0) < 0
   }
 
   private static func reported(by event: TraceEvent) -> Reported {
@@ -84,7 +84,7 @@ struct Roster {
     case .config: reported.insert(.config)
     case .apply(_, let value): if value != nil { reported.insert(.appliedValues) }
     case .crash, .restart: reported.insert(.restart)
-    case .call, .return, .note, .reset, .gap: break
+    case .applySnapshot, .call, .return, .note, .reset, .gap: break
     }
     return reported
   }

@@ -271,8 +271,7 @@ extension Wording {
       }
       inputs.append(action)
     }
-    let purpose: String = if inputs.count == 1, case .mend = inputs[0] { " to reconnect those nodes" } else { "" }
-    return (steps + ["run \(commands(inputs))\(purpose)"]).joined(separator: ", ")
+    return (steps + ["run \(commands(inputs))"]).joined(separator: ", ")
   }
 
   private static func phrase(_ fault: Fault) -> Phrase {

@@ -12,9 +12,9 @@ private let checker: [String: String]? = {
 }()
 
 @Suite(
-  "fastraft traces checks runs against the specification", .serialized,
+  "fastraft validate checks runs against the specification", .serialized,
   .enabled(if: checker != nil, "TLC or Java is not installed; Specification/check --install fetches TLC"))
-struct TracesCommandTests {
+struct ValidateCommandTests {
   /// A scenario that covers a fast commit known only to the leader, its recovery, a read, a restart, a snapshot and joint consensus.
   private static let story = """
     campaign 1;settle;block 1>2 1>3 MsgApp;propose 2 x;step 12;crash 1;drop all;heal;campaign 2;settle;propose 2 y;read 2 k;settle
@@ -63,7 +63,7 @@ struct TracesCommandTests {
   ]
 
   private func traces(_ arguments: [String]) throws -> Invocation.Result {
-    try Fastraft.run(["traces"] + arguments, environment: checker ?? [:])
+    try Fastraft.run(["validate"] + arguments, environment: checker ?? [:])
   }
 
   private func trace(_ cluster: String, _ commands: String = story) throws -> String {
@@ -174,7 +174,7 @@ struct TracesCommandTests {
       "null",
     ])
   func hostile(line: String) throws {
-    let result = try Fastraft.run(["traces", "/dev/stdin"], input: "{\"trace\":\"fastraft.1\"}\r\n\(line)\r\n")
+    let result = try Fastraft.run(["validate", "/dev/stdin"], input: "{\"trace\":\"fastraft.1\"}\r\n\(line)\r\n")
     #expect(result.status == 2 && result.errors.hasPrefix("fastraft: /dev/stdin:2: expected an event"), "\(result.errors)")
   }
 }
