@@ -36,7 +36,7 @@ struct RaceBars {
       count += 1
     }
     let shown: ArraySlice<RaceRow> = rows.suffix(count)
-    let longest: Int = scale(for: shown.flatMap { [$0.fastProgress, $0.classicProgress] })
+    let longest: Int64 = scale(for: shown.flatMap { [$0.fastProgress, $0.classicProgress] })
     // Without a gap, the two bars of a proposal would merge with those of the next.
     let gap: [StyledText] = lineCount + count - 1 <= height ? [StyledText()] : []
     return shown.map { row in
@@ -49,14 +49,14 @@ struct RaceBars {
   }
 
   /// The length that fills a whole bar. A long wait is cut short, because it would shrink all other bars to nothing.
-  private func scale(for bars: [RaceProgress]) -> Int {
-    let usual: Int? = bars.filter { $0.isCommitted && $0.wait == nil }.map(length).filter { $0 > 0 }.min()
+  private func scale(for bars: [RaceProgress]) -> Int64 {
+    let usual: Int64? = bars.filter { $0.isCommitted && $0.wait == nil }.map(length).filter { $0 > 0 }.min()
     return max(bars.map(length).filter { length in usual.map { length <= 5 * $0 } ?? true }.max() ?? 1, 1)
   }
 
-  private func length(_ progress: RaceProgress) -> Int { unit == .time ? Int(progress.microseconds) : progress.delays ?? 0 }
+  private func length(_ progress: RaceProgress) -> Int64 { unit == .time ? Int64(progress.microseconds) : Int64(progress.delays ?? 0) }
 
-  private func line(_ name: String, _ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
+  private func line(_ name: String, _ progress: RaceProgress, _ role: StyleRole, _ longest: Int64, _ columns: Int) -> StyledText {
     let delays: String = progress.wait != nil ? "waited" : progress.delays.map { counted($0, "delay") } ?? ""
     let value: String = " " + delays.padded(toColumns: 9) + "\(progress.microseconds / 1000) ms".padded(toColumns: 7, .right)
     return StyledText(name.padded(toColumns: 8), role, .bold) + bar(progress, role, longest, columns).padded(toColumns: columns)
@@ -65,9 +65,9 @@ struct RaceBars {
 
   /// Formats a bar as one numbered block per message delay. The bar is hatched instead if its proposal is pending or had to wait for a
   /// timer.
-  private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
-    let width: Int =
-      unit == .delays && progress.delays == nil ? columns : min(max(min(length(progress), longest) * columns / longest, 1), columns)
+  private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int64, _ columns: Int) -> StyledText {
+    let scaled: Int = Int(min(length(progress), longest) * Int64(columns) / longest)
+    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(scaled, 1), columns)
     if length(progress) > longest && columns > 6 {
       let style = Style(progress.wait == nil ? role : .dim)
       return StyledText(String(repeating: glyphs.barHalf, count: columns - 5), style) + StyledText(glyphs.show(" … "), .text, .bold)
