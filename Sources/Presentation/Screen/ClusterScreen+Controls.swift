@@ -1,3 +1,4 @@
+import Raft
 import RaftExplanation
 import RaftLessons
 import RaftSession

@@ -1,5 +1,6 @@
 import ClusterView
 import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 
