@@ -56,7 +56,20 @@ public enum FastTrackState: Hashable, Sendable {
   /// The user has switched new proposals to the classic track.
   case switchedOff
   case open
+  /// The leader would count fast votes, but too few voters can send it one.
+  case withoutQuorum
   case closed(reason: String?)
+
+  /// The state as the status line shows it.
+  public var text: String {
+    switch self {
+    case .unsupported: "classic Raft"
+    case .switchedOff: "fast track off"
+    case .open: "fast track open"
+    case .withoutQuorum: "no fast quorum"
+    case .closed: "fast track closed"
+    }
+  }
 }
 
 /// The network's current faults: partitions, cut links and impaired links.

@@ -10,8 +10,8 @@ import TextFormats
 /// `event`, `text` and `message`), `claims`, `rule` and `citation`.
 ///
 /// An answer to "why not" has the keys `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`,
-/// `opening`, `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text`
-/// and fields that depend on its kind. Fields that do not apply are null.
+/// `opening`, `ways` (each with `steps` and `outcome`), `commands` (the advice), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A
+/// claim has `kind`, `text` and fields that depend on its kind. Fields that do not apply are null.
 public enum WhyExport {
   /// Returns the answer as one JSON object per line.
   public static func json(of answer: WhyAnswer) -> String {
@@ -51,7 +51,8 @@ public enum WhyExport {
       [
         ("hasHappened", "\(answer.hasHappened)"), ("headline", JSONText.string(answer.headline)), ("needs", JSONText.array(needs)),
         ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { "\(Command(for: $0))" })),
-        ("ways", JSONText.array(ways)), ("isComplete", "\(answer.isComplete)"),
+        ("ways", JSONText.array(ways)), ("commands", answer.advice.map { strings($0.commands) } ?? "null"),
+        ("isComplete", "\(answer.isComplete)"),
         ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
         ("claims", JSONText.array(answer.statements.map(json(of:)))),
       ] + rule(answer.rule))

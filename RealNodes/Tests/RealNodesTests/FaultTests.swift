@@ -48,7 +48,7 @@ import Testing
   func screen() async throws {
     let screen = try await ServedScreen()
     func leader(besides former: Int = 0) async throws -> Int {
-      try #require(Int(try await screen.see("term \\d+ +leader S([^\(former)]) .*fast track open")))
+      try #require(Int(try await screen.see("term \\d+ +leader S([^\(former)]) .*(?:fast track open|no fast quorum)")))
     }
     do {
       let first = try await leader()

@@ -60,7 +60,7 @@ struct StatusLine {
       let text: String = cuts.count > 2 ? "\(cuts.count) links cut" : "Cut: " + cuts.map { $0.text(in: view) }.joined(separator: ", ")
       items.append(Item(text: StyledText(" \(text) ", .linkCut, [.bold, .reverse]), rank: 7, action: .links))
     }
-    items.append(Item(text: StyledText(source ?? trackText, .statusBar), rank: 9))
+    items.append(Item(text: StyledText(source ?? view.fastTrack.text, .statusBar), rank: 9))
     if let count { items.append(Item(text: StyledText("\(count)", .statusBarStrong, .bold), rank: 2, isRight: true)) }
     if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
@@ -79,14 +79,5 @@ struct StatusLine {
     guard let leader = leaders.first else { return view.nodes.contains { $0.role == .unreported } ? "no known leader" : "no leader" }
     if leaders.count > 1 { return "leaders " + leaders.map { $0.name }.joined(separator: ", ") }
     return "leader \(leader.name)" + (leader.term < view.term ? " (term \(leader.term))" : "")
-  }
-
-  private var trackText: String {
-    switch view.fastTrack {
-    case .unsupported: "classic Raft"
-    case .switchedOff: "fast track off"
-    case .open: "fast track open"
-    case .closed: "fast track closed"
-    }
   }
 }

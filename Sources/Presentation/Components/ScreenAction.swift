@@ -26,9 +26,8 @@ enum ScreenAction: Sendable {
   case go(to: Bookmark)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Apply a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then the solution's
-  /// message deliveries.
-  case applySolution(WhyNot.Solution, opening: [Input])
+  /// Run the commands that the "why not" dialog advised.
+  case followAdvice(WhyNot.Advice)
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)

@@ -4,8 +4,8 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Explains why something, such as a commit, has not happened yet. Shows what is required, which nodes are blocked and why, and which
-/// message deliveries would make it happen.
+/// Explains why something, such as a commit, has not happened yet. Shows the commands that would make it happen, what is required, which
+/// nodes are blocked and why, and every request that is still waiting.
 struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs
@@ -24,13 +24,19 @@ struct WhyNotOverlay: Component {
     return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, about: context.ui.selectedNode))]
   }
 
+  private static let waitingCountMax: Int = 100
+
   private let subjects: [WhyNot]
+  private let waiting: (texts: [String], omittedCount: Int)
   private var selected = 0
   private var scrolling = Scrolling()
 
-  private init(_ run: Run, about node: NodeID) { subjects = run.openQuestions(about: node).map(run.whyNot) }
+  private init(_ run: Run, about node: NodeID) {
+    subjects = run.openQuestions(about: node).map(run.whyNot)
+    waiting = run.waitingRequests(countMax: Self.waitingCountMax)
+  }
 
-  var keyHints: [KeyHintSpec] { Self.allKeyHints.filter { $0.actions != [.choose] || !subjects[selected].ways.isEmpty } }
+  var keyHints: [KeyHintSpec] { Self.allKeyHints.filter { $0.actions != [.choose] || subjects[selected].advice != nil } }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.turnPage(press.action) { return [] }
@@ -38,8 +44,8 @@ struct WhyNotOverlay: Component {
     switch press.action {
     case .nextPane, .columnRight, .rowDown: selected = (selected + 1) % subjects.count
     case .previousPane, .columnLeft, .rowUp: selected = (selected + subjects.count - 1) % subjects.count
-    case .choose: return subjects[selected].ways.first.map { [.close, .applySolution($0, opening: subjects[selected].opening)] }
-    default: return context.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noSolutionText)] : press.closing
+    case .choose: return subjects[selected].advice.map { [.close, .followAdvice($0)] }
+    default: return context.keys.keys(of: .choose).contains(press.key) ? [.problem("There are no commands to run.")] : press.closing
     }
     return []
   }
@@ -56,10 +62,14 @@ struct WhyNotOverlay: Component {
     for (position, other) in subjects.enumerated() {
       tabs.append(" \(Self.name(of: other.subject)) ", position == selected ? .tabActive : .tab, position == selected ? .bold : [])
     }
-    var lines = [tabs, StyledText(), StyledText(subject.headline, .title, .bold)]
-    lines += subject.needs.map { StyledText("  \($0.text)", $0.short == 0 ? .reached : .shortfall) }
-    lines += subject.obstacles.map { StyledText("  \(nodeName($0.node))  ", .text, .bold) + StyledText($0.text, .text) }
-    if !subject.hasHappened && !subject.isImpossible { lines += [StyledText()] + Self.solutionLines(subject, canvas.glyphs) }
+    let causes: String = String(subject.headline.unicodeScalars.dropFirst(subject.conclusion.unicodeScalars.count))
+    var lines: [StyledText] = [tabs, StyledText(), StyledText(subject.conclusion, .title, .bold) + StyledText(causes)]
+    if let outlook = subject.outlook { lines.append(StyledText(outlook)) }
+    if let advice = subject.advice { lines += Self.lines(of: advice, width: width - 4) }
+    let details: [String] = subject.needs.map { $0.text } + subject.obstacles.map { $0.sentence }
+    if !details.isEmpty { lines += [StyledText()] + details.map { StyledText("  " + $0) } }
+    if !waiting.texts.isEmpty { lines += [StyledText(), StyledText("Still waiting", .dim)] + waiting.texts.map { StyledText("  " + $0) } }
+    if waiting.omittedCount > 0 { lines.append(StyledText("  and \(waiting.omittedCount) more", .dim)) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     canvas.text(subject.hasHappened ? "Already happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
@@ -78,16 +88,14 @@ struct WhyNotOverlay: Component {
     }
   }
 
-  private static func solutionLines(_ subject: WhyNot, _ glyphs: GlyphSet) -> [StyledText] {
-    if subject.ways.isEmpty { return [StyledText(subject.noSolutionText, .warning)] }
-    var lines = [StyledText(subject.waysTitle, .dim)]
-    let texts = subject.wayTexts
-    for text in texts.prefix(8) { lines.append(StyledText("  \(glyphs.middleDot) ", .dim) + StyledText(text, .text)) }
-    if texts.count > 8 { lines.append(StyledText("  and \(texts.count - 8) others", .dim)) }
-    if !subject.isComplete {
-      lines.append(StyledText("  the search did not try every delivery order, so there may be other solutions", .dim))
+  /// Lays out the commands so that none is split between lines, if it fits on one.
+  private static func lines(of advice: WhyNot.Advice, width: Int) -> [StyledText] {
+    var lines: [StyledText] = [StyledText("Run")]
+    for command in advice.commands.map(ReasonText.command) {
+      if lines[lines.count - 1].columns + 2 + command.columns > width { lines.append(StyledText("   ")) }
+      lines[lines.count - 1] += StyledText("  ") + command
     }
-    return lines
+    return lines + [StyledText("Then \(advice.outcome).")]
   }
 
   private static func name(of subject: WhyNot.Subject) -> String {

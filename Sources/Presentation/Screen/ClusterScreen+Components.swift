@@ -105,7 +105,7 @@ extension ClusterScreen {
     case .seek(let event): seek(to: event)
     case .go(let bookmark): go(to: bookmark)
     case .compare(let branch): compare(branch: branch)
-    case .applySolution(let way, let opening): applySolution(way, opening: opening)
+    case .followAdvice(let advice): follow(advice)
     case .follow(let found): follow(found)
     case .select(let node): focus.node = node
     case .selectMessage(let number):

@@ -71,12 +71,11 @@ extension ClusterScreen {
     notice = nil
   }
 
-  /// Applies a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then a minimal set
-  /// of message deliveries.
-  mutating func applySolution(_ way: WhyNot.Solution, opening: [Input]) {
-    for input in opening { apply(input) }
-    run.applySteps(way)
-    notice = Notice(text: way.text, kind: .information)
+  /// Runs the commands that the "why not" dialog advised. On a live cluster, they start a simulated branch.
+  mutating func follow(_ advice: WhyNot.Advice) {
+    for input in advice.inputs { run.apply(input) }
+    autosave.unsavedCount += 1
+    notice = Notice(text: advice.commands.map { ":" + $0 }.joined(separator: "  "), kind: .command)
     settle()
   }
 }

@@ -1,4 +1,5 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -58,12 +59,25 @@ extension ClusterScreen {
     if stopAtLiveHead() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
-      notice = Notice(text: "The cluster is idle. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
+      // The messages that follow a commit lead to no milestone, but the cluster is not idle until they have arrived.
+      while run.cursor - start < Self.eventCountToMilestoneMax && run.nextStepInput() != .tick(nil) { run.stepForward() }
+      notice =
+        run.cursor > start ? Notice(text: ":step \(run.cursor - start)", kind: .command) : Notice(text: standstillText, kind: .information)
       return false
     }
     notice = Notice(text: ":step \(run.cursor - start)", kind: .command)
     if !record.violations.isEmpty { stopForViolation(record) }
     return record.violations.isEmpty
+  }
+
+  /// Says why no milestone lies ahead.
+  private var standstillText: String {
+    if run.cluster.isSettled && run.waitingRequests(countMax: 0).omittedCount == 0 {
+      return "The cluster is idle. Press \(keyName(of: .propose)) to propose a value."
+    }
+    let state: String =
+      run.cluster.isQuorumAlive ? "Nothing commits in the next \(Self.eventCountToMilestoneMax) events" : "There is no quorum"
+    return "\(state). Press \(keyName(of: .whyNot)) to see what is missing."
   }
 
   private mutating func goToPreviousMilestone() {

@@ -19,6 +19,9 @@ extension EventClaim {
     case .proposalSent(let node, let index, let only):
       Statement("proposalSent", ["node": .node(node), "index": .number(index), "only": only.map(Statement.Value.node)])
     case .voteNotSent(let node): Statement("voteNotSent", ["node": .node(node)])
+    case .repeatedVote(let candidate, let voter): Statement("repeatedVote", ["candidate": .node(candidate), "voter": .node(voter)])
+    case .votesWithoutValue(let leader, let index, let count):
+      Statement("votesWithoutValue", ["leader": .node(leader), "index": .number(index), "count": .count(count)])
     case .countsOwnEntries(let node, let index): Statement("countsOwnEntries", ["node": .node(node), "index": .number(index)])
     case .countsOwnVote(let node): Statement("countsOwnVote", ["node": .node(node)])
     case .lyingDisk(let node): Statement("lyingDisk", ["node": .node(node)])

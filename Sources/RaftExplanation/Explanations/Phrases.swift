@@ -42,14 +42,19 @@ func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
 
 func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }
 
-/// Formats inputs as the commands that a user would type. Repeated commands are merged, as in `` `persist 2` twice ``.
-func commands(_ inputs: [Input]) -> String {
+/// Groups consecutive equal inputs.
+func repetitions(in inputs: [Input]) -> [(input: Input, count: Int)] {
   var runs: [(input: Input, count: Int)] = []
   for input in inputs {
     if runs.last?.input == input { runs[runs.count - 1].count += 1 } else { runs.append((input, 1)) }
   }
-  return list(
-    runs.map { input, count in
+  return runs
+}
+
+/// Formats inputs as the commands that a user would type. Repeated commands are merged, as in `` `persist 2` twice ``.
+func commands(_ inputs: [Input]) -> String {
+  list(
+    repetitions(in: inputs).map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
       return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
     })
@@ -168,10 +173,10 @@ extension ClassicReason {
     case .off: ("fast proposals are switched off", .r17)
     case .gateClosed: ("it has no entry from the current term yet", .r2)
     case .windowFull: ("every index in its proposal window is taken", .l5)
-    case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
+    case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", nil)
     case .confChange: ("membership changes never use the fast track", .r13)
     case .contention(let quiet, let caution):
-      ("it tries the fast track only after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
+      ("it tries the fast track only after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", nil)
     case .noLeader: ("it does not know of a leader", nil)
     }
   }

@@ -173,7 +173,7 @@ extension Rule {
     case .commitRule:
       Text(
         "commit rule", "Raft paper §5.4.2",
-        "a leader counts replicas only for entries from its own term; earlier entries commit along with them.",
+        "an entry from the leader's own term commits once a majority has it; earlier entries commit only along with it.",
         "Raft paper §5.4.2 and figure 8; thesis 3.6.2; etcd/raft raft.go, maybeCommit")
     case .commitIndex:
       Text(

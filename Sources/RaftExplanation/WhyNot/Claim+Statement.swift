@@ -48,8 +48,11 @@ extension Claim {
       Statement("olderTerm", ["leader": .node(leader), "index": .number(index), "term": .term(term), "with": .number(with)])
     case .holds(let node, let index, let value): Statement("holds", ["node": .node(node), "index": .number(index), "value": .value(value)])
     case .nothingAt(let leader, let index): Statement("nothingAt", ["leader": .node(leader), "index": .number(index)])
-    case .appendLost(let node, let leader, let index):
-      Statement("appendLost", ["node": .node(node), "leader": .node(leader), "index": .number(index)])
+    case .nothingProposed(let leader, let index): Statement("nothingProposed", ["leader": .node(leader), "index": .number(index)])
+    case .pending(let proposal): Statement("pending", ["node": .node(proposal.node), "value": .value(proposal.value)])
+    case .appendLost(let node, let leader, let index, let loss):
+      Statement(
+        "appendLost", ["node": .node(node), "leader": .node(leader), "index": .number(index), "event": loss.map { .count($0.event) }])
     case .proposalLost: Statement("proposalLost")
     case .proposalStranded(_, let node, let index): Statement("proposalStranded", ["node": .node(node), "index": .number(index)])
     case .noLeaderToFollow(let node): Statement("noLeaderToFollow", ["node": .node(node)])

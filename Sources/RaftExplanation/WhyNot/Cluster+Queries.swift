@@ -10,7 +10,11 @@ extension SimulatedNode {
   var lastLogPosition: EntryPosition {
     raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
   }
+  /// Whether the whole log is on disk.
+  var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
   var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
+  /// The fast proposals whose outcome the node is waiting for.
+  var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 
   func logEntries(from first: LogIndex) -> [Entry] {
     let start: LogIndex = max(first, firstLogIndex)
@@ -94,8 +98,37 @@ extension Cluster {
     return nodes.contains { node in
       let conflicting: [Entry] = conflictingEntries(of: node, with: leader)
       let held: [Entry] = node.logEntries(from: commits.lastIndex + 1).filter { !conflicting.contains($0) } + node.slotEntries
-      return (held + (node.raft?.replica.proposer.pending.map { $0.entry } ?? [])).contains(where: matches)
+      return (held + node.proposedEntries).contains(where: matches)
     }
+  }
+
+  /// Returns the index that a quorum must acknowledge for `index` to commit. The result may be higher than `index`, because a leader counts
+  /// replicas only for entries of its own term (Raft paper, section 5.4.2).
+  func countedIndex(for index: LogIndex, at leader: NodeID) -> LogIndex {
+    guard !settings.mutants.broken.contains(.olderTermsCommittedByCount), let replica = replica(of: leader) else { return index }
+    return stride(from: index, through: replica.log.lastIndex, by: 1).first { replica.log.termOrZero(at: $0) == replica.term } ?? index
+  }
+
+  /// Whether so many nodes have voted for different values that none can reach a fast quorum. The leader counts as a possible vote for
+  /// every value, because it votes for whichever one it chooses.
+  func isFastVoteSplit(at index: LogIndex, of leader: NodeID) -> Bool {
+    let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
+    return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
+      count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
+    }
+  }
+
+  /// Whether enough voters for a fast commit are up, able to write, and able to get a vote to the leader.
+  func hasFastQuorum(at leader: NodeID) -> Bool {
+    guard let replica = replica(of: leader) else { return false }
+    let voters: [NodeID] = replica.tracker.voterNodes
+    let able: Int = voters.count { voter in
+      let link: Link = Link(from: voter, to: leader)
+      return !(faults(of: voter) + faults(on: link, [.fastVote])).contains {
+        [.down(voter), .stalledDisk(voter), .cut(link), .blocked(link, .fastVote), .lossy(link, percent: 100)].contains($0)
+      }
+    }
+    return able >= replica.fastCommitQuorum(voters: voters.count)
   }
 
   /// The first membership change in the node's log that it has not applied, with the configuration that the core derives from it.
@@ -143,6 +176,11 @@ extension Cluster {
   }
 
   func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }
+}
+
+extension Replica {
+  /// The number of fast votes that this leader waits for before it chooses a value. An eager leader waits for none (rule E1).
+  var votesToChoose: Int { config.appendsEagerly ? 0 : decisionQuorum(voters: tracker.voterNodes.count) }
 }
 
 extension Entry {

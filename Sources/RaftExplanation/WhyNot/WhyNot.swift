@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
@@ -53,12 +54,10 @@ public struct WhyNot: Hashable, Sendable {
   public struct Wait: Hashable, Sendable {
     public var ticks: Int
     var result: Outcome
-    var hasSlowDisks: Bool
 
     public var outcome: String { result.text }
     /// Whether waiting is enough to reach the goal. False if a different value commits instead of the expected one.
     public var isEnough: Bool { result.replaced == nil }
-    public var condition: String { "if the cluster runs without \(hasSlowDisks ? "network or disk" : "network") delays" }
   }
 
   /// A condition that is not met yet, usually a quorum that has to be reached.
@@ -80,6 +79,9 @@ public struct WhyNot: Hashable, Sendable {
     public var text: String
     /// Whether ``text`` starts with a verb whose subject is the node.
     var startsWithVerb: Bool
+
+    /// The text with the node's name in front.
+    public var sentence: String { "\(nodeName(node))\(startsWithVerb ? "" : ":") \(text)" }
   }
 
   public var subject: Subject
@@ -90,6 +92,8 @@ public struct WhyNot: Hashable, Sendable {
   public var isImpossible: Bool
   /// The conclusion, followed by its main causes.
   public var headline: String
+  /// The first sentence of ``headline``.
+  public var conclusion: String
   /// The inputs to apply before any of the solutions in ``ways``, such as starting a campaign.
   public var opening: [Input]
   public var needs: [Need]
@@ -101,8 +105,10 @@ public struct WhyNot: Hashable, Sendable {
   /// False if the search for solutions ran out of budget before it had tried every combination of steps.
   public var isComplete: Bool
   public var rule: Rule?
-  /// The text to show if ``ways`` is empty. It says what waiting would achieve and what would unblock the cluster.
-  public var noSolutionText: String
+  /// The best way forward. Nil if the goal is reached or impossible, or if the search found none.
+  public var advice: Advice?
+  /// What waiting would achieve, or that nothing helps. Nil if ``advice`` says enough.
+  public var outlook: String?
   /// Everything that the answer asserts.
   public var statements: [Statement]
   var claims: [Claim]
@@ -113,68 +119,36 @@ public struct WhyNot: Hashable, Sendable {
 }
 
 extension WhyNot {
-  init(_ findings: Findings, _ wording: Wording) {
+  init(_ findings: Findings, _ wording: Wording, in run: Run) {
     let search: SearchResult = findings.search
     (subject, expected) = (findings.goal.subject, findings.goal.expected)
     (hasHappened, isImpossible) = (findings.status == .happened, findings.status == .impossible)
     (opening, ways, wait, remedy, isComplete) = (search.opening, search.ways, search.wait, search.remedy, search.isComplete)
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
+    conclusion = wording.sentences(Array(findings.summary.prefix(1))) + "."
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
     obstacles = findings.rows.sorted { $0.key < $1.key }.map { node, claims in
       let row: (text: String, startsWithVerb: Bool) = wording.row(claims, of: node)
       return Obstacle(node: node, text: row.text, startsWithVerb: row.startsWithVerb)
     }
-    let outlook: [Claim] = findings.status == .pending ? search.claims(about: findings.goal) : []
-    noSolutionText =
-      outlook.isEmpty || !search.ways.isEmpty ? "The search found no steps that would help." : wording.sentences(outlook) + "."
-    claims = findings.stateClaims + outlook
+    claims = findings.stateClaims
+    if findings.status == .pending {
+      claims += search.claims(about: findings.goal)
+      advice = Advice(search, goal: findings.goal, in: run)
+      if search.ways.isEmpty, let wait = search.wait {
+        outlook = wording.sentences([.wait(goal: findings.goal, wait: wait)]) + "."
+      } else if advice == nil {
+        outlook = search.isComplete ? "The search found no commands that would help." : "The search gave up before it found a way forward."
+      }
+    }
     statements = claims.map { $0.flatStatement.saying(wording.sentences([$0])) }
-  }
-
-  /// The heading above ``wayTexts``.
-  public var waysTitle: String {
-    if ways.first?.steps.isEmpty == true { return "Running \(commands(opening)) is enough:" }
-    let title: String? = choice.map { count, groups in
-      "if you take " + (count == groups.count ? "one step from each line" : "any \(count) of these \(groups.count) steps")
-        + ", \(ways[0].outcome):"
-    }
-    return (Wording.after(opening) + (title ?? (ways.count == 1 ? "do the following:" : "do any one of the following:")))
-      .asSentence
-  }
-
-  /// The solutions as text, normally one line each. If they can be summarized as "take any n of these steps", each line instead lists a
-  /// group of interchangeable steps.
-  public var wayTexts: [String] { choice.map { $0.groups.map { $0.map { $0.text }.joined(separator: ", or ") } } ?? ways.map { $0.text } }
-
-  /// A compact form of the solutions: pick any `count` of the groups, and take one step from each. Nil if the solutions don't fit that
-  /// pattern or have different outcomes.
-  private var choice: (count: Int, groups: [[Step]])? {
-    guard ways.count > 2, let size = ways.first?.steps.count, size > 1,
-      ways.allSatisfy({ $0.steps.count == size && $0.result == ways[0].result })
-    else { return nil }
-    var groups: [[Step]] = []
-    var known: Set<Step> = []
-    for step in ways.flatMap({ $0.steps }) where known.insert(step).inserted {
-      let partners: Set<Step> = Set(ways.filter { $0.steps.contains(step) }.flatMap { $0.steps })
-      if let position = groups.firstIndex(where: partners.isDisjoint) { groups[position].append(step) } else { groups.append([step]) }
-    }
-    // `counts[k]` is the number of ways to pick k steps with at most one step from each group.
-    var counts: [Int] = [1] + Array(repeating: 0, count: size)
-    for group in groups {
-      for size in (1...size).reversed() { counts[size] += counts[size - 1] * group.count }
-    }
-    return counts[size] == ways.count ? (size, groups) : nil
   }
 
   /// The whole answer as plain text.
   public var lines: [String] {
-    var lines: [String] = [headline] + needs.map { "  \($0.text)" }
-    lines += obstacles.map { "  \(nodeName($0.node))\($0.startsWithVerb ? "" : ":") \($0.text)" }
-    if !hasHappened && !isImpossible { lines += ways.isEmpty ? [noSolutionText] : [waysTitle] + wayTexts.map { "  \($0)" } }
-    if !isComplete { lines.append("The search did not try every delivery order, so there may be other solutions.") }
-    if let rule { lines.append(rule.citation) }
-    return lines
+    [headline] + needs.map { "  \($0.text)" } + obstacles.map { "  \($0.sentence)" }
+      + [outlook, advice?.text, rule?.citation].compactMap { $0 }
   }
 }
 

@@ -57,7 +57,7 @@ package struct PageEvents {
     logChanges.add(record)
     if !isRoutine {
       history.extend(from: record.number, in: run)
-      history.trim(toMessageCount: (Self.rowCount + 4) * run.nodeIDs.count)
+      history.trim(toMessageCount: (Self.rowCount + 4) * run.nodeIDs.count, inFlight: run.messagesInFlight)
     }
     let lines: String = run.lines(of: record.number).jsonArray { line in ((line.node.map { nodeName($0) + " " } ?? "") + line.text).json }
     var members: [(String, String)] = [("time", "\(record.time)"), ("lines", lines)]

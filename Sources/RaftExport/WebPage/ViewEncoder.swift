@@ -91,13 +91,6 @@ struct ViewEncoder {
   }
 
   private static func status(of view: ClusterView) -> String {
-    let track: String =
-      switch view.fastTrack {
-      case .unsupported: "classic Raft"
-      case .switchedOff: "fast track off"
-      case .open: "fast track open"
-      case .closed: "fast track closed"
-      }
     let cuts: [String] = view.network.cuts.map { view.name(of: $0.from) + ($0.isBothWays ? "↔" : "→") + view.name(of: $0.to) }
     var faults: [String] = view.partitionText.map { ["Partitioned: \($0)"] } ?? []
     if !cuts.isEmpty { faults.append("Cut: " + cuts.joined(separator: ", ")) }
@@ -107,7 +100,8 @@ struct ViewEncoder {
       JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
     }
     return JSONText.object([
-      ("term", view.nodes.contains { $0.isTermKnown } ? "\(view.term)" : "\"?\""), ("track", (view.isComplete ? track : "trace").json),
+      ("term", view.nodes.contains { $0.isTermKnown } ? "\(view.term)" : "\"?\""),
+      ("track", (view.isComplete ? view.fastTrack.text : "trace").json),
       ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
       ("faults", faults.jsonArray { $0.json }), ("membership", view.membership.jsonOrNull { $0.json }),
     ])

@@ -161,13 +161,18 @@ extension RaceLane {
     let outcome: ProposalResult = result(of: submission)
     let inFlight: Int = cluster.network.messages.filter { $0.request == first.request }.map { $0.delay }.max() ?? 1
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
+    let wait: RaceWait? = wait(of: submission, outcome)
     return RaceProgress(
       isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : max(inFlight - 1, 0),
-      microseconds: outcome.microseconds ?? elapsed, retryCount: submission.attempts.count - 1, wait: wait(of: submission, outcome))
+      microseconds: outcome.microseconds ?? elapsed, retryCount: submission.attempts.count - 1, wait: wait,
+      isWaiting: wait == .link || wait == .election && !outcome.isCommitted && leaderTerm == nil)
   }
 
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
-    if submission.sawElection { return .election }
+    if submission.sawElection {
+      let isCutOff: Bool = cluster.leader.map { cluster.network.isCut(Link(from: submission.node, to: $0)) } == true
+      return isCutOff && !result.isCommitted ? .link : .election
+    }
     if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.

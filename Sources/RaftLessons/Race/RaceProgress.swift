@@ -10,6 +10,8 @@ public struct RaceProgress: Hashable, Sendable {
   public var retryCount: Int
   /// What the proposal had to wait for, if anything.
   public var wait: RaceWait?
+  /// Whether that wait is still going on.
+  public var isWaiting: Bool = false
 }
 
 /// The reason that a commit was delayed: an election or a retry. Such a delay depends on timers and chance, not on which track was used.
@@ -17,8 +19,16 @@ public enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.
   case retry
+  /// A new leader was elected on the other side of a cut link.
+  case link
 
-  var text: String { self == .election ? "an election" : "a retry" }
+  var text: String {
+    switch self {
+    case .election: "an election"
+    case .retry: "a retry"
+    case .link: "a link to the new leader"
+    }
+  }
 }
 
 /// The network traffic of one cluster in a race.

@@ -22,13 +22,13 @@ public struct RaceRow: Hashable, Sendable {
 
   /// Describes what the proposal waited for, as in `both lanes waited for an election`. Nil if it did not wait.
   public var waitText: String? {
-    if let wait = fastProgress.wait, wait == classicProgress.wait, fast.isCommitted == classic.isCommitted {
-      return "both lanes \(fast.isCommitted ? "waited" : "are waiting") for \(wait.text)"
+    if let wait = fastProgress.wait, wait == classicProgress.wait, fastProgress.isWaiting == classicProgress.isWaiting {
+      return "both lanes \(fastProgress.isWaiting ? "are waiting" : "waited") for \(wait.text)"
     }
     var parts: [String] = []
     for (name, progress) in [("fast", fastProgress), ("classic", classicProgress)] {
       guard let wait = progress.wait else { continue }
-      parts.append("the \(name) lane \(progress.isCommitted ? "waited" : "is waiting") for \(wait.text)")
+      parts.append("the \(name) lane \(progress.isWaiting ? "is waiting" : "waited") for \(wait.text)")
     }
     return parts.isEmpty ? nil : parts.joined(separator: " and ")
   }

@@ -25,6 +25,12 @@ struct CauseFinder {
     return causes.sorted { $0.event < $1.event }.map { .cause(event: $0.event, fact: $0.fact, message: $0.message) }
   }
 
+  /// Whether the candidate counted a reply from the voter in an earlier event of its current campaign.
+  func hasCounted(_ voter: NodeID, at candidate: NodeID) -> Bool {
+    search(candidate) { if case .decision(candidate, .pollCounted(voter, _, _, _)) = $0 { true } else { false } }
+      .contains { $0.record.number < record.number }
+  }
+
   private static func voter(in fact: Fact) -> NodeID? {
     switch fact {
     case .decision(_, .fastVoteCounted(_, let voter, _, _, _, _)), .decision(_, .pollCounted(let voter, _, _, _)),
@@ -66,6 +72,7 @@ struct CauseFinder {
       for earlier in run.records(max(1, last - 63)...last).reversed() {
         for fact in earlier.facts.reversed() {
           if case .decision(node, .roleChanged(.candidate, _, _)) = fact { return found }
+          if case .decision(node, .campaignStarted) = fact { return found }
           if found.count >= countMax { return found }
           if matches(fact) { found.append((earlier, fact)) }
         }

@@ -15,6 +15,9 @@ struct EventAnalysis {
   var lines: [LineClaims] {
     var lines: [LineClaims] = record.facts.isEmpty ? [LineClaims(subject: .input(record.input))] : []
     var prefix: [Fact] = []
+    // Replaying is slow, and few events need it.
+    let before: Cluster? =
+      run.settings.votesByContentID && record.facts.contains(where: Self.fillsGap) ? run.at(record.number - 1).cluster : nil
     for (position, fact) in record.facts.enumerated() {
       switch fact {
       case .was, .leaderLastIndex:
@@ -24,11 +27,17 @@ struct EventAnalysis {
       // Don't report a queued write that contains only the commit index, because no message has to wait for it.
       case .writeWaits(_, let write, _) where !write.isReliedOn: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
-      default: lines.append(LineClaims(subject: .fact(fact), facts: prefix + [fact], details: details(of: fact, at: position)))
+      default:
+        lines.append(LineClaims(subject: .fact(fact), facts: prefix + [fact], details: details(of: fact, at: position, before: before)))
       }
       prefix = []
     }
     return lines + record.violations.map { LineClaims(subject: .violation($0)) }
+  }
+
+  /// Whether the fact is a leader's decision for an index at which it has no value to choose from.
+  private static func fillsGap(_ fact: Fact) -> Bool {
+    if case .decision(_, .decided(_, _, _, 0, let ownSlot, _, _)) = fact { ownSlot.isNone } else { false }
   }
 
   private static func continues(_ previous: Fact, with fact: Fact) -> Bool {
@@ -62,8 +71,15 @@ struct EventAnalysis {
     return 0
   }
 
-  private func details(of fact: Fact, at position: Int) -> [EventClaim] {
+  private func details(of fact: Fact, at position: Int, before: Cluster?) -> [EventClaim] {
     switch fact {
+    case .decision(let node, .pollCounted(let voter, _, _, _)) where voter != node:
+      return CauseFinder(run: run, record: record).hasCounted(voter, at: node) ? [.repeatedVote(candidate: node, voter: voter)] : []
+    case .decision(let node, .decided(let index, _, _, _, _, _, _)) where Self.fillsGap(fact):
+      var count: Int = before?.tally(at: index, of: node)?.voteCount ?? 0
+      for case .decision(node, .fastVoteCounted(index, _, _, _, let votes, _)) in record.facts[..<position] { count = votes }
+      return count == 0 ? [] : [.votesWithoutValue(leader: node, index: index, count: count)]
+    case .decision(let node, .slotFilled), .decision(let node, .slotTaken): return nonVoter(node)
     case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from)
     case .denied(let node, .leads): return replaced(node)
     case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
@@ -87,7 +103,8 @@ struct EventAnalysis {
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
       return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
     case .decision(let node, .fastVoteSent(let leader, _, _, _)) where leader != node && !run.settings.isRecorded:
-      return context.sent.contains { $0.kind == .fastVote && $0.link.from == node } ? [] : [.voteNotSent(node: node)]
+      return context.sent.contains { $0.kind == .fastVote && $0.link.from == node }
+        ? nonVoter(node) : [.voteNotSent(node: node)] + nonVoter(node)
     case .decision(_, .fastVoteIgnored(_, let index, .outOfRange)) where isCommitted(index): return [.alreadyCommitted(index: index)]
     case .decision(let node, .fastVoteCounted(let index, _, let content, let votesForContent, let votes, let voters)):
       guard let counted = context.counted.first(where: { $0.leader == node && $0.index == index }), let own = context.summary(of: node)
@@ -98,8 +115,10 @@ struct EventAnalysis {
         ?? (votes >= QuorumSize.classic(voters: voters, broken: broken))
       let blocker: CountedIndex.Blocker? = isEnough && !isCommitted(index) ? counted.blocker : nil
       let placed: ContentID? = index <= own.last ? counted.placed : nil
+      var closure: EventClaim?
+      if case .closed(let reason)? = counted.blocker, blocker == nil { closure = .afterwards(.fastTrack(leader: node, closure: reason)) }
       return [
-        placed.map { .placed(leader: node, position: EntryPosition(term: own.term, index: index), content: $0) },
+        closure, placed.map { .placed(leader: node, position: EntryPosition(term: own.term, index: index), content: $0) },
         blocker.map { .blocked(leader: node, index: index, blocker: $0) },
       ].compactMap { $0 }
     default: return []
@@ -109,6 +128,10 @@ struct EventAnalysis {
   private func remarks(on fact: Fact) -> [EventClaim] {
     switch fact {
     case .ticked: return sent
+    case .lost(let item, .cutOff):
+      return run.at(record.number).cluster.faults(on: item.link, [item.message.kind]).prefix(1).map { .afterwards(.fault(fault: $0)) }
+    case .decision(let node, .fastProposed(let index, let content, _)) where !run.settings.isRecorded:
+      return prospects(of: content, at: index, proposer: node).map { .afterwards($0) }
     case .delivered(let item):
       guard item.message.kind == .heartbeat, let own = context.summary(of: item.message.to), own.term <= item.message.term,
         survives(item.message.to)
@@ -139,6 +162,22 @@ struct EventAnalysis {
       return former.isEmpty ? [.wouldStepDown(leader: leader, reply: reply.number)] : former
     default: return []
     }
+  }
+
+  /// Says what keeps a new proposal off the fast track or, if nothing does, how it would commit.
+  private func prospects(of content: ContentID, at index: LogIndex, proposer: NodeID) -> [Claim] {
+    let cluster: Cluster = run.at(record.number).cluster
+    guard let leader = cluster.actingLeader else { return cluster.leader == nil ? [.noLeader] : [] }
+    if let closure = cluster.running(leader)?.fastStatus.closedReason { return [.fastTrack(leader: leader, closure: closure)] }
+    if cluster.progress(of: proposer, at: leader) == nil { return [.notMember(node: proposer, viewer: leader)] }
+    let goal: Goal = Goal(subject: .commit(index: index, content: content))
+    return goal.outcome(from: cluster, to: Forecast(cluster).end).map { [.wouldEnd(goal: goal, outcome: $0)] } ?? []
+  }
+
+  private func nonVoter(_ node: NodeID) -> [EventClaim] {
+    for case .decision(node, .confChangeApplied) in record.facts { return [] }
+    guard let own = context.summary(of: node), !own.isVoter else { return [] }
+    return [.nonVoter(node: node, isLearner: own.isLearner)]
   }
 
   private func survives(_ node: NodeID) -> Bool { !record.facts.contains { if case .crashed(node, _) = $0 { true } else { false } } }

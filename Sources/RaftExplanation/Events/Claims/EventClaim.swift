@@ -30,6 +30,10 @@ indirect enum EventClaim: Hashable, Sendable {
   case proposalSent(node: NodeID, index: LogIndex, only: NodeID?)
   /// The node's fast vote was not sent in this event, because it is waiting for a disk write or the node crashed.
   case voteNotSent(node: NodeID)
+  /// The candidate had already counted a reply from the voter.
+  case repeatedVote(candidate: NodeID, voter: NodeID)
+  /// The leader had votes at the index, but they carried only content IDs (rule E2).
+  case votesWithoutValue(leader: NodeID, index: LogIndex, count: Int)
   case countsOwnEntries(node: NodeID, index: LogIndex)
   case countsOwnVote(node: NodeID)
   case lyingDisk(node: NodeID)

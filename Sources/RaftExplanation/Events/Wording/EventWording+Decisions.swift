@@ -104,7 +104,7 @@ extension EventWording {
       let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
       let text: String = "discards its self-approved \(explainer.quoted(content)) at index \(index): \(winner) another value for that index"
       return line(node, text, .selfApproved, .r7)
-        .because("\(leading(leader)). A leader's entry replaces a self-approved one, and the losing proposer can try another index.")
+        .because("\(leading(leader)). A leader's entry replaces a self-approved one.")
     case .demoted(let index, let content, let term):
       let text: String =
         "truncates \(explainer.quoted(content)) (term \(term)) from its log after a conflict, but keeps a self-approved copy at index \(index)"
@@ -115,6 +115,10 @@ extension EventWording {
         .inGeneral("When a node votes in an election, it reports such entries to the candidate.")
     case .fastVoteSent(let leader, _, let first, let last):
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
+      guard isVoter else {
+        return line(node, "reports what it has at \(indexRange(first, last)) to \(nodeName(leader))", .selfApproved).because(
+          nonVoting(node))
+      }
       let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
       return line(node, "\(text) for \(indexRange(first, last))\(leader == node ? "" : " to \(nodeName(leader))")", .selfApproved, .l4)
         .because("A fast vote tells the leader which value \(name) has stored at an index. The leader counts the votes for each value.")
@@ -128,7 +132,7 @@ extension EventWording {
         case .outOfRange: claims.details.isEmpty ? "that index is too far ahead of its log" : "that index is already committed"
         }
       let vote: String = reason == .repeated ? "repeated vote" : "vote"
-      return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused, .r2)
+      return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused)
         .inGeneral("A leader counts one vote per voter at each index, and only at uncommitted indexes near the end of its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
@@ -171,15 +175,17 @@ extension EventWording {
         case .notJoint: "the configuration is not joint, so there is nothing to leave"
         case .noopUncommitted: reason.description
         }
-      return line(node, "replaces the membership change with a no-op: \(cause)", .refused, .oneChange)
-        .because("A leader makes one change at a time, because two concurrent changes could produce quorums that do not overlap.")
+      let refusal: Line = line(node, "replaces the membership change with a no-op: \(cause)", .refused, .oneChange)
+      if case .notJoint = reason { return refusal }
+      return refusal.because(
+        "A leader makes one change at a time, because two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
       let why: String = "The read can be answered once index \(index) is applied."
       return settings.readsByLease
         ? line(node, "\(text), relying on its lease", .read, .leaseReads)
           .because("\(why) If another leader has been elected, the answer may be stale.")
-        : line(node, text, .read, .r16)
+        : line(node, text, .read, .readIndex)
           .because(why)
           .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every earlier commit.")
     case .readPostponed(let noop, let commit):
@@ -189,7 +195,7 @@ extension EventWording {
     case .messageIgnored(let kind, let from, let reason):
       let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
       let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
-      return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : .terms)
+      return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : isStale ? .terms : nil)
         .because(isStale ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
     case .readFailed(let what, let error, let ticks):
       return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
@@ -275,7 +281,7 @@ extension EventWording {
     return line(node, text, .membership, isJoint ? .jointQuorums : rule)
       .because(claims.details.map { sentence($0) + "." }.joined())
       .inGeneral(
-        "An election or a commit needs "
+        "An election or a \(settings.fastPath ? "classic " : "")commit needs "
           + (isJoint
             ? "two majorities: \(share(state.voters, "new voter")) and \(share(state.votersOutgoing, "old voter"))."
             : "\(share(state.voters, "voter"))."))

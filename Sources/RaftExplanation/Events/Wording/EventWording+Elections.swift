@@ -128,7 +128,8 @@ extension EventWording {
     let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
     let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
     // Only a voter's first reply is counted, so check whether the tally includes this reply before choosing the verb.
-    let verb: String = (granted ? count.agreeing : count.opposing).contains(voter) ? "counts" : "does not count"
+    let isInTally: Bool = (granted ? count.agreeing : count.opposing).contains(voter)
+    let verb: String = !isInTally ? "does not count" : claims.details.isEmpty ? "counts" : "has already counted"
     var ballots: String = count.words(joinedBy: "; ") { half, voter in
       "\(isJoint ? "\(voter)s: " : "")\(half.agreeing.count) for, \(half.opposing.count) against, \(half.needed) needed"
     }

@@ -62,8 +62,7 @@ extension EventWording {
     case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) was down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
-      return lost(
-        item, "\(name(item)) is lost on a blocked link", "The link is cut, or blocks this kind of message.")
+      return lost(item, "\(name(item)) is lost on a blocked link", "")
     case .duplicated(let item):
       return messageFault("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
     case .held(let item): return messageFault("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
@@ -113,7 +112,7 @@ extension EventWording {
         + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
         .because(
-          "\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued. Run `persist \(node)` to complete the next one."
+          "\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued."
         )
         .inGeneral("A crash would lose this write, so every message that depends on it waits until it is on disk.")
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
@@ -163,12 +162,12 @@ extension EventWording {
       return line(node, "restores its state machine from the snapshot at index \(index)")
         .because("The snapshot holds the state as of index \(index), so the entries up to that index do not have to be applied.")
     case .confirming(let node, let index):
-      return line(node, "asks a quorum to confirm its leadership before serving the read as of index \(index)", .read, .r16)
+      return line(node, "asks a quorum to confirm its leadership before serving the read as of index \(index)", .read, .readIndex)
         .because(
           "A leader may not know that it has been replaced. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
       let text: String = "answers the read as of index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
-      return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .r16)
+      return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .readIndex)
         .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
         .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
     case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read, .throughLeader)

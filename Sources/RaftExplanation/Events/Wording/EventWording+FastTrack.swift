@@ -4,13 +4,15 @@ import RaftSimulation
 extension EventWording {
   private var isVoted: Bool { if case .decision(_, .fastVoteSent)? = claims.facts.last { true } else { false } }
 
+  func nonVoting(_ node: NodeID) -> String { "\(nodeName(node)) is not a voter in its own configuration, and a leader counts only voters." }
+
   func fastProposed(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ attempt: Int) -> Line {
     var (value, receivers, route): (String, String, String) = (explainer.quoted(content), "", "")
     // With a safety rule disabled, two values may share a content ID, so take the value from the client's request.
     for case .requested(_, let asked) in facts where attempt == 1 && !settings.mutants.isEmpty { value = asked.phrase }
     for case .proposalSent(_, _, let only) in claims.details {
       receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? "all nodes")
-      if only == nil { route = " Each node sends its vote straight to the leader, so the value can commit after two message delays." }
+      if only == nil { route = " Votes go straight to the leader." }
     }
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
@@ -27,7 +29,7 @@ extension EventWording {
       leader.map { $0 == node ? "uses the classic track" : "forwards the proposal to \(nodeName($0)) on the classic track" }
       ?? "cannot propose"
     let (cause, rule): (String, Rule?) = reason.words
-    return line(node, "\(what): \(cause)", rule == nil ? .refused : .neutral, rule)
+    return line(node, "\(what): \(cause)", leader == nil ? .refused : .neutral, rule)
       .because("On the classic track, the leader appends a proposal and replicates it.")
   }
 
@@ -59,27 +61,25 @@ extension EventWording {
   }
 
   func slotFilled(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ lastTerm: Term, _ term: Term) -> Line {
-    let isLearner: Bool = before?.isLearner == true
     let vote: String =
       isVoted
-      ? isLearner ? " and reports it to the leader" : " and votes for it"
-      : before?.leader == noNode ? ", but cannot vote until it learns who the leader is" : ""
+      ? isVoter ? " and votes for it" : " and reports it to the leader"
+      : before?.leader == noNode && isVoter ? ", but cannot vote until it learns who the leader is" : ""
+    let log: String = lastTerm == 0 ? "its log is empty" : "its last leader-approved entry is from term \(lastTerm)"
+    let prefix: String = lastTerm == 0 ? "" : "The terms match, so its log is a prefix of the log of that term's leader. "
     return line(node, "self-approves \(explainer.quoted(content)) at index \(index)\(vote)", .selfApproved, .r2)
-      .because(
-        (isLearner ? "\(nodeName(node)) is a learner, so its vote does not count. It" : nodeName(node))
-          + " is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
-      )
-      .inGeneral("The terms match, so its log is a prefix of the leader's. A node keeps the first proposal that it receives for an index.")
+      .because((isVoter ? nodeName(node) : nonVoting(node) + " It") + " is in term \(term), and \(log).")
+      .inGeneral(prefix + "A node keeps the first proposal that it receives for an index.")
       .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
   func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
-    let value: String = explainer.quoted(held)
+    let (value, votes): (String, Bool) = (explainer.quoted(held), isVoted && isVoter)
     let text: String =
       held == proposed
-      ? "has already self-approved \(value) at index \(index)\(isVoted ? " and repeats its vote" : "")"
-      : "rejects \(explainer.quoted(proposed)): it already has \(value) at index \(index)\(isVoted ? ", so it votes for \(value)" : "")"
-    return line(node, text, .selfApproved, held == proposed ? .l4 : .r2)
+      ? "has already self-approved \(value) at index \(index)\(votes ? " and repeats its vote" : "")"
+      : "rejects \(explainer.quoted(proposed)): it already has \(value) at index \(index)\(votes ? ", so it votes for \(value)" : "")"
+    return line(node, text, .selfApproved, held == proposed && votes ? .l4 : .r2)
       .inGeneral("A later proposal never replaces the first one, because a node that changed its vote could be counted twice.")
   }
 
@@ -123,21 +123,29 @@ extension EventWording {
     let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
     var needs: String =
-      "While the fast track is open, a leader needs \(toChoose) votes to choose a value, and \(toCommit) matching votes to commit it."
+      "While the fast track is open, a leader waits for \(counted(toChoose, "vote")) to choose a value, and needs "
+      + "\(counted(toCommit, "matching vote")) to commit it."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
-    var blocker: String?
+    var rule: Rule? = .r4
+    if settings.appendsEagerly { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
+    var progress: String = share > toCommit ? " (\(share) votes, \(toCommit) needed)" : " (\(share) of the \(toCommit) needed)"
+    var (blocker, isClosed): (String?, Bool) = (nil, false)
     for claim in claims.details {
-      if case .blocked = claim { blocker = sentence(claim) }
-      guard case .placed(_, _, let placed) = claim else { continue }
-      needs =
-        sentence(claim) + (placed == content ? ", and a fast commit needs \(toCommit) voters that have it." : ", so this vote is too late.")
-      math = placed == content ? [math[1]] : []
+      switch claim {
+      case .blocked: blocker = sentence(claim)
+      case .afterwards(.fastTrack(_, let closure)):
+        (needs, math, rule, progress, isClosed) = (sentence(claim) + ".", [], closure?.rule, "; the fast track is closed", true)
+      case .placed(_, _, content) where !isClosed:
+        (needs, math, rule) = (sentence(claim) + ", and a fast commit needs \(toCommit) voters that have it.", Array(math.suffix(1)), .r5)
+      case .placed(_, _, let placed) where placed != content:
+        (needs, math, rule) = (sentence(claim) + ", so this vote is too late.", [], .r4)
+        if !isClosed { progress = ", but has chosen another value" }
+      default: break
+      }
     }
     let outlook: String = blocker.map { " That is enough, but \($0)." } ?? ""
-    let progress: String = share > toCommit ? "\(share) votes, \(toCommit) needed" : "\(share) of the \(toCommit) needed"
-    let text: String =
-      "counts \(whose(voter, at: node)) vote for \(value) at index \(index) (\(progress))\(blocker.map { "; \($0)" } ?? "")"
-    return line(node, text, .selfApproved, .r4)
+    let text: String = "counts \(whose(voter, at: node)) vote for \(value) at index \(index)\(progress)\(blocker.map { "; \($0)" } ?? "")"
+    return line(node, text, .selfApproved, rule)
       .because(
         "Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted so far. \(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
       )
@@ -148,48 +156,61 @@ extension EventWording {
     _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ share: Int, of votes: Int, _ ownSlot: ContentID, voters: Int,
     _ cause: DecisionCause
   ) -> Line {
-    let (when, rule, why): (String, Rule, String) =
+    let (when, rule, why): (String, Rule?, String) =
       switch cause {
       case .quorum:
         (
           ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose a value", .r4,
-          "Choosing only puts the value in the leader's log. To commit, the value still needs a fast quorum of votes or a majority of acknowledgements."
+          "Choosing only puts the value in the leader's log. A commit takes a fast quorum of votes or a majority of acknowledgements."
         )
       case .eager where votes == 0 && ownSlot.isNone:
         (
           " immediately, to fill the gap below a later proposal", .l3,
           "A log cannot have gaps, and waiting for votes here would stall the later proposal."
         )
-      case .eager: (" without waiting for a quorum of votes", .e1, "A leader may choose any value for an undecided index.")
-      case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
+      case .eager:
+        (
+          " without waiting for a quorum of votes", settings.appendsEagerly && !ownSlot.isNone ? .e1 : nil,
+          "A leader may choose any value for an undecided index."
+        )
+      case .overdue(let ticks):
+        // With these settings, the leader may have been waiting for the proposal itself.
+        (
+          " after waiting \(counted(ticks, "tick"))\(settings.appendsEagerly || settings.votesByContentID ? "" : " for a quorum")", .l3,
+          "A leader does not leave an index open forever."
+        )
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
       case .askedAlone:
         (
-          " immediately, because the proposal is a retry after a conflict", .l1,
-          "The value was sent only to the leader, so no other votes will come."
+          " immediately, because a retry was sent to it alone", nil,
+          "No other votes will come for that retry, so the leader decides every open index at once."
         )
       case .fastTrackClosed:
         (
-          " immediately, because the fast track is closed", .l3,
+          " immediately, because the fast track is closed", nil,
           "Fast votes cannot commit anything now, so the leader does not wait for them."
         )
       }
     // The leader's self-approved entry affects which value it chooses, even before its own vote is counted.
-    let own: String? = ownSlot.isNone ? nil : "\(nodeName(node))'s own vote goes to \(explainer.quoted(ownSlot))"
+    let own: String? =
+      ownSlot.isNone
+      ? nil : nodeName(node) + (ownSlot == content ? "'s own vote goes to " : " had self-approved ") + explainer.quoted(ownSlot)
     let value: String = explainer.quoted(content)
     let lead: String =
       share == votes
       ? "has \(votes == 1 ? "the only vote" : "every vote") so far"
       : 2 * share > votes ? "leads \(share)–\(votes - share)" : "has \(share) of the \(counted(votes, "vote")) cast"
-    let support: String = votes == 0 ? own ?? "there are no votes" : "\(value) \(lead)\(own.map { ", and \($0)" } ?? "")"
+    let support: String =
+      votes == 0 ? own ?? claims.details.first.map(sentence) ?? "there are no votes" : "\(value) \(lead)\(own.map { ", and \($0)" } ?? "")"
     var math: [String] = []
     if case .quorum(let quorum) = cause { math = [comparison(votes, quorum)] }
     return line(node, "puts \(value) at index \(index)\(when). \(support.asSentence)", .decision, rule)
       .because(why)
       .inGeneral(
-        votes == 0
+        share == votes && (ownSlot.isNone || ownSlot == content)
           ? ""
-          : "The value with the most votes wins, and the leader's own self-approved entry counts as a vote. Ties go to the lowest content ID."
+          : "Of the values that the leader has received, the one with the most votes wins. Its own self-approved entry counts as a vote, "
+            + "and ties go to the lowest content ID."
       )
       .comparing(math)
   }

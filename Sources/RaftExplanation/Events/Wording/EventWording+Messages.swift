@@ -58,7 +58,7 @@ extension EventWording {
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
-      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) voted for the first value that it received at each index."
+      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) reported the first value that it stored at each index."
     default: "\(from) sent it to \(to)."
     }
   }
@@ -78,8 +78,10 @@ extension EventWording {
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
       case .appendResponse, .heartbeat, .heartbeatResponse: "The message is not resent, because the next one of its kind supersedes it."
       case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
-      case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
-      case .fastVote: "The voter may resend the vote. If too few votes arrive, the leader times out and chooses a value anyway."
+      case .fastProposal:
+        "A proposer resends its value until it knows what is committed at that index"
+          + (settings.boundsProposals ? ", for at most two election timeouts." : ".")
+      case .fastVote: item.message.reject ? "" : "A node repeats its vote if it receives the proposal again."
       default: "Anything important is resent or superseded by a later message."
       }
     return line(nil, text, .fault).about(.messageFault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)

@@ -55,6 +55,9 @@ struct EventWording {
     Line(node: node, text: text, kind: kind, rule: explainer.cited(rule), isDetailed: isDetailed)
   }
 
+  /// Whether the node that the line is about is a voter in its own configuration.
+  var isVoter: Bool { !claims.details.contains { if case .nonVoter = $0 { true } else { false } } }
+
   func whose(_ voter: NodeID, at node: NodeID) -> String { voter == node ? "its own" : "\(nodeName(voter))'s" }
 
   /// How to refer to the sender of the message: `the leader`, or `the former leader of term 1` if it no longer leads.
@@ -115,6 +118,8 @@ struct EventWording {
     case .nothingSent: "This event sends no messages"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
+    case .repeatedVote(let candidate, let voter): "\(nodeName(candidate)) has already counted a reply from \(nodeName(voter))"
+    case .votesWithoutValue(_, _, let count): "It has \(counted(count, "vote")), but only with the ID of a value that it has not received"
     case .countsOwnEntries(let node, let index):
       "As the leader, \(nodeName(node)) now counts its own copy of the entries up to index \(index) toward a quorum"
     case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"

@@ -53,14 +53,25 @@ struct FastTallyBuilder {
       let label: String = leader.slots.entry(at: record.index).map(values.label) ?? ""
       tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
     }
-    tally.thresholds = [
-      VoteTally.Threshold(
-        record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: record.voteCount >= record.classicQuorum),
-      VoteTally.Threshold(
-        tally.options.map { $0.count }.max() ?? 0, of: record.fastQuorum, "equal vote", to: "commit fast",
-        isReached: record.candidates.first?.voters.count ?? 0 >= record.fastQuorum),
-    ]
-    tally.note = record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" }
+    // Show a threshold only while it decides what happens next.
+    let isOpen: Bool = leader.fastTrackClosedReason == nil
+    let hasFastQuorum: Bool = record.candidates.first?.voters.count ?? 0 >= record.fastQuorum
+    let canChoose: Bool = record.voteCount >= record.classicQuorum
+    if isOpen && leader.votesToChoose > 0 && (canChoose || record.decided == nil) {
+      tally.thresholds = [
+        VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
+      ]
+    }
+    if isOpen && !hasFastQuorum {
+      let count: Int =
+        (record.decided == nil ? record.candidates.first : record.candidates.first { $0.content == record.decided })?.voters.count ?? 0
+      tally.thresholds.append(VoteTally.Threshold(count, of: record.fastQuorum, "equal vote", to: "commit fast", isReached: false))
+    }
+    let notes: [String] = [
+      record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
+      hasFastQuorum && record.index > leader.log.frontier + 1 ? "index \(leader.log.frontier + 1) has to commit first" : nil,
+    ].compactMap { $0 }
+    tally.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
     return tally
   }
 

@@ -34,8 +34,9 @@ struct HeadlineBuilder {
     var sentences: [String] = []
     if let count = commit.count, count.outgoing == nil {
       let half: QuorumCount.Half = count.incoming
+      let size: Int = isFast ? QuorumSize.fast(voters: half.voters.count) : QuorumSize.classic(voters: half.voters.count)
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append(half.voters.count == 1 ? "It is the only voter." : "\(holders(half)) have it; \(quorum) is \(half.needed).")
+      sentences.append(half.voters.count == 1 ? "It is the only voter." : "\(holders(half)) have it; \(quorum) is \(size).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
@@ -57,7 +58,8 @@ struct HeadlineBuilder {
     let election: Election? = cluster.elections.elections.last { $0.candidate == node && $0.term == term }
     var sentences: [String] = []
     if let count = election?.count, count.outgoing == nil {
-      sentences.append("It has \(count.incoming.agreeing.count) of \(counted(count.incoming.voters.count, "vote")), a majority.")
+      let verdict: String = count.missing("vote") == nil ? "a majority" : "which is not a majority"
+      sentences.append("It has \(count.incoming.agreeing.count) of \(counted(count.incoming.voters.count, "vote")), \(verdict).")
     }
     let recovered: [String] = (election?.recoveries ?? []).prefix(3).map { "\(value(at: $0.index, node)) at index \($0.index)" }
     if !recovered.isEmpty { sentences.append("From the voters' reports it recovers \(recovered.joined(separator: ", ")).") }
@@ -67,7 +69,7 @@ struct HeadlineBuilder {
   private func headline(for fact: Fact) -> Headline? {
     switch fact {
     case .crashed(let node, _):
-      let vacancy: String = view.leader == nil ? " There is no leader until a node times out and wins an election." : ""
+      let vacancy: String = view.leader == nil ? " There is no leader until a node wins an election." : ""
       let hasLied: Bool = record.facts.contains { if case .diskFailed = $0 { true } else { false } }
       let loss: String =
         hasLied ? "It loses its in-memory state and the writes that its disk never persisted." : "Only its on-disk state survives."
@@ -78,7 +80,8 @@ struct HeadlineBuilder {
       let side: NetworkView.Side? = view.network.sides.first { $0.hasQuorum }
       let detail: String = side.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."
       return Headline(.fault, "The network splits: \(partition).", detail)
-    case .linksHealed where cluster.network.cutLinks.isEmpty: return Headline(.neutral, "The network is healed.")
+    case .linksHealed where cluster.network.cutLinks.isEmpty && cluster.network.blocked.isEmpty && !cluster.network.isImpaired:
+      return Headline(.neutral, "The network is healed.")
     case .requested(let request, let value):
       return Headline(.neutral, "A client proposes \(label(value)) at \(nodeName(request.client)).", first(route)?.lead ?? "")
     default: return nil
@@ -104,7 +107,8 @@ struct HeadlineBuilder {
     let name: String = nodeName(node)
     switch decision {
     case .campaignStarted(let term, preVote: false, _):
-      return Headline(.election, "\(name) starts an election in term \(term).", "It votes for itself and asks the others for their votes.")
+      let asks: String = record.context.sent.contains { $0.kind == .vote } ? " and asks the others for their votes" : ""
+      return Headline(.election, "\(name) starts an election in term \(term).", "It votes for itself\(asks).")
     case .decided(let index, _, let votesForValue, let votes, _, let voters, .quorum):
       let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not to commit it" : ""
       return Headline(
@@ -129,10 +133,14 @@ struct HeadlineBuilder {
         "The entry is self-approved: it came from a proposer, not from the leader's log.")
     case .fastVoteCounted(let index, let voter, let content, let votesForValue, _, let voters):
       let entry: Entry? = record.delivered?.message.entries.first { $0.content == content }
-      guard let entry, cluster.commits[index] == nil else { return nil }
+      let needed: Int = QuorumSize.fast(voters: voters, broken: cluster.settings.mutants.broken)
+      // If the vote cannot lead to a fast commit, the line of the event log says why.
+      guard let entry, cluster.commits[index] == nil, let leader = cluster.running(node), leader.fastStatus.closedReason == nil,
+        leader.replica.log.entry(at: index)?.content ?? content == content, votesForValue < needed
+      else { return nil }
       return Headline(
         .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(Explainer(cluster).value(of: entry))) at index \(index).",
-        "That makes \(votesForValue) of the \(QuorumSize.fast(voters: voters)) needed for a fast commit.")
+        "That makes \(votesForValue) of the \(needed) needed for a fast commit.")
     case .frontiersLearned(_, let commit, let fast):
       guard record.facts.contains(where: { if case .applied(node, _, _) = $0 { true } else { false } }) else { return nil }
       return Headline(.commit, "\(name) learns that index \(max(commit, fast)) is committed.")

@@ -12,6 +12,21 @@ public struct MessageHistory: Hashable, Sendable {
     var changedNothing: Bool = false
   }
 
+  /// What the messages of one broadcast, or the replies to it, have in common.
+  private struct RowKey: Hashable {
+    let kind: MessageKind
+    let hub: NodeID
+    let term: Term
+    let index: LogIndex
+    let delay: Int
+
+    init(_ item: InFlightMessage) {
+      let message: Message = item.message
+      (kind, hub, term) = (message.kind, message.kind.isResponse ? message.to : item.sender, message.term)
+      (index, delay) = (message.index, item.delay)
+    }
+  }
+
   /// A note in the sequence diagram. Its value is stored unabbreviated, because the abbreviation depends on the other values on the screen.
   struct Note: Hashable, Sendable {
     var kind: SequenceNote.Kind
@@ -61,11 +76,15 @@ public struct MessageHistory: Hashable, Sendable {
     notes += later.notes
   }
 
-  /// Forgets all but the most recent messages, and the notes that precede them.
-  public mutating func trim(toMessageCount count: Int) {
-    messages = messages.suffix(count)
+  /// Forgets all but the most recent messages, and the notes that precede them. An older message stays if it shares a row with one of
+  /// those or with one in flight, because the row would otherwise name too few nodes.
+  public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {
     notes = notes.suffix(count)
-    if messages.count == count, let first = messages.first?.item.sentByEvent { notes.removeAll { $0.event < first } }
+    guard messages.count >= count else { return }
+    let recent: ArraySlice<EndedMessage> = messages.suffix(count)
+    if let first = recent.first?.item.sentByEvent { notes.removeAll { $0.event < first } }
+    let rows: Set<RowKey> = Set((recent.map { $0.item } + inFlight).map(RowKey.init))
+    messages = Array(messages.dropLast(count).filter { rows.contains(RowKey($0.item)) }.suffix(4 * count) + recent)
   }
 
   private mutating func addMessages(of record: EventRecord) {

@@ -46,9 +46,12 @@ struct QuorumTallyBuilder {
   /// - Parameter voted: The indexes for which the leader also counts fast votes.
   func entries(voted: [LogIndex]) -> [VoteTally] {
     guard let replica = cluster.leaderNode?.raft?.replica else { return [] }
+    func copies(of index: LogIndex) -> QuorumCount {
+      replica.count { voter in replica.tracker.progress[voter].map { $0.match >= index } == true ? true : nil }
+    }
     var groups: [(first: LogIndex, last: LogIndex, count: QuorumCount)] = []
     for index in stride(from: max(replica.log.committed + 1, replica.log.firstIndex), through: replica.log.lastIndex, by: 1) {
-      let count: QuorumCount = replica.count { voter in replica.tracker.progress[voter].map { $0.match >= index } == true ? true : nil }
+      let count: QuorumCount = copies(of: index)
       if groups.last?.count == count {
         groups[groups.count - 1].last = index
       } else {
@@ -63,12 +66,14 @@ struct QuorumTallyBuilder {
       let label: String = (range.count == 1 ? "" : "…") + (replica.log.entry(at: last).map(values.label) ?? "")
       let marks: [NodeID: VoteTally.Mark] = marks(count, at: replica.id) { $0.kind == .appendResponse && !$0.reject && $0.index >= first }
       tally.options = [VoteTally.Option(label: label, marks: marks)]
-      tally.thresholds = count.thresholds("copy", "copies", to: "commit")
-      // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
-      let term: Term = replica.log.termOrZero(at: first)
-      if term < replica.term && count.isReached {
-        tally.note = "term \(term) entry: waits for a term \(replica.term) entry to commit"
-      } else if voted.contains(where: range.contains) {
+      let counted: LogIndex = cluster.countedIndex(for: last, at: replica.id)
+      let of: String = counted == last ? "" : " of index \(counted)"
+      tally.thresholds = copies(of: counted).thresholds("copy" + of, "copies" + of, to: "commit")
+      if counted != last {
+        tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
+      } else if let index = voted.first(where: range.contains), replica.fastTrackClosedReason == nil, cluster.hasFastQuorum(at: replica.id),
+        !cluster.isFastVoteSplit(at: index, of: replica.id)
+      {
         tally.note = "either the votes or the copies can commit it"
       }
       return tally
@@ -139,7 +144,7 @@ struct QuorumTallyBuilder {
     switch defeat {
     case .higherTerm(let term): "term \(term) has started"
     case .otherLeader(let node): "\(nodeName(node)) leads"
-    case .refused: "a majority refused"
+    case .refused: "too many voters refused"
     case .campaignedAgain: "it campaigned again"
     case .crashed: "it crashed"
     }

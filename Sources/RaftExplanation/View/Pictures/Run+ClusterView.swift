@@ -48,8 +48,9 @@ extension Run {
   private var fastTrackState: FastTrackState {
     guard settings.fastPath else { return .unsupported }
     guard cluster.fastProposalsOn else { return .switchedOff }
-    guard let leader = cluster.leaderNode?.raft else { return .closed(reason: nil) }
-    return leader.fastStatus.closedReason.map { .closed(reason: $0.words) } ?? .open
+    guard let leader = cluster.actingLeader else { return .closed(reason: nil) }
+    if let reason = cluster.running(leader)?.fastStatus.closedReason { return .closed(reason: reason.words) }
+    return cluster.hasFastQuorum(at: leader) ? .open : .withoutQuorum
   }
 
   private func network(_ links: LinkView, _ members: MembershipView) -> NetworkView {

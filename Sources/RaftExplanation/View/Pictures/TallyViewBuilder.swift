@@ -51,7 +51,9 @@ struct TallyViewBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: count.marks(at: commit.committedBy))]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
-      tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
+      if !cluster.settings.appendsEagerly {
+        tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
+      }
       tally.thresholds += count.thresholds("equal vote", "equal votes", to: "commit fast")
     } else {
       tally.thresholds = count.thresholds("copy", "copies", to: "commit")

@@ -80,7 +80,12 @@ extension Claim {
         && replica.log.entry(at: own)?.term == replica.term
     case .holds(let node, let index, let value): return cluster.node(node)?.entry(at: index).map(EntryValue.init) == value
     case .nothingAt(let leader, let index): return cluster.node(leader).map { $0.lastLogIndex < index } ?? false
-    case .appendLost(let id, let leader, let index):
+    case .nothingProposed(let leader, let index):
+      return Claim.nothingAt(leader: leader, index: index).holds(in: cluster) && cluster.requests.last.map(cluster.isAlive) != false
+        && cluster.pendingProposals.allSatisfy { $0.place == .leaderLog }
+        && !cluster.network.messages.contains { $0.message.carries(index: index) }
+    case .pending(let proposal): return proposal.holds(in: cluster)
+    case .appendLost(let id, let leader, let index, _):
       // In the replicate state, the leader has already sent every entry between `match` and `next`.
       guard let progress = cluster.progress(of: id, at: leader), let node = cluster.node(id), id != leader else { return false }
       return progress.state == .replicate && progress.match < index && index < progress.next && node.lastLogIndex < index
@@ -106,7 +111,7 @@ extension Claim {
       return first <= last && cluster.node(node).map { $0.lastLogIndex + 1 } == first && cluster.node(leader)?.lastLogIndex == last
     case .unacknowledged(let node, let leader, let last):
       return cluster.node(node)?.lastLogPosition == cluster.node(leader)?.lastLogPosition && cluster.node(node)?.lastLogIndex == last
-        && cluster.progress(of: node, at: leader).map { $0.match < last } == true
+        && cluster.node(node)?.hasWrittenLog == true && cluster.progress(of: node, at: leader).map { $0.match < last } == true
     case .conflict(let node, let leader, let index): return cluster.firstConflict(of: node, with: leader) == index
     case .unapplied(let node, let commit, let applied):
       return cluster.node(node).map { $0.knownCommit == commit && $0.application.appliedIndex == applied } == true && applied < commit
@@ -174,18 +179,14 @@ extension Claim {
     case .undecided(let leader, let index, let voted, let needed):
       guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
       return (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted() == voted
-        && replica.decisionQuorum(voters: replica.tracker.voterNodes.count) == needed
+        && replica.votesToChoose == needed
     case .fastVoted(let node, let leader, let index, let value):
       return cluster.tally(at: index, of: leader)?.candidates.contains {
         Explainer(cluster).value(of: $0.entry) == value && $0.voters.contains(node)
       } == true
     case .fastQuorumLost(let leader, let index):
-      // Count the leader as a possible vote for every value, because it votes for whichever value it chooses.
-      let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
-      let isLost: Bool = Quorum.fastVotes(index: index).counts(at: leader, in: cluster).allSatisfy { count in
-        count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
-      }
-      return isLost && Forecast(cluster).end.commits[index].map { $0.track == .fast && $0.committedBy == leader } != true
+      return cluster.isFastVoteSplit(at: index, of: leader)
+        && Forecast(cluster).end.commits[index].map { $0.track == .fast && $0.committedBy == leader } != true
 
     case .after(let inputs, let claim): return claim.holds(in: cluster.applying(inputs))
     case .wouldRespond(let node, let verdict, let overtaking):

@@ -55,7 +55,11 @@ indirect enum Claim: Hashable, Sendable {
   case olderTerm(leader: NodeID, index: LogIndex, term: Term, with: LogIndex)
   case holds(node: NodeID, index: LogIndex, value: EntryValue)
   case nothingAt(leader: NodeID, index: LogIndex)
-  case appendLost(node: NodeID, leader: NodeID, index: LogIndex)
+  /// No proposal is on its way to an index that the leader's log has not reached.
+  case nothingProposed(leader: NodeID, index: LogIndex)
+  case pending(proposal: PendingProposal)
+  /// The leader has sent the entry, but the node lacks it. `loss` comes from the run's history.
+  case appendLost(node: NodeID, leader: NodeID, index: LogIndex, loss: EntryLoss? = nil)
   case proposalLost(request: Request)
   case proposalStranded(request: Request, node: NodeID, index: LogIndex)
 
@@ -64,6 +68,7 @@ indirect enum Claim: Hashable, Sendable {
   case noLeaderToFollow(node: NodeID)
   case commitUnknown(node: NodeID, leader: NodeID, index: LogIndex)
   case caughtUp(node: NodeID, leader: NodeID, last: LogIndex)
+  /// The node has the leader's whole log on disk, but the leader does not know that.
   case unacknowledged(node: NodeID, leader: NodeID, last: LogIndex)
   case lacks(node: NodeID, leader: NodeID, first: LogIndex, last: LogIndex)
   case conflict(node: NodeID, leader: NodeID, index: LogIndex)
@@ -100,6 +105,7 @@ indirect enum Claim: Hashable, Sendable {
   case fastPathOff
   case fastProposalsOff
   case fastTrack(leader: NodeID, closure: FastTrackClosedReason?)
+  /// `needed` is 0 for an eager leader.
   case undecided(leader: NodeID, index: LogIndex, voted: [NodeID], needed: Int)
   case fastVoted(node: NodeID, leader: NodeID, index: LogIndex, value: EntryValue)
   case fastQuorumLost(leader: NodeID, index: LogIndex)

@@ -97,7 +97,7 @@ struct Wording {
       (node, "ignores vote requests until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
     case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
     case .timeoutNowLost(_, let node):
-      (nil, "the \(MessageKind.timeoutNow) that tells \(nodeName(node)) to campaign was lost or had no effect")
+      (node, "has not campaigned, and no \(MessageKind.timeoutNow) is on its way to it")
 
     case .committed(let index, let value, let track, let node, let event):
       (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
@@ -113,14 +113,16 @@ struct Wording {
       )
     case .holds(let node, let index, let value): (node, "has \(value.phrase) at index \(index)")
     case .nothingAt(let leader, let index): (leader, "has no entry at index \(index) yet")
-    case .appendLost(let node, _, let index): (node, "is missing entry \(index), because the append that carried it was lost or rejected")
-    case .proposalLost(let request):
-      (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message, so the client has to propose it again")
+    case .nothingProposed: (nil, "nothing has been proposed for that index")
+    case .pending(let proposal): (nil, "\(proposal.value.phrase) \(Self.place(of: proposal))")
+    case .appendLost(let node, let leader, let index, let loss):
+      (node, "is missing entry \(index), " + (loss.map(Self.cause) ?? "although \(nodeName(leader)) has sent it"))
+    case .proposalLost(let request): (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message")
     case .proposalStranded(let request, let node, let index):
       (
         nil,
         "\(request.value.phrase), proposed in event \(request.event), is at index \(index) in a part of \(nodeName(node))'s log that "
-          + "conflicts with another leader's entries, so the client may have to propose it again"
+          + "conflicts with another leader's entries"
       )
 
     case .noLeaderToFollow(let node): (node, "cannot catch up, because there is no current leader")
@@ -128,7 +130,7 @@ struct Wording {
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
     case .lacks(let node, _, let first, let last): (node, "is missing \(first < last ? "entries" : "entry") \(indexes(first, last))")
     case .unacknowledged(let node, let leader, let last):
-      (node, "only appears to lag: it has the whole log, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
+      (node, "has the whole log on disk, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
     case .conflict(let node, let leader, let index):
       (node, "has entries that conflict with \(nodeName(leader))'s log from index \(index) on")
     case .unapplied(let node, let commit, let applied):
@@ -179,7 +181,7 @@ struct Wording {
     case .readDropped(_, let ticks):
       (
         nil,
-        "the request or its reply was dropped: it is not queued or in flight. The client retries every \(counted(ticks, "tick"))"
+        "no leader has queued it, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
       )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
@@ -196,8 +198,9 @@ struct Wording {
       (
         leader,
         "has not chosen a value for index \(index) yet"
-          + (voted.count < needed ? ": it needs \(needed) fast votes and has \(voted.isEmpty ? "none" : "\(voted.count)")" : "")
-          + ". Its own vote will go to the value that it chooses"
+          + (needed == 0 ? ". It is eager, so it does not wait for votes" : "")
+          + (voted.count < needed
+            ? ": it waits for \(counted(needed, "fast vote")) and has \(voted.isEmpty ? "none" : "\(voted.count)")" : "")
       )
     case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
     case .fastQuorumLost(let leader, let index):
@@ -238,15 +241,8 @@ struct Wording {
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
-    case .wait(_, let wait) where wait.ticks == 0: (nil, "\(wait.condition), \(wait.outcome)")
-    case .wait(_, let wait):
-      (
-        nil,
-        "\(wait.isEnough ? "a timer has to expire first" : "waiting would commit a different entry"): \(wait.condition) for \(counted(wait.ticks, "tick")), "
-          + wait.outcome
-      )
-    case .remedy(_, let remedy):
-      (nil, "to make progress, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
+    case .wait(_, let wait): (nil, wait.isEnough ? "waiting is enough" : "if you only wait, \(wait.outcome)")
+    case .remedy(_, let remedy): (nil, "with the commands that the answer advises, \(remedy.outcome.text)")
     }
   }
 }
@@ -254,25 +250,24 @@ struct Wording {
 extension Wording {
   static func after(_ inputs: [Input]) -> String { inputs.isEmpty ? "" : "after \(commands(inputs)), " }
 
-  private static func instructions(_ remedy: Remedy) -> String {
-    var inputs: [Input] = []
-    for input in remedy.faults.flatMap({ $0.fix }) {
-      if case .mend(let links) = input, case .mend(let earlier)? = inputs.last {
-        inputs[inputs.count - 1] = .mend(earlier + links)
-      } else {
-        inputs.append(input)
-      }
+  private static func place(of proposal: PendingProposal) -> String {
+    let (node, index): (String, LogIndex) = (nodeName(proposal.node), proposal.entry.index)
+    return switch proposal.place {
+    case .leaderLog: "is at index \(index) in the leader's log"
+    case .message: "has been forwarded by \(node)"
+    case .proposer: "is waiting at \(node), which proposed it for index \(index)"
+    case .log: "is at index \(index) in \(node)'s log"
+    case .slot: "is self-approved at index \(index) on \(node), but no node is proposing it any more"
     }
-    var steps: [String] = []
-    for (pause, action) in zip(remedy.pauses, remedy.actions) {
-      if pause > 0 {
-        steps += (inputs.isEmpty ? [] : ["run \(commands(inputs))"]) + ["wait \(counted(pause, "tick"))"]
-        inputs = []
-      }
-      inputs.append(action)
+  }
+
+  private static func cause(of loss: EntryLoss) -> String {
+    switch loss.cause {
+    case .network: "because the append that carried it was lost in event \(loss.event)"
+    case .rejection: "because it rejected the append that carried it in event \(loss.event)"
+    case .crash: "because it crashed in event \(loss.event), before the entry reached its disk"
+    case .disk: "because its disk lost it in event \(loss.event)"
     }
-    let purpose: String = if inputs.count == 1, case .mend = inputs[0] { " to reconnect those nodes" } else { "" }
-    return (steps + ["run \(commands(inputs))\(purpose)"]).joined(separator: ", ")
   }
 
   private static func phrase(_ fault: Fault) -> Phrase {

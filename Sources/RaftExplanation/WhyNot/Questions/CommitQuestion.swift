@@ -7,10 +7,14 @@ struct CommitQuestion: Question {
   let index: LogIndex
   let content: ContentID?
 
+  private static let newValue: String = "new"
+  /// The maximum number of stuck proposals that a headline names, and of new ones that its advice makes at once.
+  private static let proposalCountMax: Int = 3
+
   func investigate() -> Findings {
     let goal: Goal = Goal(subject: .commit(index: index, content: content), expected: content == nil ? expected : nil)
     if let record = cluster.commits[index] { return committed(record, Goal(subject: goal.subject)) }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r6)
+    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
     guard let leader = cluster.actingLeader, let replica = cluster.replica(of: leader) else {
       // A deposed leader can still commit with acknowledgements that were sent before its term ended.
       findings.search = goal.ways(in: cluster, isBroad: false, candidates: steps)
@@ -20,6 +24,7 @@ struct CommitQuestion: Question {
     }
     findings.search = goal.search(in: cluster, candidates: steps)
     let isAppended: Bool = index <= replica.log.lastIndex
+    if isAppended { findings.rule = .r6 }
     let isVoting: Bool = addFastTrack(at: leader, to: &findings)
     if let content, let entry = replica.log.entry(at: index), entry.content != content {
       findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
@@ -40,7 +45,47 @@ struct CommitQuestion: Question {
     return findings
   }
 
-  func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
+  /// Proposes the value that was lost, if there is one, and then new values.
+  func action(in state: Cluster) -> Input? {
+    guard let leader = state.leader else { return nil }
+    guard state.requests.count == cluster.requests.count, case .proposalLost(let request)? = lostProposal.first else {
+      return .propose(node: leader, value: Self.newValue)
+    }
+    let client: NodeID = request.id.client
+    let node: NodeID = state.running(client)?.replica.leader == leader && state.progress(of: client, at: leader) != nil ? client : leader
+    return switch request.value {
+    case .text(let value): .propose(node: node, value: value)
+    case .put(let pair): .put(node: node, key: pair.key, value: pair.value)
+    default: .propose(node: leader, value: Self.newValue)
+    }
+  }
+
+  /// Says where a proposal is and what holds it up, without searching for a way forward.
+  func summary(of proposal: PendingProposal) -> [Claim] {
+    let (node, start): (NodeID, [Claim]) = (proposal.node, [.pending(proposal: proposal)])
+    if case .message(let item) = proposal.place { return start + claims(about: item) }
+    let down: [Claim] = facts(.fault(fault: .down(node)))
+    let winner: [Claim] =
+      cluster.commits[index].map { [.committed(index: index, value: $0.value, track: $0.track, by: $0.committedBy, event: $0.event)] } ?? []
+    guard let leader = cluster.actingLeader, let replica = cluster.replica(of: leader) else {
+      return start + down + winner + (cluster.leader.map(lostLeadership) ?? [.noLeader])
+    }
+    if proposal.place == .leaderLog {
+      if index > cluster.commits.lastIndex + 1 {
+        return start + [.earlierUncommitted(first: cluster.commits.lastIndex + 1, last: index - 1)]
+      }
+      let counts: [Quorum.Count] = Quorum.acknowledgements(index: cluster.countedIndex(for: index, at: leader)).counts(
+        at: leader, in: cluster)
+      return start + olderTerm(at: leader) + counts.map { .count(receiver: leader, count: $0) }
+    }
+    let links: [Fault] =
+      cluster.faults(on: Link(from: node, to: leader), [.fastProposal]) + cluster.faults(on: Link(from: leader, to: node), [.append])
+    let atLeader: Claim =
+      replica.log.entry(at: index).map { .holds(node: leader, index: index, value: EntryValue($0)) }
+      ?? .nothingAt(leader: leader, index: index)
+    return start + down + facts(.notMember(node: node, viewer: leader)) + claims(links)
+      + (winner.isEmpty ? [atLeader] + transfer(at: leader) : winner)
+  }
 
   /// The entry that is expected to commit, normally the leader's entry at the index. If there is no leader, this is the entry that the
   /// nodes have at the index, provided that they agree on its value. If there is no leader and no node has a value at the index, this is
@@ -68,19 +113,16 @@ struct CommitQuestion: Question {
     return findings
   }
 
-  /// Returns the index that a quorum must acknowledge for `index` to commit. The result may be higher than `index`, because a leader counts
-  /// replicas only for entries of its own term (Raft paper, section 5.4.2).
-  private func countedIndex(at leader: NodeID) -> LogIndex {
-    guard !cluster.settings.mutants.broken.contains(.olderTermsCommittedByCount), let node = cluster.node(leader) else { return index }
-    return node.logEntries(from: index).first { $0.term == node.currentHardState.term }?.index ?? index
+  private func olderTerm(at leader: NodeID) -> [Claim] {
+    let counted: LogIndex = cluster.countedIndex(for: index, at: leader)
+    guard counted != index, let term = cluster.node(leader)?.logEntry(at: index)?.term else { return [] }
+    return [.olderTerm(leader: leader, index: index, term: term, with: counted)]
   }
 
   private func addAcknowledgements(at leader: NodeID, to findings: inout Findings) {
-    let counted: LogIndex = countedIndex(at: leader)
-    if counted != index, let term = cluster.node(leader)?.logEntry(at: index)?.term {
-      findings.summary.append(.olderTerm(leader: leader, index: index, term: term, with: counted))
-      findings.rule = .r6
-    }
+    let counted: LogIndex = cluster.countedIndex(for: index, at: leader)
+    findings.summary += olderTerm(at: leader)
+    if counted != index { findings.rule = .r6 }
     addQuorum(.acknowledgements(index: counted), at: leader, to: &findings)
     for id in cluster.nodes.map({ $0.id }) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
@@ -93,9 +135,18 @@ struct CommitQuestion: Question {
     if !transfer.isEmpty { findings.rule = .leadershipTransfer }
     guard isVoting, let replica = cluster.replica(of: leader) else {
       findings.needs.append(.nothingAt(leader: leader, index: index))
-      if findings.rule == .r6, cluster.replica(of: leader)?.tracker.config.voters.isJoint == true { findings.rule = .jointQuorums }
-      // Mention a lost proposal only if `index` comes directly after the end of the leader's log.
-      if cluster.node(leader)?.lastLogIndex == index - 1 { findings.summary += lostProposal }
+      // Mention a lost or stuck proposal only if `index` comes directly after the end of the leader's log.
+      if cluster.node(leader)?.lastLogIndex == index - 1 {
+        let stuck: [PendingProposal] = cluster.pendingProposals.filter { $0.place == .proposer || $0.place == .slot }
+        for claim in lostProposal
+          + stuck.prefix(Self.proposalCountMax).flatMap({
+            CommitQuestion(cluster: cluster, index: $0.entry.index, content: nil).summary(of: $0)
+          })
+        where !findings.summary.contains(claim) && !findings.needs.contains(claim) {
+          findings.summary.append(claim)
+        }
+      }
+      addNothingProposed(at: leader, to: &findings)
       let forwarded: InFlightMessage? = cluster.network.messages.first {
         $0.message.kind == .propose && cluster.network.linkStatus(of: $0) == .inFlight
       }
@@ -104,7 +155,7 @@ struct CommitQuestion: Question {
     }
     let voters: [NodeID] = replica.tracker.voterNodes
     let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
-    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.decisionQuorum(voters: voters.count)))
+    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.votesToChoose))
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
     for item in cluster.network.messages where item.message.kind == .fastProposal && item.message.carries(index: index) {
       if voters.contains(item.message.to), !voted.contains(item.message.to), cluster.node(item.message.to)?.entry(at: index) == nil {
@@ -112,6 +163,23 @@ struct CommitQuestion: Question {
       }
     }
     return findings
+  }
+
+  /// If nothing has been proposed, says so, and prefers a proposal to waiting for the no-op of some later leader.
+  private func addNothingProposed(at leader: NodeID, to findings: inout Findings) {
+    guard let claim = facts(.nothingProposed(leader: leader, index: index)).first, let last = cluster.node(leader)?.lastLogIndex else {
+      return
+    }
+    findings.summary.append(claim)
+    findings.needs = [.nothingAt(leader: leader, index: index)]
+    findings.rule = nil
+    let count: Int = Int(min(index - last, LogIndex(Self.proposalCountMax)))
+    guard findings.search.wait != nil,
+      let remedy = Remedy.acting(
+        Array(repeating: .propose(node: leader, value: Self.newValue), count: count), in: cluster, goal: findings.goal),
+      case .commits(_, .text(Self.newValue), _) = remedy.outcome.result
+    else { return }
+    (findings.search.wait, findings.search.remedy) = (nil, remedy)
   }
 
   /// Adds the state of the fast vote at the index to the findings, or the reason why the fast track is closed.
@@ -162,7 +230,8 @@ struct CommitQuestion: Question {
         return [.proposalStranded(request: request, node: node.id, index: entry.index)]
       }
     }
-    return [.proposalLost(request: request)]
+    let link: Link? = cluster.actingLeader.map { Link(from: request.id.client, to: $0) }
+    return [.proposalLost(request: request)] + claims(link.map { cluster.faults(on: $0, [.propose]) } ?? [])
   }
 
   /// Returns the deliveries and writes that would give a leader another vote or acknowledgement at or below the index in question. Deposed
@@ -170,7 +239,7 @@ struct CommitQuestion: Question {
   private func steps(in state: Cluster) -> [WhyNot.Step] {
     let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map { $0.id }
     let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in
-      let last: LogIndex = countedIndex(at: leader)
+      let last: LogIndex = cluster.countedIndex(for: index, at: leader)
       // A node that learns of its leader sends votes for all its self-approved entries (rule L4), so even a heartbeat may trigger a vote.
       return CandidateSteps(
         cluster: state, receiver: leader, direct: [.fastVote, .fastProposal, .appendResponse],

@@ -9,10 +9,11 @@ struct ElectQuestion: Question {
   private var goal: Goal { Goal(subject: .elect(id)) }
 
   func investigate() -> Findings {
-    guard let node = cluster.node(id) else { return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)], rule: .r1) }
+    guard let node = cluster.node(id) else { return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)]) }
     var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r1)
     guard let replica = node.raft?.replica else {
       findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
+      findings.rule = nil
       return findings
     }
     if replica.role == .leader {
@@ -46,7 +47,7 @@ struct ElectQuestion: Question {
     let promotion: Claim? = cluster.nodes.map { Claim.voterElsewhere(node: id, viewer: $0.id) }.first { $0.holds(in: cluster) }
     let change: [Claim] = pendingChange(at: cluster.referenceNode) { $0.changesMembership(of: id) && $1.voters.contains(id) }
     findings.summary += promotion.map { [$0] } ?? facts(.learner(node: id), .notMember(node: id, viewer: id)) + change
-    findings.rule = promotion != nil || !change.isEmpty ? .oneChange : cluster.replica(of: id)?.isLearner == true ? .learners : .majority
+    findings.rule = cluster.replica(of: id)?.isLearner == true ? .learners : nil
     findings.search = goal.search(in: cluster)
     return findings
   }

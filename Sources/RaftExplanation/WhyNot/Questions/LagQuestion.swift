@@ -10,25 +10,23 @@ struct LagQuestion: Question {
 
   func investigate() -> Findings {
     guard let node = cluster.node(id) else {
-      return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)], rule: .flowControl)
+      return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)])
     }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .flowControl)
+    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
     findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
     let change: [Claim] = pendingChange(at: cluster.referenceNode) { entry, _ in entry.changesMembership(of: id) }
     guard let leader = cluster.actingLeader, let leading = cluster.node(leader) else {
       findings.summary[0] = .noLeaderToFollow(node: id)
       findings.summary += facts(cluster.referenceNode.map { .notMember(node: id, viewer: $0) })
-      findings.rule = .throughLeader
       return leaderless(findings)
     }
     let last: LogIndex = leading.lastLogIndex
     if goal.isDecided(in: cluster) {
       let claim: Claim = id == leader ? .leads(node: id, term: node.currentHardState.term) : .caughtUp(node: id, leader: leader, last: last)
-      return Findings(goal: goal, status: .happened, summary: [claim], rule: .flowControl)
+      return Findings(goal: goal, status: .happened, summary: [claim])
     }
     guard let progress = cluster.progress(of: id, at: leader) else {
       findings.summary = [.notMember(node: id, viewer: leader)] + change
-      findings.rule = .oneChange
       findings.search = goal.search(in: cluster)
       return findings
     }
@@ -43,7 +41,13 @@ struct LagQuestion: Question {
         progress.match == last && lost.isEmpty
           ? .unapplied(node: id, commit: node.knownCommit, applied: node.application.appliedIndex) : nil)
     findings.summary += differences + change
-    if !lost.isEmpty { findings.rule = .durability }
+    findings.rule = differences.first.flatMap(Self.rule)
+    if node.lastLogPosition == leading.lastLogPosition && !node.hasWrittenLog {
+      findings.summary += pendingWrites(of: id) + facts(.fault(fault: .stalledDisk(id)))
+      findings.rule = .durability
+    } else if findings.rule == nil && progress.isPaused {
+      findings.rule = .flowControl
+    }
     findings.needs =
       [.progress(leader: leader, node: id, state: progress.state, match: progress.match, next: progress.next, isPaused: progress.isPaused)]
       + facts(.windowFull(leader: leader, node: id, messages: progress.inflights.count, bytes: progress.inflights.bytes))
@@ -62,6 +66,15 @@ struct LagQuestion: Question {
     findings.add(
       pendingWrites(of: id) + facts(.higherTerm(node: id, term: node.currentHardState.term, than: leading.currentHardState.term)), to: id)
     return findings
+  }
+
+  private static func rule(behind difference: Claim) -> Rule? {
+    switch difference {
+    case .diskLostEntries: .durability
+    case .conflict: .logMatching
+    case .commitUnknown: .commitIndex
+    default: nil
+    }
   }
 
   /// A node that has lost acknowledged entries can catch up only by being removed and added again, because the leader never resends

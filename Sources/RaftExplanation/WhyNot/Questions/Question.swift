@@ -34,7 +34,7 @@ struct Findings {
 }
 
 extension Question {
-  func answer() -> WhyNot {
+  func answer(in run: Run) -> WhyNot {
     var findings: Findings = investigate()
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
@@ -44,7 +44,13 @@ extension Question {
       findings.summary.append(.ruleOff(mutant: mutant))
     }
     if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
-    return WhyNot(findings, Wording(explainer: explainer))
+    findings.rows = findings.rows.mapValues { claims in
+      claims.map { claim in
+        guard case .appendLost(let node, let leader, let index, _) = claim else { return claim }
+        return .appendLost(node: node, leader: leader, index: index, loss: EntryLoss(of: index, on: Link(from: leader, to: node), in: run))
+      }
+    }
+    return WhyNot(findings, Wording(explainer: explainer), in: run)
   }
 
   /// Finds the faults that block the goal, by undoing faults on a copy of the cluster. Adds each blocking fault to `findings` unless it is
@@ -142,18 +148,40 @@ extension Question {
   }
 }
 
+extension Cluster {
+  /// The claims about the first `countMax` waiting requests, and the number of all of them. Reads come first, as there are usually few.
+  func waitingRequests(countMax: Int) -> (claims: [[Claim]], count: Int) {
+    let reads: [ReadRequest] = nodes.flatMap { $0.reads }.sorted { $0.number < $1.number }
+    let proposals: [PendingProposal] = pendingProposals
+    var claims: [[Claim]] = reads.prefix(countMax).map { ReadQuestion(cluster: self, number: $0.number).summary(of: $0) }
+    claims += proposals.prefix(countMax - claims.count).map {
+      CommitQuestion(cluster: self, index: $0.entry.index, content: nil).summary(of: $0)
+    }
+    return (claims, reads.count + proposals.count)
+  }
+}
+
 extension Run {
   /// Explains why `subject` has not happened as of the cursor or, if it has, when it happened.
   ///
   /// - Complexity: runs the core on copies of the cluster, for a bounded number of events.
   public func whyNot(_ subject: WhyNot.Subject) -> WhyNot {
     switch subject {
-    case .commit(let index, let content): CommitQuestion(cluster: cluster, index: index, content: content).answer()
-    case .elect(let node): ElectQuestion(cluster: cluster, id: node).answer()
-    case .fastTrack: FastTrackQuestion(cluster: cluster).answer()
-    case .read(let number): ReadQuestion(cluster: cluster, number: number).answer()
-    case .lag(let node): LagQuestion(cluster: cluster, id: node).answer()
+    case .commit(let index, let content): CommitQuestion(cluster: cluster, index: index, content: content).answer(in: self)
+    case .elect(let node): ElectQuestion(cluster: cluster, id: node).answer(in: self)
+    case .fastTrack: FastTrackQuestion(cluster: cluster).answer(in: self)
+    case .read(let number): ReadQuestion(cluster: cluster, number: number).answer(in: self)
+    case .lag(let node): LagQuestion(cluster: cluster, id: node).answer(in: self)
     }
+  }
+
+  /// Describes each proposal that is not committed and each read that is not answered, with what holds it up.
+  ///
+  /// - Returns: At most `countMax` descriptions, and the number of requests that were left out.
+  public func waitingRequests(countMax: Int) -> (texts: [String], omittedCount: Int) {
+    let wording: Wording = Wording(explainer: Explainer(cluster))
+    let (claims, count): ([[Claim]], Int) = cluster.waitingRequests(countMax: countMax)
+    return (claims.map { wording.sentences($0) + "." }, count - claims.count)
   }
 
   /// Returns the "why not" questions that apply at the cursor, most relevant first. Questions about elections, lag and reads are asked
@@ -162,7 +190,7 @@ extension Run {
     let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
     let isProposed: Bool =
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
-      || cluster.network.messages.contains { $0.message.kind == .propose }
+      || !cluster.pendingProposals.isEmpty || cluster.requests.last.map(cluster.isAlive) == false
     let isLagging: Bool = cluster.leader.map { $0 != node } == true && !Goal(subject: .lag(node)).isDecided(in: cluster)
     let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap { $0.reads }.min { $0.number < $1.number }
     return [

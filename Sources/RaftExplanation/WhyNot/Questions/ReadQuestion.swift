@@ -9,38 +9,58 @@ struct ReadQuestion: Question {
 
   func investigate() -> Findings {
     let goal: Goal = Goal(subject: .read(number))
-    let rule: Rule = cluster.settings.readsByLease ? .leaseReads : .r16
+    let rule: Rule = cluster.settings.readsByLease ? .leaseReads : .readIndex
     if let answer = cluster.readAnswers.last(where: { $0.request.number == number }) {
       return Findings(goal: goal, status: .happened, summary: [.readAnswered(answer: answer)], rule: rule)
     }
     guard let read = cluster.pendingRead(number), let node = cluster.node(read.node) else {
-      return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)), rule: rule)
+      return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)))
     }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: rule)
+    var findings: Findings = Findings(goal: goal, summary: summary(of: read), rule: rule)
     findings.add(facts(.fault(fault: .armedCrash(node.id))), to: node.id)
-    if let index = read.index {
-      findings.summary.append(.readAwaitsApply(read: number, node: node.id, index: index, applied: node.application.appliedIndex))
-      findings.summary += facts(.noLeader)
+    if read.index != nil {
       findings.search = goal.search(in: cluster) { steps(in: $0, to: node.id, [.append, .heartbeat, .snapshot]) }
       let links: [Fault] =
         cluster.actingLeader.map { cluster.faults(on: Link(from: $0, to: node.id), [.append, .snapshot, .heartbeat]) } ?? []
       findings.add(pendingWrites(of: node.id) + claims(cluster.faults(of: node.id) + links), to: node.id)
     } else if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) {
-      findings.summary += claims(about: item)
+      findings.rule = nil
       findings.search = goal.search(in: cluster) { steps(in: $0, to: item.message.to, [.readIndex, .readIndexResponse]) }
       if item.message.kind == .readIndex { addReturnPath(from: item.message.to, to: node.id, &findings) }
     } else if let leader = cluster.leader(queuing: read) {
       addQueued(read, at: leader, to: &findings)
       addReturnPath(from: leader, to: node.id, &findings)
     } else {
-      findings.summary += [.readDropped(read: number, retryTicks: cluster.settings.electionTicks)]
-      findings.summary += facts(
-        .notMember(node: node.id, viewer: node.id), cluster.leader == nil ? .noLeader : .knowsNoLeader(node: node.id))
-      findings.rule = .throughLeader
+      findings.rule = Claim.knowsNoLeader(node: node.id).holds(in: cluster) ? .throughLeader : nil
       findings.search = goal.search(in: cluster)
     }
     return findings
   }
+
+  /// Says what the read is waiting for, without searching for a way forward.
+  func summary(of read: ReadRequest) -> [Claim] {
+    let start: [Claim] = [.notYet(subject: .read(number))]
+    if let index = read.index {
+      let applied: LogIndex = cluster.node(read.node)?.application.appliedIndex ?? 0
+      return start + [.readAwaitsApply(read: number, node: read.node, index: index, applied: applied)] + facts(.noLeader)
+    }
+    if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) { return start + claims(about: item) }
+    if let leader = cluster.leader(queuing: read) {
+      return start
+        + facts(.readAwaitsQuorum(read: number, leader: leader), .readAwaitsNoop(read: number, leader: leader, noop: noop(of: leader)))
+        + lostLeadership(of: leader)
+    }
+    let link: [Fault] =
+      cluster.replica(of: read.node).map { replica in
+        cluster.faults(on: Link(from: read.node, to: replica.leader), [.readIndex])
+          + cluster.faults(on: Link(from: replica.leader, to: read.node), [.readIndexResponse])
+      } ?? []
+    return start + [.readDropped(read: number, retryTicks: cluster.settings.electionTicks)]
+      + facts(.notMember(node: read.node, viewer: read.node), cluster.leader == nil ? .noLeader : .knowsNoLeader(node: read.node))
+      + claims(link)
+  }
+
+  private func noop(of leader: NodeID) -> LogIndex { cluster.replica(of: leader)?.leadership?.fast.noop ?? 0 }
 
   func action(in state: Cluster) -> Input? {
     guard let leader = state.leader, let node = state.pendingRead(number)?.node, state.progress(of: node, at: leader) == nil else {
@@ -51,13 +71,10 @@ struct ReadQuestion: Question {
 
   private func addQueued(_ read: ReadRequest, at leader: NodeID, to findings: inout Findings) {
     guard let round = cluster.round(confirming: read, at: leader) else {
-      let noop: LogIndex = cluster.replica(of: leader)?.leadership?.fast.noop ?? 0
-      findings.summary += facts(.readAwaitsNoop(read: number, leader: leader, noop: noop)) + lostLeadership(of: leader)
-      findings.rule = .noop
+      findings.rule = cluster.settings.fastPath ? .r16 : .noop
       findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
-      return addQuorum(.acknowledgements(index: noop), at: leader, to: &findings)
+      return addQuorum(.acknowledgements(index: noop(of: leader)), at: leader, to: &findings)
     }
-    findings.summary += [.readAwaitsQuorum(read: number, leader: leader)] + lostLeadership(of: leader)
     findings.search = findings.goal.search(in: cluster) { state in
       CandidateSteps(cluster: state, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { next in
         guard let replica = next.replica(of: leader), let reads = replica.leadership?.readOnly else { return [] }

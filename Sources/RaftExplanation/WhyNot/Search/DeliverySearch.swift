@@ -1,5 +1,4 @@
 import Raft
-import RaftSession
 import RaftSimulation
 
 /// Finds the minimal sets of deliveries and writes that reach a goal, by trying them on copies of the cluster.
@@ -70,7 +69,7 @@ struct DeliverySearch {
   }
 }
 
-/// A type that search steps can be applied to, such as a `Cluster` or a `Run`. A `Run` also records the steps as events.
+/// A type that search steps can be applied to, such as a `Cluster`.
 protocol StepTarget {
   var state: Cluster { get }
   mutating func take(_ input: Input)
@@ -151,19 +150,4 @@ struct RecordingCluster: StepTarget {
     state.apply(input)
     inputs.append(input)
   }
-}
-
-extension Run: StepTarget {
-  var state: Cluster { cluster }
-
-  mutating func take(_ input: Input) { apply(input) }
-
-  /// Applies the steps of a "why not" solution. Each delivery and each write becomes an event.
-  public mutating func applySteps(_ way: WhyNot.Solution) {
-    for step in way.steps { complete(step) }
-  }
-
-  /// Applies one step of a "why not" solution. Returns false if the step is not possible.
-  @discardableResult
-  public mutating func applySteps(_ step: WhyNot.Step) -> Bool { complete(step) }
 }

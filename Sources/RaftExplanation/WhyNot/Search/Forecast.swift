@@ -111,16 +111,16 @@ struct FastProbe {
   }
 }
 
-extension Cluster {
+extension StepTarget {
   /// The maximum number of election timeouts to simulate. Detecting a failed leader takes one, split votes take more, and with check-quorum
   /// a leader needs up to two to step down.
-  private static let electionTimeoutsMax: Int = 6
+  private static var electionTimeoutsMax: Int { 6 }
 
   /// Ticks all clocks, delivering everything before and after each tick.
   mutating func run(ticks: Int) {
     deliverEverything()
     for _ in 0..<ticks {
-      apply(.tick(nil))
+      take(.tick(nil))
       deliverEverything()
     }
   }
@@ -131,10 +131,10 @@ extension Cluster {
   mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> (ticks: Int, isMet: Bool) {
     var (ticks, idleTicks): (Int, Int) = (0, 0)
     while deliverEverything() {
-      if condition(self) { return (ticks, true) }
-      idleTicks = isSettled || !isQuorumAlive ? idleTicks + 1 : 0
-      if idleTicks > idleTicksMax || ticks == Self.electionTimeoutsMax * settings.electionTicks { break }
-      apply(.tick(nil))
+      if condition(state) { return (ticks, true) }
+      idleTicks = state.isSettled || !state.isQuorumAlive ? idleTicks + 1 : 0
+      if idleTicks > idleTicksMax || ticks == Self.electionTimeoutsMax * state.settings.electionTicks { break }
+      take(.tick(nil))
       ticks += 1
     }
     return (ticks, false)

@@ -54,20 +54,45 @@ struct Remedy: Hashable, Sendable {
     return best.faults.isEmpty && best.actions.isEmpty ? nil : best
   }
 
+  /// Returns the remedy that consists of running the actions at once, or nil if they don't decide the goal.
+  static func acting(_ actions: [Input], in cluster: Cluster, goal: Goal) -> Remedy? {
+    var state: Cluster = cluster.applying(actions)
+    _ = state.advance(idleTicksMax: cluster.settings.heartbeatTicks + 1, until: goal.isDecided)
+    return goal.outcome(from: cluster, to: state).map { Remedy(faults: [], actions: actions, pauses: actions.map { _ in 0 }, outcome: $0) }
+  }
+
   /// Applies this remedy to a copy of the cluster and returns the outcome.
   func replay(on cluster: Cluster, goal: Goal) -> Outcome? {
-    var state: Cluster = cluster.applying(faults.flatMap { $0.fix })
-    for (pause, action) in zip(pauses, actions) {
-      if pause > 0 { state.run(ticks: pause) }
-      state.apply(action)
-    }
-    _ = state.advance(idleTicksMax: cluster.settings.heartbeatTicks + 1, until: goal.isDecided)
+    var state: Cluster = cluster
+    perform(on: &state, goal: goal)
     return goal.outcome(from: cluster, to: state)
+  }
+
+  func perform(on target: inout some StepTarget, goal: Goal) {
+    for input in Self.fixes(of: faults) { target.take(input) }
+    for (pause, action) in zip(pauses, actions) {
+      if pause > 0 { target.run(ticks: pause) }
+      target.take(action)
+    }
+    _ = target.advance(idleTicksMax: target.state.settings.heartbeatTicks + 1, until: goal.isDecided)
+  }
+
+  /// The inputs that undo the faults. One command mends any number of links.
+  private static func fixes(of faults: [Fault]) -> [Input] {
+    var inputs: [Input] = []
+    for input in faults.flatMap({ $0.fix }) {
+      if case .mend(let links) = input, case .mend(let earlier)? = inputs.last {
+        inputs[inputs.count - 1] = .mend(earlier + links)
+      } else {
+        inputs.append(input)
+      }
+    }
+    return inputs
   }
 
   private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
   {
-    var state: Cluster = start.applying(faults.flatMap { $0.fix })
+    var state: Cluster = start.applying(fixes(of: faults))
     var (actions, pauses): ([Input], [Int]) = ([], [])
     defer { cost += state.eventCount - start.eventCount }
     while case (let ticks, false) = state.advance(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) {

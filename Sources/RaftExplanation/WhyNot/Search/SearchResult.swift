@@ -61,6 +61,6 @@ extension Goal {
     var end: Cluster = cluster
     if cluster.isTooBusyToSearch { return nil }
     guard case (let ticks, true) = end.advance(idleTicksMax: 2 * cluster.settings.electionTicks, until: isDecided) else { return nil }
-    return outcome(from: cluster, to: end).map { WhyNot.Wait(ticks: ticks, result: $0, hasSlowDisks: cluster.settings.hasSlowDisks) }
+    return outcome(from: cluster, to: end).map { WhyNot.Wait(ticks: ticks, result: $0) }
   }
 }
