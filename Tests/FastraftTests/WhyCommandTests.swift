@@ -18,7 +18,7 @@ import Testing
 
   @Test("--not is answered as text and as JSON") func missing() throws {
     let text = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1"])
-    #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("If you take any 2 of these 4 steps, S1 is elected"))
+    #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("`. Then S1 is elected."))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1", "--json"])
     let object = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any])
     #expect(object["hasHappened"] as? Bool == false && (object["ways"] as? [Any])?.isEmpty == false && object["rule"] as? String != nil)

@@ -141,11 +141,11 @@ import Testing
     #expect(!driver.shows("Why, event"))
   }
 
-  @Test("W lists the deliveries that would commit an index, and Enter performs them")
+  @Test("W gives the commands that would commit an index, and Enter runs them")
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("If you take one step from each line"))
+    #expect(driver.shows("Run  :"))
     driver.press(.enter)
     #expect(driver.application.run.cluster.commits.lastIndex >= 2)
   }
@@ -328,10 +328,14 @@ import Testing
     #expect(driver.shows(":step \(driver.application.run.cursor - proposed)"))
     driver.type("L")
     #expect(driver.application.run.milestones.last?.kind == .commitFast)
+    driver.type("L")
+    #expect(driver.application.run.messagesInFlight.isEmpty)
+    driver.type("L")
+    #expect(driver.shows("The cluster is idle. Press p to propose a value."))
     for node in 1...3 { driver.command("crash \(node)") }
     let crashed = driver.application.run.eventCount
     driver.type("L")
-    #expect(driver.shows("The cluster is idle. Press p to propose a value."))
+    #expect(driver.shows("There is no quorum. Press W to see what is missing."))
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("gH")
     #expect(driver.shows("There is no earlier election, decision, commit or fault"))

@@ -15,6 +15,7 @@ struct AnswerWitness {
       return "this is false: \(Wording(explainer: Explainer(run.cluster)).clause(claim))"
     }
     counts["claims", default: 0] += answer.claims.count
+    if let problem = Self.typing(answer, in: run) { return problem }
     guard !answer.hasHappened else {
       return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseMissingFastQuorum(answer, run) : "it has not happened"
     }
@@ -50,6 +51,19 @@ struct AnswerWitness {
     }
     if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(ticks) ticks commit \(other) instead" }
     return Self.hasHappened(answer.subject, in: after.cluster) ? nil : "\(ticks) ticks are not enough"
+  }
+
+  /// Types the commands in the printed advice, and checks that they reach the goal.
+  static func typing(_ answer: WhyNot, in start: Run) -> String? {
+    guard let line = answer.lines.first(where: { $0.hasPrefix("Run `") }) else {
+      let isPending = !answer.hasHappened && !answer.isImpossible
+      return isPending && (!answer.ways.isEmpty || answer.ticks != nil || answer.remedy != nil) ? "a way exists, but no commands" : nil
+    }
+    var run = start
+    for (position, command) in line.split(separator: "`").enumerated() where position % 2 == 1 {
+      do { try run.perform(line: String(command)) } catch { return "\(command) fails: \(error)" }
+    }
+    return hasHappened(answer.subject, in: run.cluster) ? nil : "\(line) is not enough"
   }
 
   /// Checks the claim that a node cannot be elected, by trying a leadership transfer and several campaigns.

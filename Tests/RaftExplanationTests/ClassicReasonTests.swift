@@ -201,7 +201,7 @@ import Testing
   }
 
   @Test("A commit that waits for the leader's no-op cites rule R3, not the membership rule") func closedByNoop() throws {
-    let run = try run("nodes=3 fast", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp")
+    let run = try run("nodes=3 fast", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp\npropose 1 x")
     #expect(run.whyNot(.commit(index: 2, content: nil)).rule == .r3)
   }
 }

@@ -35,7 +35,7 @@ import Testing
       possible.headline.contains(
         "After `campaign 4`, S4 cannot win term 1: S1 and S2 are no longer free to vote for it"))
     let free = try Story("nodes=3 classic", "").run.whyNot(.elect(3))
-    #expect(free.waysTitle == "After `campaign 3`, do any one of the following:")
+    #expect(free.advice?.commands.first == "campaign 3")
     #expect(free.obstacles.first?.text.hasPrefix("would grant S3 its vote") == true)
     #expect(story.run.whyNot(.commit(index: 1, content: nil)).headline.contains("S1 has started an election. It would win"))
   }

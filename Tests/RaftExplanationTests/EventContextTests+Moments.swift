@@ -125,7 +125,7 @@ extension EventContextTests {
       present: ["S3 is down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
     Case(
       lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat",
-      present: ["is lost on a blocked link", "The link is cut, or blocks this kind of message."],
+      present: ["is lost on a blocked link", "The link from S1 to S3 is cut (fix: `mend 1>3`)."],
       absent: ["A network may"]),
     Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
     // Membership changes are described by what they do.

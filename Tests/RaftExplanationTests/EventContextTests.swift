@@ -74,7 +74,7 @@ import Testing
       present: ["Another value won the index"], absent: ["may have been lost"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "self-approves ‘v’ at index 2",
-      present: ["S6 is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
+      present: ["S6 is not a voter in its own configuration, and a leader counts only voters."], absent: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",

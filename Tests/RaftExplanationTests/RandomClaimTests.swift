@@ -8,20 +8,28 @@ import Testing
 
 /// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {
-  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads }
+  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals }
 
   let kind: Kind
   private(set) var run: Run
   private var inputs: RandomInputs
 
   init(_ kind: Kind, seed: UInt64) {
-    var settings = ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: kind == .fast || kind != .classic && seed % 2 == 0)
+    var settings = ClusterSettings(
+      nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: kind == .fast || kind == .options || kind != .classic && seed % 2 == 0)
     (settings.preVote, settings.checkQuorum) = (seed % 5 == 0, seed % 7 < 2)
     switch kind {
     case .classic: break
     case .fast:
       (settings.yieldsUnderContention, settings.appendsEagerly, settings.avoidsStalls) = (seed % 8 == 1, seed % 8 > 5, seed % 8 == 7)
       if seed % 4 == 2 { settings.options = .tuned }
+    case .options, .removals:
+      // Multiplying by an odd number visits every combination of the settings within 64 seeds.
+      let isOn = (0..<6).map { (seed &* 37 &+ 26) >> $0 & 1 == 1 }
+      settings.dropsWhenDown = isOn[5]
+      guard settings.fastPath else { break }
+      settings.options = FastTrackOptions(
+        appendsEagerly: isOn[0], avoidsStalls: isOn[1], votesByContentID: isOn[2], mergesMessages: isOn[3], boundsProposals: isOn[4])
     case .joint: settings.learnerCount = 1
     case .slowDisks: settings.hasSlowDisks = true
     case .reads: settings.readsByLease = settings.checkQuorum
@@ -46,9 +54,11 @@ struct RandomRun {
       let changes = [MemberChange(kind: .add, node: 7), MemberChange(kind: turn % 4 == 0 ? .learner : .remove, node: node)]
       return .joint(JointChange(changes, transition: turn % 5 < 3 ? .jointExplicit : .auto))
     case .joint where event % 45 == 40: return .leaveJoint
+    case .removals where event % 50 == 31: return .member(MemberChange(kind: .remove, node: NodeID(2 + seed % 2)))
+    case .removals where event % 10 == 5: return .propose(node: NodeID(2 + seed % 2), value: "r\(event)")
     case .reads where event % 7 == 3: return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
     case _ where event % 23 == 9: break
-    case .joint, .slowDisks: return event % 2 == 0 ? run.nextStepInput() : nil
+    case .joint, .slowDisks, .removals: return event % 2 == 0 ? run.nextStepInput() : nil
     default: return nil
     }
     let kinds: [MessageKind] = [.append, .appendResponse, .vote, .heartbeat, .fastVote, .voteResponse, .readIndexResponse]
@@ -101,6 +111,9 @@ struct RandomRun {
     for seed in Array(Seeds.range(usual: 8)) + [187, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }
+      for claim in random.run.cluster.waitingRequests(countMax: .max).claims.joined() where !claim.holds(in: random.run.cluster) {
+        Issue.record("\(kind), seed \(seed): \(claim)")
+      }
       for subject in random.questions {
         let answer = random.run.whyNot(subject)
         answers += 1

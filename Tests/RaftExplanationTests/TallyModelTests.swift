@@ -22,7 +22,7 @@ import Testing
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return
         }
-        comparedCount += tallies.count { $0.thresholds[0].count > 0 }
+        comparedCount += tallies.count { $0.options.contains { $0.count > 0 } }
         decidedCount += tallies.count { $0.note != nil }
       }
     }
@@ -59,7 +59,9 @@ private struct VoteWitness {
 
   private func objection(to tally: VoteTally, _ known: [NodeID: ContentID], _ leader: NodeID, _ cluster: Cluster) -> String? {
     let voters = cluster.settings.nodeCount
-    if tally.thresholds.map(\.needed) != [voters / 2 + 1, (3 * voters + 3) / 4] { return "the quorums are wrong" }
+    let quorums = ["choose a value": voters / 2 + 1, "commit fast": (3 * voters + 3) / 4]
+    if tally.thresholds.contains(where: { quorums[$0.effect] != $0.needed }) { return "the quorums are wrong" }
+    if tally.thresholds.contains(where: { $0.effect == "commit fast" && $0.isReached }) { return "it is not committed" }
     // Once the leader has chosen, the tally lists it under the chosen value even if it did not vote for it.
     let ignored: Set<NodeID> = tally.note == nil ? [] : [leader]
     let counted = Dictionary(grouping: known.keys) { known[$0] }.values.map { Set($0).subtracting(ignored) }

@@ -25,7 +25,7 @@ extension WhyNotEndTests {
     // The advice summarizes the steps of a pre-vote round in the same way as those of an election.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
-      present: ["After `campaign 3`, if you take any 2 of these 4 steps, S3 is elected"],
+      present: ["Run `campaign 3`", "Then S3 is elected."],
       absent: ["until none are in flight", "is not enough"]),
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),

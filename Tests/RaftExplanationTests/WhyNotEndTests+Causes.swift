@@ -30,10 +30,10 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic uncommitted=4", lines: settled + "propose 1 aaaa; propose 1 bbbb", subject: .commit(index: 3, content: nil),
       isPossible: false,
-      present: ["its uncommitted entries have reached their limit", "To make progress, wait 2 ticks, run `propose 1 new`"]),
+      present: ["its uncommitted entries have reached their limit", "`propose 1 bbbb`"]),
     Case(
       lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["To make progress, run `propose 1 new`, then"]),
+      present: ["Run `propose 2 a` and `step 4`. Then ‘a’ commits at index 2."]),
     // Another node's pending fast proposal does not keep a lost proposal alive.
     Case(
       cluster: "nodes=3 fast", lines: settled + "propose 2 a; drop all; fast off; propose 3 b; drop all; crash 1",

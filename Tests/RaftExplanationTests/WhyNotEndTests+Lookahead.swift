@@ -15,7 +15,7 @@ extension WhyNotEndTests {
       absent: ["campaign 2"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
-      present: ["if the cluster runs without network delays for 1 tick, S2 is elected"], absent: ["campaign 2"]),
+      present: ["Waiting is enough.", "Then S2 is elected."], absent: ["campaign 2"]),
     // If the node must start an election to become leader, the "why not" answer warns about entries that it lacks and could overwrite.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), present: ["After `campaign 2`", abandonment]),

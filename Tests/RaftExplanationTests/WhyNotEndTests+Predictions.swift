@@ -11,7 +11,7 @@ extension WhyNotEndTests {
       cluster: "nodes=4 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 3>1 MsgFastProp; deliver 2>4 MsgFastProp; deliver 2>1 MsgFastVote",
       subject: .commit(index: 2, content: nil),
-      present: ["Its own vote will go to the value that it chooses", "‘x’ commits at index 2 on the fast track"],
+      present: ["S1 has not chosen a value for index 2 yet", "‘x’ commits at index 2 on the fast track"],
       absent: ["cannot commit", "S1 voted"]),
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),

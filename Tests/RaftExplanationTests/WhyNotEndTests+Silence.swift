@@ -68,7 +68,8 @@ extension WhyNotEndTests {
       cluster: "nodes=3 classic inflight=2", lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; drop all",
       subject: .lag(2), isPossible: false,
       present: [
-        "has reached its flow-control limit for S2, with 2 unacknowledged appends", "the append that carried it was lost", "for 1 tick",
+        "has reached its flow-control limit for S2, with 2 unacknowledged appends", "the append that carried it was lost",
+        "Waiting is enough",
       ],
       absent: ["(‘a’ at index 2) is in flight"]),
     Case(
@@ -85,10 +86,10 @@ extension WhyNotEndTests {
     // With CheckQuorum, a leader that gets no responses steps down, and its successor commits the entries that it had replicated.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["A timer has to expire"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      absent: ["A timer has to expire"]),
+      absent: ["Waiting is enough"]),
     // Messages that cannot reach the reading node are irrelevant.
     Case(
       lines:

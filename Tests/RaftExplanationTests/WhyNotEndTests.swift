@@ -32,18 +32,18 @@ import Testing
     Case(lines: "campaign 1", subject: .lag(2)),
     Case(
       lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
-      present: ["A timer has to expire"]),
+      present: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["A timer has to expire"]),
+      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["Waiting is enough"]),
     // The goal is not reached if a different value commits at the index.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `mend 1", "to reconnect those nodes"],
-      absent: ["A timer has to expire"]),
+      present: ["the leader's no-op commits at index 2, replacing ‘x’", "Run `mend 1"],
+      absent: ["Waiting is enough"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["A timer has to expire"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
       isPossible: false, present: ["replacing ‘x’"]),
@@ -61,12 +61,13 @@ import Testing
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
       present: [
-        "After `campaign 2` and `persist 2` twice", "run `persist 3` and deliver the reply", "run `persist 1` twice and deliver the reply",
+        "Run `campaign 2`, `persist 2`, `persist 2`", "run `persist 3` and deliver the reply",
+        "run `persist 1` twice and deliver the reply",
       ]),
     // A timeout can elect a leader too.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
-      subject: .elect(3), isPossible: false, present: ["A timer has to expire"]),
+      subject: .elect(3), isPossible: false, present: ["Waiting is enough"]),
     // A suggested solution must reach the goal, not just make progress towards it.
     Case(
       lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3),
@@ -78,8 +79,8 @@ import Testing
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
       present: ["S2 has moved on from term 1 to term 2"]),
-    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["for 1 tick"]),
-    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["A timer has to expire"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["Waiting is enough"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
     // Delivering one message can trigger another that helps to reach the goal.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
@@ -104,7 +105,9 @@ import Testing
   func ends(_ example: Case) throws {
     let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(example.subject)
-    let text = answer.lines.joined(separator: "\n")
+    // The other solutions are not printed, but they are part of the JSON.
+    let solutions = answer.statements.filter { $0.kind == "enough" }.map(\.text)
+    let text = (answer.lines + solutions).joined(separator: "\n")
     var witness = AnswerWitness()
     #expect(witness.objection(to: answer, in: run) == nil, "\(text)")
 

@@ -29,7 +29,7 @@ import Testing
   @Test("A stalled disk is named") func stalledDisk() throws {
     let commit = try answer("nodes=3 classic slow-disks", stalled, .commit(index: 2, content: nil))
     #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("has a stalled disk (fix: `stall 2 off`)") })
-    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).obstacles.first?.text.contains("stalled disk") == true)
+    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).headline.contains("stalled disk"))
     let elect = try answer("nodes=1 classic slow-disks", "stall 1 on; campaign 1", .elect(1))
     #expect(elect.ways.isEmpty && elect.obstacles.first?.text.contains("stalled disk") == true, "\(text(elect))")
   }
@@ -37,7 +37,7 @@ import Testing
   @Test("The only voter's own vote waits for its disk, and that write elects it") func ownVote() throws {
     let elect = try answer("nodes=1 classic slow-disks", "campaign 1", .elect(1))
     #expect(elect.headline.contains("has to write its own vote to disk before it can ask for votes or win"))
-    #expect(elect.lines.contains("Running `persist 1` is enough:") && elect.lines.contains("  S1 is elected"))
+    #expect(elect.lines.contains("Run `persist 1`. Then S1 is elected."))
     #expect(try works("nodes=1 classic slow-disks", "campaign 1", .elect(1)))
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }
@@ -65,7 +65,7 @@ import Testing
     let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
     #expect(
       !lag.hasHappened && lag.headline.contains("has lost entries from its disk")
-        && lag.noSolutionText.contains(/`remove 3`, wait \d+ ticks?, run `add 3`/),
+        && lag.advice?.commands.filter { !$0.hasPrefix("step") } == ["remove 3", "add 3"],
       "\(text(lag))")
     let anew = "crash 3\nwipe 3\nrestart 3\nremove 3\nsettle\nadd 3\nsettle"
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\nsettle\n\(anew)")
@@ -84,9 +84,9 @@ import Testing
     #expect(try works("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil)))
   }
 
-  @Test("The 70 ways to pick four of eight acknowledgements are summarized as any four") func anyOf() throws {
+  @Test("The 70 ways to pick four of eight acknowledgements are advised as one command") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
-    #expect(commit.waysTitle == "If you take any 4 of these 8 steps, ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
+    #expect(commit.ways.count == 70 && commit.advice?.commands.count == 1)
   }
 
   @Test("A rejected append or a forwarded proposal can lead to the commit") func followers() throws {
@@ -152,7 +152,7 @@ import Testing
 
   @Test("A joint configuration cites the joint quorum rule") func joint() throws {
     let lines = "campaign 1; settle; joint add 4 explicit; settle; propose 1 x"
-    #expect(try answer("nodes=3 classic", lines, .commit(index: 4, content: nil)).rule == .jointQuorums)
+    #expect(try answer("nodes=3 classic", lines, .commit(index: 3, content: nil)).rule == .jointQuorums)
     #expect(try answer("nodes=3 classic", lines + "; settle", .elect(2)).rule == .jointQuorums)
   }
 
@@ -169,7 +169,7 @@ import Testing
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
-    #expect(commit.ticks != nil && commit.noSolutionText.contains("A timer has to expire"), "\(text(commit))")
+    #expect(commit.ticks != nil && commit.outlook == "Waiting is enough.", "\(text(commit))")
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 

@@ -31,7 +31,7 @@ import Testing
     #expect(answer.ways.count == 3)
     #expect(answer.ways.allSatisfy { $0.steps.count == 2 && $0.steps.allSatisfy { $0.kind == .fastVote } })
     #expect(answer.ways[0].outcome == "‘x’ commits at index 2 on the fast track")
-    #expect(answer.waysTitle == "If you take any 2 of these 3 steps, ‘x’ commits at index 2 on the fast track:")
+    #expect(answer.advice?.commands == answer.ways[0].steps.map { "deliver \($0.message ?? 0)" })
   }
 
   @Test("A closed fast track opens with the acknowledgements of the leader's no-op") func closedTrack() throws {

@@ -53,6 +53,13 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
+  @Test("A broadcast names all its receivers until its row scrolls away", arguments: [3, 5]) func wholeRows(nodeCount: Int) throws {
+    let commands = (1...8).flatMap { ["propose 1 v\($0)", "settle", "propose 2 w\($0)", "settle"] }
+    let parts = try data(of: WebPageExport.text(of: elected(then: commands, nodeCount: nodeCount)))["parts"] as? [Any] ?? []
+    let rows = parts.compactMap { $0 as? [String: Any] }.filter { $0["reply"] as? Bool == false }
+    #expect(Set(rows.compactMap { $0["route"] as? String }) == ["S1→all", "S2→all"])
+  }
+
   /// Checks the log history stored in the web page against complete logs rebuilt from the run at every event.
   private func expectWholeLogs(of run: Run, checksRivals: Bool) throws {
     let data = try data(of: WebPageExport.text(of: run))

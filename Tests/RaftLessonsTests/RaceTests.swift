@@ -160,6 +160,12 @@ import Testing
     #expect(comparedCount > 50 && fastCount > 20 && fallBackCount > 20, "\(comparedCount), \(fastCount) fast, \(fallBackCount)")
   }
 
+  @Test("Once the other side of a partition has a leader, a proposal no longer waits for an election") func partitioned() throws {
+    var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
+    for line in ["campaign 1", "settle", "partition 1 2 | 3 4 5", "propose 2 x", "campaign 4", "settle"] { try race.perform(line: line) }
+    #expect(race.rows.first?.waitText == "both lanes are waiting for a link to the new leader")
+  }
+
   @Test("After a leader crash both lanes commit once, and neither wins", arguments: [UInt64(1), 2, 3, 4, 5])
   func leaderCrash(seed: UInt64) throws {
     var race = Race(settings: ClusterSettings(nodeCount: 5, seed: seed))

@@ -59,6 +59,13 @@ struct Transition {
       let receivers: Set<NodeID> = Set(proposals.map { $0.message.to })
       return only.map { receivers == [$0] } ?? ever(node) { $0.tracker.progress.ids.allSatisfy { $0 == node || receivers.contains($0) } }
     case .voteNotSent(let node): return !sent.contains { $0.sender == node && $0.message.kind == .fastVote && !$0.message.reject }
+    case .repeatedVote(let candidate, let voter): return message?.from == voter && was(candidate) { $0.campaignVote(of: voter) != nil }
+    case .votesWithoutValue(let leader, let index, let count):
+      let candidates = before.tally(at: index, of: leader)?.candidates ?? []
+      let arriving = message.flatMap {
+        $0.kind == .fastVote && $0.entries.contains { $0.index == index && $0.lacksPayload } ? $0.from : nil
+      }
+      return candidates.allSatisfy(\.entry.lacksPayload) && Set(candidates.flatMap(\.voters) + [arriving].compactMap { $0 }).count == count
     case .countsOwnEntries(let node, let index): return now(node) { $0.role != .leader || $0.tracker.progress.hasMatched(index, node) }
     case .countsOwnVote(let node): return now(node) { $0.role == .leader || $0.campaignVote(of: node) == true }
     case .lyingDisk(let node): return before.node(node)?.isDiskLying == true

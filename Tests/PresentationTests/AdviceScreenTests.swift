@@ -1,0 +1,31 @@
+import Presentation
+import RaftSession
+import RaftSimulation
+import Testing
+
+@Suite("The advice that W shows") struct AdviceScreenTests {
+  @Test(
+    "can be typed into the palette as it is printed",
+    arguments: [
+      ["propose 2 x"], ["propose 1 x", "drop all"], ["propose 2 x", "deliver all", "crash 1"], ["propose 1 x", "isolate 1"],
+      ["fast off", "cut 2>1", "propose 2 x", "tick"], ["crash 3", "crash 4", "crash 5", "propose 1 x"],
+    ])
+  func typed(lines: [String]) throws {
+    let driver = try ScreenDriver()
+    for line in lines { driver.command(line) }
+    driver.type("W")
+    let picture = driver.picture(120, 50)
+    let advice = try #require(picture.firstMatch(of: /(?s)│ Run (.*?)│ Then ‘x’ commits at index 2/), "\(picture)").1
+    #expect(!picture.contains("`"), "\(picture)")
+    driver.press(.escape)
+    for command in advice.matches(of: /\s(:[a-z]+(?: [^ │]+)*)/) { driver.type(command.1 + "\n") }
+    #expect(driver.application.run.cluster.commits[2]?.tag == "x", "\(picture)")
+  }
+
+  @Test("leaves the backticks in a user's value alone") func backticks() throws {
+    let driver = try ScreenDriver()
+    driver.command("propose 1 `tick`")
+    driver.type("W")
+    #expect(driver.shows("Then ‘`tick`’ commits"))
+  }
+}

@@ -1,0 +1,17 @@
+import RaftSession
+import RaftSimulation
+
+@testable import RaftExplanation
+
+extension Run {
+  /// Takes the steps of a "why not" solution. Each delivery and each write becomes an event.
+  mutating func applySteps(_ way: WhyNot.Solution) {
+    for step in way.steps { applySteps(step) }
+  }
+
+  mutating func applySteps(_ step: WhyNot.Step) {
+    var recording = RecordingCluster(cluster)
+    recording.complete(step)
+    for input in recording.inputs { apply(input) }
+  }
+}
