@@ -40,7 +40,7 @@ import Testing
       "S3 is missing entry 2, because the append that carried it was lost in event 15"),
     Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new` and"),
     Case(
-      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut", "Run `mend 2>1`, `propose 2 x` and"),
+      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut", "Run `reconnect 2>1`, `propose 2 x` and"),
     Case(
       "nodes=3 fast", "remove 3; settle; propose 3 x; play 300", "not commit 4",
       "‘x’ is waiting at S3, which proposed it for index 3. S3 is not a member of S1's configuration."),
@@ -89,7 +89,7 @@ import Testing
         "Read 1 has not been answered. S1 needs a quorum to confirm that it is still the leader.",
         "‘a’ is at index 2 in the leader's log. Acknowledgements of index 2: 1 of the 2 needed (S1).",
         "‘b’ is at index 3 in the leader's log. Index 2 must commit first.",
-        "‘c’ has been forwarded by S2. MsgProp #17 from S2 to S1 (‘c’) cannot be delivered. The link from S2 to S1 is cut (fix: `mend 2>1`).",
+        "‘c’ has been forwarded by S2. MsgProp #17 from S2 to S1 (‘c’) cannot be delivered. The link from S2 to S1 is cut (fix: `reconnect 2>1`).",
       ])
     #expect(run.waitingRequests(countMax: 1).omittedCount == 3)
   }

@@ -60,7 +60,7 @@ extension WhyNotEndTests {
     // A candidate sends no vote requests until its own vote is persisted.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
-      present: ["has to write its own vote to disk before it can ask for votes"], absent: ["no vote request"]),
+      present: ["has to write its own vote to disk before it can ask for votes"], absent: ["is in flight between"]),
   ]
 
   private static let windows = [

@@ -52,11 +52,12 @@ func repetitions(in inputs: [Input]) -> [(input: Input, count: Int)] {
 }
 
 /// Formats inputs as the commands that a user would type. Repeated commands are merged, as in `` `persist 2` twice ``.
-func commands(_ inputs: [Input]) -> String {
+func commands(_ inputs: [Input], isExported: Bool = false) -> String {
   list(
     repetitions(in: inputs).map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
-      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
+      let command: Command = Command(for: input)
+      return "`\(isExported ? command.exportedText : command.description)`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
     })
 }
 

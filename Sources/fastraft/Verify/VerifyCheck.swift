@@ -3,9 +3,9 @@ import Platform
 /// One check of `fastraft verify`, which runs a subcommand.
 struct VerifyCheck {
   enum Result: String {
-    case shown
+    case passed
     case failed = "FAILED"
-    case notShown = "not shown"
+    case skipped
   }
 
   var claim: String
@@ -20,10 +20,10 @@ struct VerifyCheck {
 
   /// Runs the command in a child process, so that a trap is reported as a failure.
   func attempt() throws -> (result: Result, evidence: String) {
-    if let obstacle { return (.notShown, obstacle) }
+    if let obstacle { return (.skipped, obstacle) }
     let ending = try Subprogram.run(CommandLine.arguments[0], arguments)
     let lines = ending.output.split(separator: "\n")
-    if ending.status == status && !ending.isTrap { return (.shown, evidence(lines)) }
+    if ending.status == status && !ending.isTrap { return (.passed, evidence(lines)) }
     let command = "fastraft \(arguments.prefix { $0 != "--output" }.prefix(10).joined(separator: " "))"
     return (.failed, "\(ending.isTrap ? "signal" : "status") \(ending.status) of \(command.prefix(200)): \(lines.last ?? "")")
   }

@@ -44,10 +44,10 @@ struct VerifyCommand: ParsableCommand {
       for check in checks {
         let (result, evidence) = try check.attempt()
         results.append(result)
-        try Output.line("\(result.rawValue.padded(toColumns: 11))\(check.claim.padded(toColumns: width + 2))\(evidence)")
+        try Output.line("\(result.rawValue.padded(toColumns: 9))\(check.claim.padded(toColumns: width + 2))\(evidence)")
       }
     }
-    let counts = [VerifyCheck.Result.shown, .notShown, .failed].map { kind in
+    let counts = [VerifyCheck.Result.passed, .skipped, .failed].map { kind in
       "\(results.count { $0 == kind }) \(kind.rawValue.lowercased())"
     }
     try Output.line(counts.joined(separator: ", ") + ". The results cover only these seeds and bounds. fastraft chaos tests real nodes.")
@@ -102,11 +102,11 @@ struct VerifyCommand: ParsableCommand {
   private var traces: [VerifyCheck] {
     var obstacle: String?
     do { _ = try ModelChecker() } catch { obstacle = (error as? Failure)?.message ?? "\(error)" }
-    let random = ["traces", "--seeds", "\(max(seeds / 10, 1))"]
+    let random = ["validate", "--seeds", "\(max(seeds / 10, 1))"]
     return [
       VerifyCheck(claim: "traces match the specification, fast", arguments: random, obstacle: obstacle),
       VerifyCheck(claim: "traces match the specification, classic", arguments: random + ["--classic"], obstacle: obstacle),
-      VerifyCheck(claim: "TLC finds a planted bug", arguments: ["traces", "break-m2"], status: 1, obstacle: obstacle) {
+      VerifyCheck(claim: "TLC finds a planted bug", arguments: ["validate", "break-m2"], status: 1, obstacle: obstacle) {
         String($0.first ?? "")
       },
     ]
