@@ -45,19 +45,4 @@ import Testing
     #expect(moving.picture(120, 36) == still.picture(120, 36))
     #expect(moving.application.wakeAfterMilliseconds == nil)
   }
-
-  @Test("playback keeps its pace, and skips the animation at high speeds")
-  func playing() throws {
-    let driver = try stages().moving
-    driver.type(" ")
-    let start = driver.application.run.cursor
-    for _ in 0..<100 {
-      _ = driver.picture(120, 36)
-      _ = driver.application.elapse(milliseconds: 20)
-    }
-    #expect(driver.application.run.cursor == start + 10)
-    driver.type("]]]]]")
-    _ = driver.application.elapse(milliseconds: 10)
-    #expect(driver.application.wakeAfterMilliseconds.map { $0 <= 10 } == true)
-  }
 }

@@ -20,9 +20,24 @@ final class ScreenDriver {
 
   init(_ application: ClusterScreen) { self.application = application }
 
-  /// Presses one key per character.
+  /// The screen that the program shows when it starts without a file.
+  static func opening(nodes: Int = 5, seed: UInt64 = 1, isFast: Bool = true) -> ScreenDriver {
+    ScreenDriver(ClusterScreen(run: Start(newCluster: ClusterSettings(nodeCount: nodes, seed: seed, fastPath: isFast)).run))
+  }
+
+  /// Runs the event loop for a time, and calls `frame` with the time so far whenever the screen asks to be redrawn.
+  func wait(_ milliseconds: Int, frame: (Int) -> Void = { _ in }) {
+    var time = 0
+    while time < milliseconds, let wake = application.wakeAfterMilliseconds {
+      let step = min(wake, milliseconds - time)
+      time += step
+      if application.elapse(milliseconds: step) { frame(time) }
+    }
+  }
+
+  /// Presses one key per character. A newline is Enter.
   func type(_ keys: String) {
-    for character in keys { application.handle(.character(character)) }
+    for character in keys { application.handle(character == "\n" ? .enter : .character(character)) }
   }
 
   func press(_ keys: KeyEvent...) {

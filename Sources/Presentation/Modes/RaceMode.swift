@@ -7,15 +7,23 @@ import TerminalUI
 
 /// Race mode: runs a fast-track cluster and a classic cluster side by side, with the same seed, network and proposals.
 struct RaceMode: Component {
+  /// The ways to show a cluster, from the top of the screen to the bottom.
+  enum View: CaseIterable {
+    case clusters, messages, logs
+  }
+
   static let place = "a race"
   static let allKeyHints = [
     KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
+    KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
     KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
     KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
     KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
+    KeyHintSpec(.enlarge, label: "view", help: "Show the clusters, their messages or their logs, when there is no room for all."),
+    KeyHintSpec(.partition, label: "partition", help: "Partition both clusters."),
     KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race with different network latencies.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(
@@ -24,8 +32,8 @@ struct RaceMode: Component {
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
     KeyHintSpec(.changeLook, label: "ms/delays", help: "Show the results in milliseconds or in message delays."),
-    KeyHintSpec(.enlarge, label: "logs/messages", help: "Switch between logs and messages when there is no room for both."),
-    KeyHintSpec(.start, label: "again", help: "Rerun the race from the start."),
+    KeyHintSpec(.start, label: "again", help: "Go back to before the first proposal."),
+    KeyHintSpec(.end, label: "end", help: "Go to the end of the race.", place: .help),
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
     KeyHintSpec(.slower, .faster, label: "speed", help: "Play slower or faster."),
     KeyHintSpec(.export, label: "export", help: "Export the race as a web page, an image or text."),
@@ -54,14 +62,20 @@ struct RaceMode: Component {
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
-  /// Whether the user has toggled between the logs and the message diagrams. Applies only if there is no room for both.
-  private(set) var isSwapped = false
+  /// The number of times that the user has asked for the next view.
+  private(set) var viewChoice: Int = 0
   private(set) var play = PlayState()
+  private(set) var places: [TokenPlaces] = [TokenPlaces(), TokenPlaces()]
+  /// Nil unless the last event was played rather than stepped.
+  private var pace: Pace?
+  private let isAnimated: Bool
 
   private let proposeKey: String
   private let againKey: String
 
   var race: Race { script.race }
+  /// The simulated time to draw. Nil for a still picture of the last event.
+  var shownTime: UInt64? { isAnimated ? pace?.time : nil }
 
   /// The message loss rates that the user can cycle through, in messages per thousand.
   private static let losses = [0, 50, 100, 200, 300]
@@ -70,10 +84,11 @@ struct RaceMode: Component {
   init(_ run: Run, _ context: RenderContext) {
     script = RepeatableRace(replaying: run)
     selectedNode = context.ui.selectedNode
+    isAnimated = context.ui.isAnimated
     let keys = context.keys
     let (propose, step, playPause) = (keys.name(of: .propose), keys.name(of: .forward), keys.name(of: .playPause))
     (proposeKey, againKey) = (propose, keys.name(of: .start))
-    let count = script.race.omissions.count
+    let count = script.omissionCount
     notice =
       count == 0
       ? (run.hasFaults ? "your run's faults apply here too   " : "")
@@ -86,19 +101,41 @@ struct RaceMode: Component {
   init(settled run: Run, _ context: RenderContext) {
     self.init(run, context)
     proposeFirst()
+    script.skipToLastStep()
     script.settle()
+    // A still picture says more with the messages than with an idle cluster.
+    viewChoice = 1
   }
 
   var isFullScreen: Bool { true }
   var takesCounts: Bool { true }
 
-  var wakeAfterMilliseconds: Int? { play.isPlaying ? play.intervalMilliseconds : nil }
+  var wakeAfterMilliseconds: Int? {
+    guard play.isPlaying else { return nil }
+    let pace: Pace = pace ?? Pace(at: race.time)
+    return pace.wakeAfterMilliseconds(on: stretch(from: pace.time), speed: play.speed, isAnimated: isAnimated)
+  }
 
   mutating func elapse(milliseconds: Int) -> Bool {
-    let due = play.elapse(milliseconds: milliseconds)
-    for _ in 0..<due { playForward() }
-    if due > 0 && script.isFinished { stop() }
-    return due > 0
+    guard play.isPlaying else { return false }
+    var (current, budget, count): (Pace, Double, Int) = (pace ?? Pace(at: race.time), Double(milliseconds) * play.speed, 0)
+    while play.isPlaying, count < Pace.eventCountMax, current.spend(&budget, on: stretch(from: current.time)) {
+      let cursors: [Int] = [race.fast.cursor, race.classic.cursor]
+      playForward()
+      let holds: [Double] = zip([race.fast, race.classic], cursors).compactMap { run, cursor in
+        run.cursor == cursor ? nil : run.record(of: run.cursor).map(Pace.hold)
+      }
+      (current, count) = (Pace(at: max(current.time, race.time), holding: holds.max() ?? 0), count + 1)
+      if script.isFinished { stop() }
+    }
+    pace = current
+    return count > 0 || isAnimated
+  }
+
+  private func stretch(from time: UInt64) -> Pace.Stretch {
+    Pace.Stretch(
+      from: time, to: script.nextDue, messages: race.fast.cluster.network.messages + race.classic.cluster.network.messages,
+      tickMicroseconds: race.fast.settings.tickMicroseconds)
   }
 
   /// Stops playback. Called once both clusters are idle.
@@ -109,16 +146,23 @@ struct RaceMode: Component {
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let node = NodeSelector.id(selectedNode)
+    let playCount: Int = race.playCount
+    defer { if race.playCount != playCount || press.action == .start { pace = nil } }
     switch press.action {
     case .leave, .race: return [.close]
     case .forward:
       proposeFirst()
       for _ in 0..<min(press.count ?? 1, 10_000) { playForward() }
+    case .back: for _ in 0..<min(press.count ?? 1, 100) { script.stepBack() }
+    case .end:
+      script.skipToLastStep()
+      script.settle()
+    case .partition: return PartitionOverlay.opening(for: race.fast, selectedNode: selectedNode)
     case .nextMilestone:
       proposeFirst()
       script.settle()
     case .changeLook: unit = unit == .time ? .delays : .time
-    case .enlarge: isSwapped.toggle()
+    case .enlarge: viewChoice += 1
     case .start:
       script.rewind()
       notice = "race restarted; \(context.keys.name(of: .forward)) steps, \(context.keys.name(of: .playPause)) plays"
@@ -129,7 +173,9 @@ struct RaceMode: Component {
     case .faster: play.changeSpeed(by: 1)
     case .rowDown: selectedNode = min(selectedNode.advanced(by: 1), NodeID(race.fast.settings.nodeCount))
     case .rowUp: selectedNode = max(selectedNode.advanced(by: -1), 1)
-    case .propose: perform(.propose(node, race.fast.suggestedValue))
+    case .propose:
+      script.skipToLastStep()
+      perform(.propose(node, race.fast.suggestedValue))
     case .contend: contend()
     case .killLeader: perform(.crash(.leader, .now))
     case .restart: perform(.restart(node))
@@ -169,7 +215,9 @@ struct RaceMode: Component {
     if let command = script.playForward() { notice = ":\(command)" }
   }
 
-  private mutating func perform(_ command: Command) {
+  /// Runs a command in both clusters.
+  mutating func perform(_ command: Command) {
+    pace = nil
     do {
       try script.perform(command)
       notice = ":\(command)"
@@ -177,6 +225,7 @@ struct RaceMode: Component {
   }
 
   private mutating func contend() {
+    script.skipToLastStep()
     let followers = race.fast.runningFollowers
     guard followers.count > 1 else {
       notice = "competing proposals need two running followers"
@@ -194,7 +243,7 @@ struct RaceMode: Component {
     isPresented = context.ui.isPresented
     var drawing = RaceDrawing(self, on: canvas)
     drawing.draw(in: rect)
-    canvas = drawing.canvas
+    (canvas, places) = (drawing.canvas, drawing.places)
   }
 }
 

@@ -19,9 +19,14 @@ public struct Start: Sendable {
 
   /// Creates a cluster and elects a leader, so that the first screen shows a working cluster.
   public init(newCluster settings: ClusterSettings) {
+    var settings: ClusterSettings = settings
+    settings.dropsWhenDown = true
     run = Run(settings: settings)
     run.apply(.campaign(1))
     _ = try? run.perform(.settle())
+    // Start just after a tick. Otherwise the next tick falls inside the first proposal, and makes every node repeat its vote.
+    run.apply(.tick(nil))
+    while run.cluster.network.nextDeliverable != nil { run.stepForward() }
   }
 
   public init(shared opened: ShareToken.Opened) {

@@ -26,7 +26,7 @@ struct GalleryOverlay: ListComponent {
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
   private func items(_ context: RenderContext) -> [Course.Item] {
-    context.course.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.summary)") }
+    context.course.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
   }
 
   func count(_ context: RenderContext) -> Int { items(context).count }
@@ -52,7 +52,7 @@ struct GalleryOverlay: ListComponent {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let rows = min(context.course.all.count, max(rect.height - Self.detailRows - 5, 1))
-    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(110, rect.width), height: rows + Self.detailRows + 3)
+    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(150, rect.width), height: rows + Self.detailRows + 3)
     let list = room.rows(0, count: rows)
     let items = items(context)
     canvas.list(Self.lines(items, width: list.width, context, canvas.glyphs), cursor, in: list)
@@ -62,7 +62,7 @@ struct GalleryOverlay: ListComponent {
     for (row, line) in detail.prefix(Self.detailRows).enumerated() { canvas.write(line, row: rows + 1 + row, in: room) }
   }
 
-  /// Formats rows such as `lesson 12  the-fast-track  ✓  how a proposal …`.
+  /// Formats rows such as `lesson 12  the-fast-track  ✓  The fast track`.
   private static func lines(_ items: [Course.Item], width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     let columns = min(context.course.all.map { $0.name.columns }.max() ?? 0, nameColumnsMax)
     let room = max(width - columns - 20, 8)
@@ -71,8 +71,15 @@ struct GalleryOverlay: ListComponent {
       let kind = StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
       let name = StyledText(item.name.cut(toColumns: columns, ellipsis: glyphs.ellipsis).padded(toColumns: columns + 2), .text, .bold)
       return kind + name + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
-        + StyledText(item.summary.cut(toColumns: room, ellipsis: glyphs.ellipsis), .dim)
+        + StyledText(brief(item, width: room), .dim)
     }
+  }
+
+  /// The summary if it fits, or else the longest leading clause of the title that does. The whole summary is shown below the list.
+  private static func brief(_ item: Course.Item, width: Int) -> String {
+    let title: String = item.title
+    let clauses: [String] = title.indices.reversed().filter { ":;,".contains(title[$0]) }.map { String(title[..<$0]) }
+    return ([item.summary, title] + clauses).first { $0.columns <= width } ?? ""
   }
 
   /// Formats the progress in a lesson as `✓` or `3/9`.

@@ -37,7 +37,7 @@ extension ClusterScreen {
   /// What a screen reader should say about a frame: the open dialog, or else the lesson's page or the headline, followed by the notice.
   package func spokenText(of frame: CellBuffer) -> String {
     if let dialog: String = dialogText(in: frame) { return dialog }
-    let headline: String = cache.viewModel?.headline.map { "\($0.lead) \($0.detail)" } ?? scenarioTitle ?? ""
+    let headline: String = (scene?.headline.shown ?? cache.viewModel?.headline).map { "\($0.lead) \($0.detail)" } ?? scenarioTitle ?? ""
     let feedback: [String] = notice.flatMap { $0.kind == .command ? nil : [$0.text] } ?? []
     return ((lessonPageText ?? [headline]) + feedback).joined(separator: " ")
   }

@@ -3,11 +3,12 @@ import RaftSimulation
 
 extension ClusterScreen {
   /// Runs `step`, and animates the resulting message delivery if the cluster pane or the messages pane is visible.
-  mutating func showing(milliseconds: Int = Motion.defaultMilliseconds, _ step: (inout Run) -> EventRecord) -> EventRecord {
+  mutating func showing(_ step: (inout Run) -> EventRecord) -> EventRecord {
     // Copy the run before applying the step. The screen draws this copy until the animation ends.
-    let before = isAnimationEnabled && playback.hasAnimatedPane && stack.isEmpty ? run : nil
+    let before = isAnimationEnabled && playback.hasAnimatedPane && stack.isEmpty && !playback.play.isPlaying ? run : nil
+    let time: UInt64 = shownTime ?? run.cluster.time
     let record = step(&run)
-    playback.motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }
+    playback.motion = before.flatMap { Motion(before: $0, from: time, record) }
     return record
   }
 

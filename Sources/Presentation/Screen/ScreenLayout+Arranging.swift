@@ -8,6 +8,7 @@ extension ScreenLayout {
     var logRows: Int
     /// The pane to show in the largest area below the logs.
     var lowerPane: Pane = .messages
+    var focusedPane: Pane = .logs
     /// The height of the lesson's page at full terminal width, or nil if no lesson is open.
     var lessonRows: Int?
     var isPresenting: Bool = false
@@ -23,7 +24,7 @@ extension ScreenLayout {
 
   init(size: Size, _ needs: Requirements) {
     self.init()
-    kind = Kind(size)
+    kind = Kind(size, isPresenting: needs.isPresenting)
     var free: Rect = Rect(size)
     if let pane = needs.onlyPane {
       if size.holds(Size(width: 31, height: 9)) { (hints, notice) = (free.takeBottom(1), free.takeBottom(1)) }
@@ -38,7 +39,9 @@ extension ScreenLayout {
     }
     hints = free.takeBottom(1)
     notice = free.takeBottom(1)
-    if needs.isPresenting && !(needs.hasLesson && kind == .compact) { banner = free.takeTop(size.height >= 30 ? 3 : 1) }
+    if needs.isPresenting && !(needs.hasLesson && kind == .compact) {
+      banner = free.takeTop(size.height >= (needs.hasLesson ? 40 : 30) ? 3 : 1)
+    }
     if needs.enlargesMessages {
       timeline = free.takeBottom(1)
       headline = free.takeBottom(2)
@@ -48,18 +51,35 @@ extension ScreenLayout {
     // Cap the height of the logs, so that a very large cluster still leaves room for the messages. The logs then scroll.
     var needs: Requirements = needs
     needs.logRows = min(needs.logRows, free.height - (kind == .compact ? 7 : 13))
-    if kind == .compact { arrangeCompact(free, needs) } else { arrangeWide(free, needs) }
+    switch kind {
+    case .compact: arrangeCompact(free, needs)
+    case .stage: arrangeStage(free, needs)
+    default: arrangeWide(free, needs)
+    }
   }
 
   /// The width of the logs, which is needed before the rest of the layout to decide how many indexes to show.
-  static func logsWidth(in size: Size) -> Int {
-    [.medium, .wide].contains(Kind(size)) ? splitTop(Rect(size), Kind(size))[1].width : size.width
+  static func logsWidth(in size: Size, isPresenting: Bool) -> Int {
+    let kind = Kind(size, isPresenting: isPresenting)
+    return [.medium, .wide, .stage].contains(kind) ? splitTop(Rect(size), kind)[1].width : size.width
   }
 
   /// Splits the top area into columns for the cluster, the logs and the inspector.
   private static func splitTop(_ area: Rect, _ kind: Kind) -> [Rect] {
-    let clusterWidth: Int = min(max(area.width * 2 / 5 - 1, 47), 72)
+    let clusterWidth: Int = kind == .stage ? area.width * 14 / 25 : max(area.width * 2 / 5 - 1, 47)
     return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
+  }
+
+  private mutating func arrangeStage(_ area: Rect, _ needs: Requirements) {
+    var free: Rect = area
+    if let rows = needs.lessonRows { self[.lesson] = free.takeBottom(min(max(rows + 1, 7), free.height - 16)) }
+    let columns: [Rect] = Self.splitTop(free, kind)
+    var side: Rect = columns[1]
+    // The messages and the event list take the cluster's place while they have the focus.
+    self[[.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster] = columns[0]
+    self[.logs] = side.takeTop(max(min(side.height * 3 / 5, side.height - 10), needs.logRows + 3))
+    self[.votes] = side
+    lower = area.rows(self[.logs].height)
   }
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
@@ -82,12 +102,12 @@ extension ScreenLayout {
 
   private mutating func arrangeWide(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
-    let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 3), 13, needs.logRows + 3)
+    let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 2), 13, needs.logRows + 3)
     let top: [Rect] = Self.splitTop(free.takeTop(topHeight), kind)
     (self[.cluster], self[.logs], inspector) = (top[0], top[1], top[2])
     lower = free
     timeline = free.takeBottom(1)
-    if !needs.hasLesson { headline = free.takeBottom(needs.isPresenting ? 1 : 2) }
+    if !needs.hasLesson { headline = free.takeBottom(2) }
 
     let sideWidth: Int = kind == .wide || needs.hasLesson ? free.width * 21 / 50 : needs.nodeCount > 5 ? 44 : 41
     let bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])

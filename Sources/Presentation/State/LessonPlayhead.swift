@@ -1,34 +1,12 @@
-import RaftSession
-
-/// Times the playback of the events between two lesson pages. It has no clock: the caller passes in the elapsed time.
+/// Marks that the events between two lesson pages are playing.
 struct LessonPlayhead: Hashable, Sendable {
-  /// The pause after each event, in milliseconds.
-  let interval: Int
-  private var remaining: Int
+  /// The number of events that play at the usual speed: about one commit.
+  private static let usualEventCount: Double = 20
 
-  /// The target time, in milliseconds, for playing all the events between two pages.
-  private static let totalMilliseconds = 7000
-  /// The allowed range of ``interval``.
-  private static let stay = 100...1100
+  /// A multiple of the usual speed. A long way to the next page is played faster.
+  let speed: Double
 
-  init(eventCount: Int) {
-    interval = min(max(Self.totalMilliseconds / max(eventCount, 1), Self.stay.lowerBound), Self.stay.upperBound)
-    remaining = interval
-  }
-
-  /// The time to the next event in whole milliseconds, at least 1.
-  var wakeAfterMilliseconds: Int { max(remaining, 1) }
-
-  /// Restarts the timer for the next event.
-  mutating func wait() { remaining = interval }
-
-  /// Advances the timer.
-  ///
-  /// - Returns: Whether the next event is due.
-  mutating func elapse(milliseconds: Int) -> Bool {
-    remaining -= milliseconds
-    return remaining <= 0
-  }
+  init(eventCount: Int) { speed = max(Double(eventCount) / Self.usualEventCount, 1) }
 }
 
 /// A way to move through a lesson.

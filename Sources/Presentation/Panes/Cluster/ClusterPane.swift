@@ -1,27 +1,35 @@
 import ClusterView
+import Raft
 import TerminalUI
 
 /// Shows the cluster's current state. The pane handles clicks but can't be focused.
-struct ClusterPane: Component, Hashable {
+struct ClusterPane: Component {
   static let place: String = "the cluster"
-  static let observedAspects: RenderContext.Aspects = [.node, .travel]
+  static let observedAspects: RenderContext.Aspects = [.node, .time]
   static let allKeyHints: [KeyHintSpec] = []
+
+  private var places = TokenPlaces()
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
-    case .node(let node): [.select(node)]
-    case .message(let number): [.selectMessage(number)]
-    default: []
+    case .node(let node):
+      guard let run = context.source.run, !context.ui.isQuestionOpen else { return [.select(node)] }
+      return [.select(node), .open(NodeMenuOverlay(node, in: run))]
+    case .message(let number): return [.selectMessage(number)]
+    default: return []
     }
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    ClusterDrawing(
-      view: context.cluster, selectedNode: context.ui.selectedNode, travel: context.ui.travel, highlights: context.ui.highlights
-    )
-    .drawPane(
-      in: rect, on: &canvas)
+    // A still picture depends only on the current event, not on how the user got there.
+    if context.ui.time == nil { places = TokenPlaces() }
+    canvas.hit(rect, .pane(.logs))
+    ClusterDrawing(view: context.cluster, selectedNode: context.ui.selectedNode, time: context.ui.time, highlights: context.ui.highlights)
+      .drawPane(in: rect, places: &places, on: &canvas)
   }
+
+  /// The tokens' places are a result of drawing, so they don't make a cached picture out of date.
+  func isSame(as other: AnyComponent) -> Bool { true }
 }

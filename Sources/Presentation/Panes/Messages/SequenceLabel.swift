@@ -25,8 +25,9 @@ struct SequenceLabel {
       prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
       style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
+    if group.messages[0].isLate { head.append(" (late)", .text) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
-    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .held, .inFlight, .unknown]), .text)
+    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
     let moving: Int = group.messages.count { $0.status == .inFlight }
     let briefs: [StyledText] = [self.status(of: group, among: [.inFlight]), moving > 0 ? " (\(moving) in flight)" : ""].map {
       head + StyledText($0)

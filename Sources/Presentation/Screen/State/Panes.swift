@@ -3,6 +3,7 @@ struct Panes: Sendable {
   var logs = LogsPane()
   var messages = MessagesPane()
   var events = EventsPane()
+  private var cluster = ClusterPane()
   private var transcript = TranscriptPane()
 
   /// Accesses a pane's component. The lesson pane isn't stored here, so `.lesson` returns the logs pane.
@@ -13,7 +14,7 @@ struct Panes: Sendable {
       case .messages: AnyComponent(messages)
       case .votes: AnyComponent(VotesPane())
       case .events: AnyComponent(events)
-      case .cluster: AnyComponent(ClusterPane())
+      case .cluster: AnyComponent(cluster)
       case .transcript: AnyComponent(transcript)
       }
     }
@@ -21,6 +22,7 @@ struct Panes: Sendable {
       logs = newValue.unwrapped() ?? logs
       messages = newValue.unwrapped() ?? messages
       events = newValue.unwrapped() ?? events
+      cluster = newValue.unwrapped() ?? cluster
       transcript = newValue.unwrapped() ?? transcript
     }
   }

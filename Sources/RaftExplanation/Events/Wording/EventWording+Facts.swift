@@ -59,7 +59,7 @@ extension EventWording {
     case .delivered(let item): return delivered(item)
     case .dropped(let item):
       return lost(item, "\(name(item)) is dropped. Contents: \(explainer.text(of: item.message))", "A network may lose any message.")
-    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
+    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) was down", "")
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
     case .lost(let item, _):
       return lost(
@@ -206,6 +206,7 @@ extension EventWording {
     case .transferGivenUp(let node, let successor, let ticks):
       let why: String = "A leader accepts no proposals during a transfer, so it waits at most one election timeout."
       return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))", why)
+    case .handedOver(let node, let handover): return handedOver(node, handover)
     case .successorDemoted(let node, let successor):
       return abandons(node, successor, ", which is no longer a voter", "Only a voter can be elected.")
 
