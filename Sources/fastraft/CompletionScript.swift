@@ -26,7 +26,7 @@ enum CompletionScript {
 
   /// Adds the built-in scenario names to the line of the bash script that lists the subcommands. Returns nil for any other line.
   private static func bashLine(_ line: String) -> String? {
-    guard line.contains("compgen -W 'run "), let end = line.firstRange(of: "' -- \"${cur}\"))") else { return nil }
+    guard line.contains("compgen -W '\(Subcommands.names[0]) "), let end = line.firstRange(of: "' -- \"${cur}\"))") else { return nil }
     let names = BuiltInScenario.all.map(\.name).joined(separator: " ")
     return line[..<end.lowerBound] + " \(names)' -- \"${cur}\"))"
   }

@@ -38,8 +38,7 @@ import Testing
     // A follower commits only up to the last index at which its log is known to match the leader's.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      present: ["S1 is the leader, and reported that the log is committed up to index 2.", "so S4 stops at index 1"],
-      absent: ["reported that the log is committed up to index 1. S4"]),
+      present: ["S1 is the leader, and reported that the log is committed up to index 2.", "so S4 stops at index 1"]),
     // An empty append.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle",

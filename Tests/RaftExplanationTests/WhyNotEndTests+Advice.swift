@@ -61,8 +61,8 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; cut 1>2; cut 3>2", subject: .elect(2), isPossible: false,
       present: [
-        "S1 would grant S2 its vote for term 2. The link from S1 to S2 is cut (fix: `mend 1>2`)",
-        "link from S3 to S2 is cut (fix: `mend 3>2`)",
+        "S1 would grant S2 its vote for term 2. The link from S1 to S2 is cut (fix: `reconnect 1>2`)",
+        "link from S3 to S2 is cut (fix: `reconnect 3>2`)",
       ]),
     Case(
       lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2), isPossible: false,

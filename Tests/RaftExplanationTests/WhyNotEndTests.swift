@@ -39,7 +39,7 @@ import Testing
     // The goal is not reached if a different value commits at the index.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `mend 1", "to reconnect those nodes"],
+      present: ["the leader's no-op commits at index 2, replacing ‘x’", "To make progress, run `reconnect 1"],
       absent: ["A timer has to expire"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",

@@ -18,7 +18,7 @@ func fail(_ message: String, status: Int32) -> Never {
 func overflow(_ depth: Int) -> Int { depth == .max ? 0 : overflow(depth + 1) + [depth].count }
 
 /// Performs the action bound to a key, if any.
-func act(on key: KeyEvent, _ screen: inout ProbeScreen, _ session: TerminalSession, _ library: ThemeLibrary) throws {
+func performAction(for key: KeyEvent, _ screen: inout ProbeScreen, _ session: TerminalSession, _ library: ThemeLibrary) throws {
   switch key {
   case .character("C"): fatalError("deliberate crash")
   case .character("A"): abort()
@@ -56,7 +56,7 @@ do {
       exit(0)
     case .key(let key):
       screen.events.append("\(key)")
-      try act(on: key, &screen, session, library)
+      try performAction(for: key, &screen, session, library)
     case .timeout: break
     case .ended(let signal):
       session.close()

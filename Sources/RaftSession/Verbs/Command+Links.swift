@@ -4,15 +4,15 @@ import RaftSimulation
 /// The commands that inject and heal network faults.
 extension Command {
   static let links: [Verb] = [
-    cut.verb, mend.verb, block.verb, unblock.verb, loss.verb, latency.verb, partition.verb, isolate.verb, heal.verb,
+    cut.verb, reconnect.verb, block.verb, unblock.verb, loss.verb, latency.verb, partition.verb, isolate.verb, heal.verb,
   ]
 
   package static let cut = TypedVerb(
     "cut", .links(isCutting: true), help: "cuts links in one or both directions", codes: 15, input: Input.cut
   ) { if case .cut(let links) = $0 { links } else { nil } }
 
-  package static let mend = TypedVerb(
-    "mend", .links(isCutting: false), help: "heals cut links", codes: 16, input: Input.mend
+  package static let reconnect = TypedVerb(
+    "reconnect", .links(isCutting: false), help: "heals cut links", codes: 16, input: Input.mend
   ) { if case .mend(let links) = $0 { links } else { nil } }
 
   package static let block = TypedVerb(
@@ -44,4 +44,9 @@ extension Command {
   package static let heal = TypedVerb(
     "heal", NoParameters(), help: "removes all link faults (cuts, blocked messages, loss and latency)", codes: 17, input: { _ in .heal },
     held: { $0 == .heal ? () : nil })
+
+  /// The command as JSON fields spell it. Programs match on those values, so `reconnect` keeps its first name there.
+  package var exportedText: String {
+    verb.name == Self.reconnect.name ? "mend" + description.dropFirst(verb.name.count) : description
+  }
 }

@@ -108,7 +108,7 @@ extension Command {
     return command
   }
 
-  /// Returns a line's verb and its argument tokens. For `cut`, `mend` and `heal`, the arguments can select a related verb. For example,
+  /// Returns a line's verb and its argument tokens. For `cut`, `reconnect` and `heal`, the arguments can select a related verb. For example,
   /// `cut 1>3 MsgApp` means `block`.
   private static func resolveVerb(in words: [Token]) -> (verb: Verb, arguments: [Token])? {
     guard let name: String = words[0].keyword else { return nil }
@@ -117,7 +117,7 @@ extension Command {
       return arguments.first?.keyword.flatMap { Verbs.named("\(name)-\($0)") }.map { ($0, Array(arguments.dropFirst())) }
     }
     if verb.name == put.name { return (verb, splittingAssignment(in: arguments)) }
-    guard [cut.name, mend.name, heal.name].contains(verb.name) else { return (verb, arguments) }
+    guard [cut.name, reconnect.name, heal.name].contains(verb.name) else { return (verb, arguments) }
     let last: String = arguments.last?.keyword ?? ""
     let lastTwo: String = arguments.suffix(2).compactMap { $0.keyword }.joined()
     let isForOneKind: Bool =
@@ -127,7 +127,7 @@ extension Command {
     if verb.name == cut.name { return isForOneKind ? (block.verb, arguments) : (verb, arguments) }
     if arguments.count == 1 && last == "all" { return (heal.verb, []) }
     if isForOneKind { return (unblock.verb, arguments) }
-    return arguments.contains { $0.keyword != "" } ? (mend.verb, arguments) : (verb, arguments)
+    return arguments.contains { $0.keyword != "" } ? (reconnect.verb, arguments) : (verb, arguments)
   }
 
   /// Rewrites the arguments of `put` from `NODE KEY=VALUE` or `NODE KEY = VALUE` to `NODE KEY VALUE`. The screen prints a put with `=`.

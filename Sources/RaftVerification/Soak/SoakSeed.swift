@@ -17,21 +17,21 @@ public struct SoakSeed: Sendable {
   /// The comparison with classic Raft. Nil unless the schedule passed, the cluster has more than one node, and both `appendsEagerly` and
   /// `avoidsStalls` are enabled.
   public let differential: DifferentialTrial?
-  private let passedOver: [String]
+  private let ignoredCheckers: [String]
 
   /// The cluster sizes that consecutive seeds cycle through.
   public static let nodeCounts = [3, 4, 5, 7]
 
-  /// Runs the schedule for a seed. `passingOver` names the checkers whose violations do not stop the run.
+  /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   public init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(),
-    mutants: [Mutant] = [], passingOver: [String] = []
+    mutants: [Mutant] = [], ignoredCheckers: [String] = []
   ) {
     self.seed = seed
-    passedOver = passingOver
+    self.ignoredCheckers = ignoredCheckers
     let count = nodeCount ?? Self.nodeCounts[Int(seed % UInt64(Self.nodeCounts.count))]
     var schedule = RandomSchedule(
-      seed: seed, nodeCount: count, fastPath: fastPath, options: options, mutants: mutants, passingOver: passingOver)
+      seed: seed, nodeCount: count, fastPath: fastPath, options: options, mutants: mutants, ignoredCheckers: ignoredCheckers)
     schedule.run(eventCount: eventCount)
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
@@ -48,6 +48,7 @@ public struct SoakSeed: Sendable {
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }
-    return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: !passedOver.isEmpty).shrunk().text
+    return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: !ignoredCheckers.isEmpty).shrunk()
+      .text
   }
 }

@@ -44,7 +44,11 @@ struct ServedCluster {
       if let addresses = rest(of: lines, after: Self.attachPrefix) {
         return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)
       }
-      if hasEnded { throw Failure.unusable("the cluster did not start: \(lines.first.map(String.init) ?? "no output")") }
+      if hasEnded {
+        // Pass on the statuses for a wrong option and for damaged data.
+        let status: Int32 = [64, 65].first { process.exit == .status($0) } ?? 2
+        throw Failure(message: "the cluster did not start: \(lines.first.map(String.init) ?? "no output")", status: status)
+      }
       usleep(20_000)
     }
     throw Failure.unusable("the cluster did not print its observer addresses within 10 seconds")
@@ -54,8 +58,10 @@ struct ServedCluster {
   ///
   /// - Throws: ``Failure`` if the token cannot be read.
   func faultSender() throws -> FaultSender? {
-    guard let words = rest(of: printed.split(separator: "\n"), after: " --orders ")?.split(separator: " ", maxSplits: 2), words.count == 3
-    else { return nil }
+    // A fastraft-node of an earlier release prints `--orders`.
+    let lines: [Substring] = printed.split(separator: "\n")
+    let options = rest(of: lines, after: " --faults ") ?? rest(of: lines, after: " --orders ")
+    guard let words = options?.split(separator: " ", maxSplits: 2), words.count == 3 else { return nil }
     return try FaultSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }
 

@@ -2,18 +2,19 @@ import ArgumentParser
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft traces`: validates traces against the TLA+ specification.
-struct TracesCommand: ParsableCommand {
+/// `fastraft validate`: validates traces against the TLA+ specification.
+struct ValidateCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "traces",
+    commandName: "validate",
     abstract: "Validate traces against the TLA+ specification with the TLC model checker.",
-    usage: "fastraft traces <file> ... | fastraft traces --seeds <count> [--classic] [--break <rule>]",
+    usage: "fastraft validate <file> ... | fastraft validate --seeds <count> [--classic] [--break <rule>]",
     discussion: """
       Each file is a scenario, or a trace written by fastraft run --trace-form full. TLC reports the first event that the specification \
       does not allow. TLC requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless that file is in the .build directory.
 
       Exit status: 0 all traces are accepted; 1 a trace is rejected; 2 a file is unusable, or TLC is missing; 64 a bad argument.
-      """)
+      """,
+    aliases: ["traces"])
 
   @Argument(
     help: ArgumentHelp("Traces, scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
@@ -46,10 +47,10 @@ struct TracesCommand: ParsableCommand {
 
   func validate() throws {
     if seeds < 0 || files.isEmpty == (seeds == 0) {
-      throw ValidationError("traces: expected files, or --seeds with a number of at least 1")
+      throw ValidationError("validate: expected files, or --seeds with a number of at least 1")
     }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
-    if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break require --seeds") }
+    if seeds == 0 && (classic || `break` != nil) { throw ValidationError("validate: --classic and --break require --seeds") }
     try fastTrack.reject(if: classic, with: "--classic")
     try fastTrack.reject(if: seeds == 0, with: "files, which have their own settings")
     if let name = `break` { try Mutant.requireKnown([name], option: "--break") }
