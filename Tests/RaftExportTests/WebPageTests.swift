@@ -71,7 +71,7 @@ extension Trait where Self == ConditionTrait {
         let version = try #require(logs[offset].last { $0[0] as? Int ?? 0 <= event }, "event \(event), index \(column.index)")
         let expected = view.nodes.map { node -> String in
           let cell = node.cells[offset]
-          return "\(cell.state) \(cell.value) \(cell.term ?? 0) \([!cell.isDurable, cell.isViolation, checksRivals && cell.isRival])"
+          return "\(cell.state) \(cell.value) \(cell.term ?? 0) \([!cell.isDurable, cell.isViolation, checksRivals && cell.rivalRank > 0])"
         }
         try #require((version[3] as? [Int])?.map { cells[$0] } == expected, "event \(event), index \(column.index)")
         #expect((version[1] is String) == (column.track != nil) && version[2] as? Int == column.delays)

@@ -7,7 +7,7 @@ struct StatusLine {
   let view: ClusterView
   let event: Int
   let eventCount: Int
-  /// The playback state, such as `paused` or `playing 5/s`, or the state of a live cluster.
+  /// The playback state, such as `paused` or `playing 2×`, or the state of a live cluster.
   let mode: String
   /// Whether the screen shows a live cluster. In that case `mode` warns that key presses affect real nodes, so `mode` is one of the last
   /// items to be dropped when the line is too long.

@@ -9,9 +9,9 @@ extension RenderContext {
     static let node = Aspects(rawValue: 1)
     /// The selected message.
     static let message = Aspects(rawValue: 2)
-    /// The message that is being animated.
-    static let travel = Aspects(rawValue: 4)
-    static let all: Aspects = [.node, .message, .travel]
+    /// The simulated time between two events.
+    static let time = Aspects(rawValue: 4)
+    static let all: Aspects = [.node, .message, .time]
   }
 }
 
@@ -20,6 +20,6 @@ extension RenderContext.UIState {
   mutating func hideAll(but aspects: RenderContext.Aspects) {
     if !aspects.contains(.node) { selectedNode = noNode }
     if !aspects.contains(.message) { selectedMessage = nil }
-    if !aspects.contains(.travel) { travel = nil }
+    if !aspects.contains(.time) { time = nil }
   }
 }

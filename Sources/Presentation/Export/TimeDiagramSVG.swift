@@ -111,6 +111,7 @@ struct TimeDiagramSVG {
       case .election: .candidate
       case .committed: .committedFast
       case .rival: .rival
+      case .rival2: .rival2
       case .selfApproved: .selfApproved
       }
     return (theme.resolve(Style(role), at: .trueColor).foreground.trueColor ?? ground.foreground).svgColor

@@ -9,7 +9,7 @@ extension LessonPane {
     guard let stop else { return }
     isAway = isAway(context.source.bookmark)
     let note = StyledText("\(position + 1) of \(stops.count)", .dim)
-    let title = StyledText("\(title) \(canvas.glyphs.middleDot) \(stop.title)", .title, .bold)
+    let title = StyledText(titles(stop).first { $0.columns + 6 <= rect.width } ?? "Lesson", .title, .bold)
     let room = canvas.panel(.lesson, title, note: note, isFocused: context.ui.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
@@ -30,6 +30,15 @@ extension LessonPane {
   /// Returns the height needed to show the whole lesson page in a pane of the given width.
   func height(width: Int, _ context: RenderContext) -> Int {
     stop.map { lines($0, width: max(width - 4, 1), context, context.ui.glyphs).count + 2 } ?? 0
+  }
+
+  /// The titles for the frame, longest first.
+  private func titles(_ stop: LessonStop) -> [String] { ["\(title) · \(stop.title)", title] }
+
+  /// The titles for which there is no room on the frame.
+  private func headings(_ stop: LessonStop, width: Int) -> [StyledText] {
+    let fitting: Int = titles(stop).firstIndex { $0.columns + 2 <= width } ?? 2
+    return [title, stop.title].suffix(fitting).map { StyledText($0, .title, .bold) }
   }
 
   private func drawHints(in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
@@ -58,7 +67,7 @@ extension LessonPane {
   }
 
   private func lines(_ stop: LessonStop, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
-    var lines = revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? []
+    var lines = headings(stop, width: width) + (revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? [])
     lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
     if let question = stop.question {
       lines.append(StyledText(question.text, .title, .bold))

@@ -17,6 +17,7 @@ extension ClusterScreen {
     let source = source
     let cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
     var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
+    context.course = course
     context.ui.selectedMessage = panes.messages.selectedMessage
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
@@ -35,6 +36,8 @@ extension ClusterScreen {
     context.ui.lessonProgress = lesson.progress
     context.ui.repeats = repeats
     context.ui.isPresented = presenter.isOn
+    context.ui.isAnimated = playback.isAnimated
+    context.playingHeadline = scene?.headline.shown
     return context
   }
 
@@ -62,7 +65,7 @@ extension ClusterScreen {
   private mutating func push(_ component: AnyComponent) {
     var component = component
     if var prompt = component.unwrapped(as: PromptOverlay.self) {
-      prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames).completions)
+      prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames, course: course).completions)
       component = AnyComponent(prompt)
     }
     if component.isFullScreen { notice = nil }
@@ -74,7 +77,23 @@ extension ClusterScreen {
     for screenAction in screenActions { dispatch(screenAction) }
   }
 
+  /// Runs a dialog's command in the race that the dialog was opened from, if any.
+  private mutating func performInRace(_ screenAction: ScreenAction) -> Bool {
+    guard var race = stack.last?.unwrapped(as: RaceMode.self) else { return false }
+    let command: Command? =
+      switch screenAction {
+      case .apply(let input, _): Command(for: input)
+      case .perform(let command, _): command
+      default: nil
+      }
+    guard let command else { return false }
+    race.perform(command)
+    stack[stack.count - 1] = AnyComponent(race)
+    return true
+  }
+
   private mutating func dispatch(_ screenAction: ScreenAction) {
+    if performInRace(screenAction) { return }
     switch screenAction {
     case .apply where isReadOnly, .perform where isReadOnly: problem(source.traits.cannotAct)
     case .apply(let input, let times): apply(input, times: times)

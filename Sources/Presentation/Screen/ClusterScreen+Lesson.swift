@@ -9,9 +9,16 @@ extension ClusterScreen {
   /// Creates a screen that shows the first page of a lesson.
   public init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
     self.init(
-      run: playback.run, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap,
-      scenarioTitle: playback.lesson.title)
-    lesson.pane = LessonPane(playback)
+      lesson: playback, Course.builtInLessons.first { $0.title == playback.lesson.title },
+      Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn))
+  }
+
+  /// - Parameter item: The lesson's entry in the course, if it has one.
+  private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
+    self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
+    lesson.eventCount = playback.run.eventCount
+    origin = item.map { .lesson($0.name) }
+    lesson.pane = LessonPane(playback, next: item.flatMap { preferences.course.lesson(after: $0) })
     perform([.focus(.lesson)])
     showStop()
   }
@@ -35,7 +42,7 @@ extension ClusterScreen {
       showNewest()
     case .back: turn(toStop: page.position - 1)
     case .playOrPause where lesson.playhead != nil: return
-    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.defaultMilliseconds)
+    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: note(showing { $0.stepForward() })
     default: playToNextPage(to: page.nextStop)
     }
   }
@@ -49,48 +56,41 @@ extension ClusterScreen {
       turn(toStop: page.position + 1)
       return
     }
-    let playhead = LessonPlayhead(eventCount: next.event - run.cursor)
-    lesson.playhead = playhead
-    showNextEvent(milliseconds: playhead.interval * 7 / 10)
+    lesson.playhead = LessonPlayhead(eventCount: next.event - run.cursor)
   }
 
-  /// Plays the lesson's next event. If all events leading up to the next page have been played, turns to that page instead.
+  /// Plays the lesson's next event, and turns the page once all events leading up to it have been played.
   mutating func advancePlayhead() {
-    guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
+    guard let page = lesson.pane, let next = page.nextStop, !isAwayFromLesson else {
       lesson.playhead = nil
-      if let page = lesson.pane, !isAwayFromLesson { turn(toStop: page.position + 1) }
       return
     }
-    lesson.playhead?.wait()
-    showNextEvent(milliseconds: (lesson.playhead?.interval ?? 0) * 7 / 10)
+    if run.cursor < next.event { note(run.stepForward()) }
+    guard run.cursor >= next.event else { return }
+    lesson.playhead = nil
+    turn(toStop: page.position + 1)
   }
 
-  private mutating func showNextEvent(milliseconds: Int) {
-    let record = showing(milliseconds: milliseconds) { $0.stepForward() }
+  private mutating func note(_ record: EventRecord) {
     notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
     showNewest()
   }
 
-  /// Replaces the run with a built-in lesson.
-  mutating func openLesson(_ name: String) {
-    guard let lesson = BuiltInLesson.named(name) else {
-      problem(
-        "unknown lesson \"\(name)\"; "
-          + Keyword.hint(for: name, in: BuiltInLesson.all.map { $0.name }, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
+  /// Replaces the run with a lesson of the course.
+  package mutating func openLesson(_ name: String) {
+    guard let item = course.item(.lesson, named: name) else {
+      let names: [String] = course.items(.lesson).map { $0.name }
+      problem("unknown lesson \"\(name)\"; " + Keyword.hint(for: name, in: names, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
       return
     }
-    do {
-      let parsed: Lesson
-      do { parsed = try lesson.lesson() } catch { return problem("\(error)") }
-      let playback = try LessonPlayback(parsed, file: name)
-      let before = self
-      if refuseIfLive() { return }
-      self = ClusterScreen(
-        lesson: playback, themeName: preferences.themeName, themeNames: preferences.themeNames, isMouseOn: preferences.isMouseOn,
-        keyMap: keyMap)
-      copySettings(of: before)
-      if before.playback.autoplay.isOn { autoplay(true) }
-    } catch { problem("\(error)") }
+    let (parsed, played): (Lesson, LessonPlayback)
+    do { parsed = try Lesson.parse(item.text, file: item.file) } catch { return problem(error.description) }
+    do { played = try LessonPlayback(parsed, file: item.file) } catch { return problem(error.description) }
+    let before = self
+    if refuseIfLive() { return }
+    self = ClusterScreen(lesson: played, item, preferences)
+    copySettings(of: before)
+    if before.playback.autoplay.isOn { autoplay(true) }
   }
 
   /// Plays the introductory tour.

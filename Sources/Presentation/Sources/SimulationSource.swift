@@ -17,7 +17,7 @@ final class SimulationSource: EventSource {
   private static let diagramEventCount: Int = 100
 
   private let simulation: Run
-  /// The recent messages of a live cluster, without the heartbeats that would crowd out all others.
+  /// The recent messages, if the screen already has them.
   private let history: MessageHistory?
 
   init(_ run: Run, history: MessageHistory? = nil) { (simulation, self.history) = (run, history) }

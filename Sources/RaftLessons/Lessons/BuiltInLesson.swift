@@ -31,10 +31,5 @@ public struct BuiltInLesson: Hashable, Sendable {
     "a-rule-switched-off", "pre-vote", "a-lost-disk", "delays-and-time", "tour",
   ].map { BuiltInLesson($0) }
 
-  private static let titles = all.map { $0.title }
-
-  /// The lesson's position in the course, counted from 1.
-  public static func number(ofTitle title: String) -> Int? { titles.firstIndex(of: title).map { $0 + 1 } }
-
   public static func named(_ name: String) -> BuiltInLesson? { all.first { $0.name == name } }
 }

@@ -14,7 +14,7 @@ struct LogBlock {
   private var core: String {
     let gap: String = isPadded || glyphs.tick.count > 1 ? " " : ""
     let violation: String = cell.isViolation ? " !!" : ""
-    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.state == .compacted ? "--" : cell.isKnown ? "" : "?" }
+    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.isKnown ? "" : "?" }
     var text: String = label
     if showsTerm, let term = cell.term { text += " t\(term)" }
     if showsTerm && !cell.isKnown && label != "?" { text += " t?" }
@@ -49,7 +49,7 @@ struct LogBlock {
     let termRole: StyleRole? = coloursByTerm ? cell.term?.role : nil
     return switch cell.state {
     case .empty, .compacted: Style(.missing)
-    case .selfApproved: Style(cell.isRival ? .rival : .selfApproved, .bold, on: .slot)
+    case .selfApproved: Style(MessageView.Purpose.fastTrack.role(rivalRank: cell.rivalRank), .bold, on: .slot)
     case .leaderApproved: termRole.map { Style($0, .bold) } ?? Style(.leaderApproved, .reverse)
     case .committed: Style(termRole ?? .committedFast, [.bold, .reverse])
     case .conflict: Style(.conflict, .reverse)

@@ -47,7 +47,7 @@ struct VotesDrawing {
   private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, titleWidth: Int, labelWidth: Int, step: Int)
     -> [StyledText]
   {
-    let role: StyleRole = tally.outcome == .open ? tally.purpose.role(isRival: option.isRival) : .text
+    let role: StyleRole = tally.outcome == .open ? tally.purpose.role(rivalRank: option.rivalRank) : .text
     let head: StyledText = glyphs.show(StyledText(title.padded(toColumns: titleWidth + 1), .dim) + StyledText(option.label, role, .bold))
     var marks: StyledText = StyledText()
     for node in view.nodes { marks += mark(option.marks[node.id], role: role).padded(toColumns: step) }
@@ -83,15 +83,55 @@ struct VotesDrawing {
     return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
   }
 
-  /// Formats the first tally as a single line, for terminals that have no room for the votes pane.
+  /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
+  private var contest: [VoteTally] {
+    guard let first = view.tallies.first else { return [] }
+    return [first] + view.tallies.dropFirst().filter { $0.title == first.title && $0.purpose == first.purpose }
+  }
+
+  /// Formats only the first contest, with a bar for each threshold, to be read from the back of a room.
+  func stageLines(width: Int, height: Int) -> [StyledText] {
+    guard let tally = contest.first else { return lines(width: width, height: height) }
+    let options: [(option: VoteTally.Option, tally: VoteTally)] = contest.flatMap { tally in tally.options.map { ($0, tally) } }
+    let titleWidth: Int = tally.title.count
+    let step: Int = width >= 80 ? 6 : width >= 46 && view.nodes.count <= 5 ? 4 : view.nodes.count <= 7 ? 3 : 2
+    let free: Int = width - Self.resultWidth - step * view.nodes.count
+    let labelWidth: Int = max(min(titleWidth + 2 + (options.map { $0.option.label.columns }.max() ?? 0), free), 0)
+    let names: [String] = view.nodes.map { String($0.name.suffix(step - 1)).padded(toColumns: step) }
+    var lines: [StyledText] = [StyledText("".padded(toColumns: labelWidth) + names.joined(), .dim)]
+    for (number, (option, owner)) in options.enumerated() {
+      lines += rows(option, of: owner, title: number == 0 ? tally.title : "", titleWidth: titleWidth, labelWidth: labelWidth, step: step)
+    }
+    let leading: VoteTally = contest.max { $0.thresholds.first?.count ?? 0 < $1.thresholds.first?.count ?? 0 } ?? tally
+    let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
+    let gap: [StyledText] = lines.count + 2 * leading.thresholds.count + note.count <= height ? [StyledText()] : []
+    return lines + gauges(of: leading, width: width).flatMap { gap + [$0] } + note
+  }
+
+  private func gauges(of tally: VoteTally, width: Int) -> [StyledText] {
+    let labels: [String] = tally.thresholds.map { "\(min($0.count, $0.needed)) of \($0.needed) to \($0.effect)" }
+    let longest: Int = max(tally.thresholds.map { $0.needed }.max() ?? 1, 1)
+    let cells: Int = max((width - 3 - (labels.map { $0.count }.max() ?? 0)) / longest, 1)
+    let rank: Int = tally.options.max { $0.count < $1.count }?.rivalRank ?? 0
+    return zip(tally.thresholds, labels).map { threshold, label in
+      let role: StyleRole = threshold.isReached ? .reached : tally.purpose.role(rivalRank: rank)
+      return Gauge(filled: threshold.count * cells, total: threshold.needed * cells, role: role).text(glyphs: glyphs)
+        .padded(toColumns: longest * cells + 2) + StyledText(label, threshold.isReached ? .reached : .text)
+    }
+  }
+
+  /// Formats the first contest as a single line, for terminals that have no room for the votes pane.
   func summary(width: Int) -> StyledText {
-    guard let tally = view.tallies.first else { return StyledText() }
+    guard let tally = contest.first else { return StyledText() }
+    let options: [VoteTally.Option] = contest.flatMap { $0.options }
     var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]
-    for option in tally.options {
-      let role: StyleRole = tally.purpose.role(isRival: option.isRival)
+    for option in options {
+      let role: StyleRole = tally.purpose.role(rivalRank: option.rivalRank)
       var text: StyledText = StyledText(option.label + " ", role, .bold)
-      for node in view.nodes { text += mark(option.marks[node.id], role: role) }
-      parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
+      if options.count <= 3 { for node in view.nodes { text += mark(option.marks[node.id], role: role) } }
+      let count: String =
+        options.count == 1 ? " \(option.count) of \(option.marks.count)" : options.count <= 3 ? " \(option.count)" : "has \(option.count)"
+      parts.append(text + StyledText(count, .text, .bold))
     }
     // There may not be room for every quorum threshold, so show the unmet ones first. The tally's last threshold normally determines the
     // outcome, but in a joint configuration either the old or the new voters may be short of a quorum.
