@@ -76,6 +76,8 @@ struct ReplyTests {
     "\(askedAgain); 2 is follower 2 0; 2 is follower 2 1; 2>1 VR term:2 granted:true",
     // Other threads send appends while the higher term waits for the lock.
     "\(leading()); 2 is candidate 3 2; \(ignored); 0/1 A term:1 prevIndex:0; 0/2 A term:1 prevIndex:0; 0 is follower 3 -1",
+    // The replies answer requests of an earlier term.
+    "\(leading()); 2 is candidate 3 2; 0 is follower 2 -1; \(times(6) { _ in ignored })",
     // The append was accepted before the term changed, but its reply is printed afterwards.
     "\(leading()); \(staleAppend); 2 is candidate 2 2; 2>0 AR term:1 success:true",
     "\(leading()); 2 is candidate 2 2; \(staleAppend); 2>0 AR term:2 success:true index:0",

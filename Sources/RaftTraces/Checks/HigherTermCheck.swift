@@ -35,8 +35,9 @@ struct HigherTermCheck {
           !message.isPreVote
         else { continue }
         if kind == .receive {
-          // A node that has won or given up need not wait for the remaining votes.
+          // A node may drop the reply to a request from an earlier term, and need not wait for votes once it has won or given up.
           guard message.kind?.isResponse == true, let term = message.details.term, term > own,
+            replay.messages.request(of: message)?.details.term ?? own == own,
             message.kind != .voteResponse || state.role ?? .candidate == .candidate
           else { continue }
           if episode == nil { episode = Episode(reply: message, term: term, received: position) }
@@ -44,7 +45,7 @@ struct HigherTermCheck {
             episode?.roundTrips += 1
             episode?.pending = nil
           }
-        } else if var current = episode, message.isFromLeader || message.kind == .vote, message.details.term ?? own < current.term {
+        } else if var current = episode, message.isFromLeader || message.kind == .vote, message.details.term ?? own == own {
           (current.firstRequest, current.lastRequest) = (current.firstRequest ?? line, position)
           current.pending = current.pending ?? position
           episode = current

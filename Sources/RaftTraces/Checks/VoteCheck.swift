@@ -161,6 +161,8 @@ struct VoteCheck {
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && !former.isCleared && history.lines[former.line..<line].contains { $0.kind == .restart }
     let isUnheard: Bool = isRestart && former.revealedAt.map { !history.isHeard(at: $0) } ?? false
+    // etcd/raft traces a message before it stores what the message says, and sends it afterwards.
+    if isUnheard && former.revealedAt.flatMap({ replay.message(node, at: $0) })?.details.isIDContent == true { return }
     let certainty: Finding.Certainty = isUnheard ? .warning : isCertain ? .violation : .suspicion
     findings.add(isRestart ? .durableVote : .oneVote, certainty, at: history.lines[line].position, node: node) {
       func name(_ other: Node) -> String { other == node ? "itself" : replay.name(other) }

@@ -39,7 +39,9 @@ extension Replay {
         ranges.append(start..<max(line, start))
         start = line
       } else if history.lines[line].kind == .send, let message = message(node, at: line) {
-        let isKnown: Bool = self[message.to].reported.contains(.receive) && message.report.id != nil && !message.isAmbiguous
+        // etcd/raft traces a message when it queues it, and often sends an identical one after the restart.
+        let isClear: Bool = !message.isAmbiguous || message.details.isIDContent
+        let isKnown: Bool = self[message.to].reported.contains(.receive) && message.report.id != nil && isClear
         if !isKnown || message.receivedAt != nil { start = line + 1 }
       }
     }

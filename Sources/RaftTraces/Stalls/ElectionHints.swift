@@ -83,12 +83,18 @@ struct ElectionHints {
   /// Finds elections that began although a leader was running and no message was lost, or just after the candidate had given its vote away.
   private func findUnseatedLeaders(_ findings: inout Findings) {
     var found: [TraceRule: [(campaign: Campaign, text: String)]] = [:]
-    for campaign in stall.campaigns.suffix(200) {
+    // A cluster that keeps replacing its leader may commit now and then, and still fail its test.
+    let isChurning: Bool = stall.hasFailed && !stall.campaigns.isEmpty
+    let campaigns: [Campaign] =
+      isChurning ? Campaign.all(in: max(replay.end - 20_000, 0)..<replay.end, replay, stall.elections) : stall.campaigns
+    for campaign in campaigns.suffix(200) {
       if let (rule, text) = reasonToWait(campaign) { found[rule, default: []].append((campaign, text)) }
     }
     for rule in [TraceRule.electionTimer, .heartbeats] {
       let isTimed: Bool = stall.milliseconds(since: stall.campaigns.first?.position ?? -1) != nil
-      guard let cases = found[rule], cases.count >= (stall.hasFailed ? 2 : isTimed ? 3 : 5) else { continue }
+      guard let cases = found[rule], cases.count >= max(stall.hasFailed ? 2 : isTimed ? 3 : 5, min(campaigns.count, 200) / 5) else {
+        continue
+      }
       findings.add(rule, .hint, at: cases[0].campaign.position, node: cases[0].campaign.node) {
         "\(replay.subject(cases[0].campaign.node)) started an election in term \(cases[0].campaign.term) \(cases[0].text) "
           + "\(cases.count) elections began like this."
@@ -104,7 +110,7 @@ struct ElectionHints {
     if recent.contains(where: { $0.kind == .timeoutNow || $0.kind == nil }) { return nil }
     let heard: [Int32] = recent.filter { $0.to == node && $0.isFromLeader && $0.details.term == term }.compactMap { $0.receivedAt }
     if heard.isEmpty, let grant = recent.last(where: { $0.from == node && $0.kind == .voteResponse && $0.details.granted == true }),
-      let gap = replay.milliseconds(from: grant.position, to: campaign.position), gap < 50,
+      let gap = replay.milliseconds(from: grant.position, to: campaign.position), (1..<50).contains(gap),
       history[line - 1].term == term, history[line - 1].vote == .node(grant.to)
     {
       return (
@@ -132,6 +138,8 @@ struct ElectionHints {
       return (.electionTimer, text)
     }
     let interval: Int? = zip(heard, heard.dropFirst()).compactMap { replay.milliseconds(from: $0, to: $1) }.max()
+    // A timer that has already run out cannot be reset.
+    if silence < 50 && heard.count < 2 { return nil }
     if silence <= interval ?? 50 {
       return (.electionTimer, "only \(silence) ms after the leader, \(name), had sent it an append. Appends seem not to reset its timer.")
     }
