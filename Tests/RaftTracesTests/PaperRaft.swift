@@ -182,7 +182,7 @@ struct PaperRaft {
       let isGoodEnough = bug == .comparesLogsByLength ? lastIndex >= me.log.count : isUpToDate
       let granted = isCurrent && (me.votedFor ?? message.from) == message.from && isGoodEnough
       if granted { me.votedFor = message.from }
-      step.deviates = granted && !isUpToDate
+      step.deviates = isGoodEnough != isUpToDate && isCurrent
       send(.voteReply(granted: granted), to: message.from)
     case .voteReply(let granted):
       guard isCurrent, granted, me.role == "candidate" else { return }

@@ -33,7 +33,8 @@ struct ReaderTests {
     let long = #"@raft {"node":0,"event":"note","text":""# + String(repeating: "x", count: TraceLimits.lineBytes) + #""}"#
     let deep = #"@raft {"node":0,"x":"# + String(repeating: "[", count: 100_000)
     let lines = [
-      "0 state term:1", #"@raft {"node": 0, "event": "state", "term": }"#, "0 log from:0 entries:[]", "0 stat", #"0 state role:"boss""#,
+      "0 state term:1", #"@raft {"node": 0, "event": "state", "term": }"#, "0 log from:0 entries:[]", "0 stat term:1",
+      #"0 state role:"boss""#,
       "0 state term:1e30", long, deep, "see @raft in the manual", #"@raft {"node": 0, "ev"#,
     ]
     let reader = try read(lines.joined(separator: "\n"))

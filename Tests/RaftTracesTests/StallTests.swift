@@ -50,7 +50,7 @@ struct StallTests {
     ("\(leading(entries: 1)); !\(beats(after: 0))", "catch-up"),
     ("\(leading()); \(times(12) { _ in "0>1 A term:1 prevIndex:0 entries:0" })", "answer-requests"),
     (
-      "\(stored); 0 crash; 1 is candidate 2 1; !1/2 V term:2 lastIndex:1 lastTerm:2; 1 is candidate 3 1; 2 is candidate 3 2; panic: x",
+      "\(stored); 0 crash; 1 is candidate 2 1; !1/2 V term:2 lastIndex:1 lastTerm:2; panic: x",
       "describe-log"
     ),
   ]
@@ -61,7 +61,7 @@ struct StallTests {
   private static let healthy: [Script] = [
     "start; \(times(3) { split($0) }); elect 2 4", "start; \(times(4) { split($0) }); --- PASS: TestA",
     // Candidates in different partitions.
-    "start; \(times(5) { "0 is candidate \($0) 0; 0/1 V term:\($0); 1 is candidate \($0) 1; 1/0 V term:\($0)" })",
+    "start; 0>1 P; \(times(5) { "0 is candidate \($0) 0; 0/1 V term:\($0); 1 is candidate \($0) 1; 1/0 V term:\($0)" })",
     "\(leading(entries: 1)); \(times(2) { refused($0 + 1) })", "\(leading()); \(unseat(1, after: 30))",
     "\(stored); \(beats(after: 1, count: 2))",
     // The leader may not commit an entry of an earlier term by itself.

@@ -88,6 +88,7 @@ private struct TraceGenerator {
   private var index: Int = 0
   private var lastTerm: Int = 0
   private var id: Int = 0
+  private var applied: [Int] = Array(repeating: 0, count: 5)
 
   init(input: TraceBenchmark.Input) { (self.input, files) = (input, Array(repeating: [], count: input == .filePerNode ? 5 : 1)) }
 
@@ -123,6 +124,8 @@ private struct TraceGenerator {
   }
 
   private mutating func commit(_ index: Int, at node: Int) {
+    guard index > applied[node] else { return }
+    applied[node] = index
     add(node, "state", #""commit": \#(index)"#)
     add(node, "apply", #""index": \#(index), "value": "command \#(index)""#)
   }

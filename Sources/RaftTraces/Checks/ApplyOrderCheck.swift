@@ -97,7 +97,7 @@ struct ApplyOrderCheck {
     // Some services reject a snapshot that is older than their state, or an entry that a snapshot covers.
     let isLast: Bool = history.nearest(.apply, from: line, direction: 1) == nil && Int(replay.end - history.lines[line].position) < 200
     let certainty: Finding.Certainty =
-      isSnapshot || progress.isSnapshot ? replay.certainty(ofDelay: isLast ? .lasting : .temporary) : .violation
+      isSnapshot || progress.isSnapshot ? findings.certainty(ofDelay: isLast ? .lasting : .temporary) : .violation
     findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: history.lines[line].position, node: node, index: index) {
       let what: String = isSnapshot ? "a snapshot up to index \(index)" : "entry \(index)"
       let earlier: String = progress.isSnapshot ? "a snapshot up to index \(last)" : index == last ? "it already" : "entry \(last)"

@@ -31,7 +31,7 @@ struct Elections: Sendable {
       if isSend && Self.isSentByFollower(node, at: line, term: term, replay) {
         latest[Int(node)] = nil
         return findings.add(.onlyLeaderAppends, at: history.lines[line].position, node: node) {
-          "\(replay.subject(node)) sent an append in term \(term), although it is a \(history[line].role?.rawValue ?? "") in that term."
+          "\(replay.subject(node)) sent an append in term \(term), although it is a \(history[line].role?.name ?? "") in that term."
             + (self[term].map { " The leader is \(replay.name($0.node)) (\(replay.place($0.position)))." } ?? "")
         }
       }

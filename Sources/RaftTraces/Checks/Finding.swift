@@ -24,7 +24,29 @@ public struct Finding: Hashable, Sendable {
 /// Collects findings, keeping only the earliest for each combination of rule and certainty. Later findings are usually consequences of the
 /// earliest one.
 struct Findings {
+  /// What became of a step that departs from Figure 2 without endangering safety by itself.
+  enum Delay {
+    /// The cluster never got past it.
+    case lasting
+    /// The cluster got past it.
+    case temporary
+    /// Some correct programs take such a step on purpose.
+    case excusable
+  }
+
   private var earliest: [Finding] = []
+  private let result: TestResult
+  private let isComplete: Bool
+  /// Whether the checks of safety have found a violation.
+  var isUnsafe: Bool = false
+
+  init(_ replay: Replay) { (result, isComplete) = (replay.events.result, replay.isComplete) }
+
+  /// Many programs that pass their tests take steps that delay progress. So one is a violation only if it may be why the run went wrong.
+  func certainty(ofDelay delay: Delay) -> Finding.Certainty {
+    guard isComplete, result != .passed else { return .warning }
+    return delay == .lasting || (delay == .temporary && result == .unknown && !isUnsafe) ? .violation : .warning
+  }
 
   mutating func add(
     _ rule: TraceRule, _ certainty: Finding.Certainty = .violation, at position: Int32, node: Node?, index: Int? = nil, text: () -> String

@@ -62,7 +62,7 @@ struct HigherTermCheck {
     let hasPrintedSince: Bool = (history.line(at: Int(episode.received))..<line).contains { history.lines[$0].kind == .state }
     let needed: Int = duration.map { $0 < 50 ? 4 : isOver ? 2 : 1 } ?? (isOver ? 2 : hasPrintedSince && replay.isInOrder ? 0 : 1)
     guard episode.roundTrips >= needed else { return }
-    findings.add(.adoptTerm, replay.certainty(ofDelay: isOver ? .temporary : .lasting), at: history.lines[line].position, node: node) {
+    findings.add(.adoptTerm, findings.certainty(ofDelay: isOver ? .temporary : .lasting), at: history.lines[line].position, node: node) {
       let more: String = episode.roundTrips == 0 ? "" : " It ignored at least \(episode.roundTrips + 1) such replies."
       return "\(replay.subject(node)) carried on in term \(history[line].term ?? 0) after a reply from \(replay.name(episode.reply.from)) "
         + "had told it of term \(episode.term) (\(replay.place(episode.received))).\(more)"

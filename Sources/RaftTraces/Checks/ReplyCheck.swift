@@ -95,8 +95,8 @@ struct ReplyCheck {
   private func reportIgnoredTerm(_ exchange: Exchange, _ findings: inout Findings) {
     let own: Int = replay[exchange.node][exchange.lines.upperBound].term ?? 0
     let hasCaughtUp: Bool = replay.state(of: exchange.node, before: replay.end).term ?? .max >= exchange.term
-    let delay: Replay.Delay = isAccepted(exchange) || !hasCaughtUp ? .lasting : .temporary
-    findings.add(.adoptTerm, replay.certainty(ofDelay: delay), at: exchange.reply.position, node: exchange.node) {
+    let delay: Findings.Delay = isAccepted(exchange) || !hasCaughtUp ? .lasting : .temporary
+    findings.add(.adoptTerm, findings.certainty(ofDelay: delay), at: exchange.reply.position, node: exchange.node) {
       "\(replay.subject(exchange.node)) answered \(name(exchange.request)) in term \(exchange.term), but stayed in term \(own)."
     }
   }
@@ -113,7 +113,7 @@ struct ReplyCheck {
     let first: NodeLog = history[lines.lowerBound].log
     if lines.allSatisfy({ replay.log(history[$0].log, matches: append) == false }) {
       // An empty append does harm only if the follower commits, or the leader counts the reply. Other checks find that.
-      let certainty: Finding.Certainty = append.details.entryCount == 0 ? replay.certainty(ofDelay: .temporary) : .violation
+      let certainty: Finding.Certainty = append.details.entryCount == 0 ? findings.certainty(ofDelay: .temporary) : .violation
       return findings.add(.matchPrevious, certainty, at: exchange.reply.position, node: node, index: index) {
         let own: String = replay.logs.entry(at: index, in: first)?.term.map { "its own is from term \($0)" } ?? "it has no entry there"
         let term: String = append.details.prevTerm.map { " of term \($0)" } ?? ""
@@ -129,12 +129,12 @@ struct ReplyCheck {
         && replay.logs.entry(at: end, in: log)?.differs(from: TraceEntry(term: sent.term)) ?? replay.logs.log(log, lacks: end)
     }
     let later: NodeHistory.Window = history.window(from: settled, isInOrder: false, isComplete: replay.isComplete)
-    guard history.reported.contains(.entryTerms), lines.allSatisfy({ lacksEntry(history[$0].log) }),
+    guard history.reported.contains(.log), lines.allSatisfy({ lacksEntry(history[$0].log) }),
       (settled...later.lines.upperBound).prefix(while: { history.lines[$0].kind != .receive }).allSatisfy({ lacksEntry(history[$0].log) })
     else { return }
     // A follower may store only some of the entries, if its reply says so.
     let hasStoredNone: Bool = history[settled].log.tip == first.tip
-    let certainty: Finding.Certainty = replay.certainty(
+    let certainty: Finding.Certainty = findings.certainty(
       ofDelay: hasStoredNone || !replay.logs.log(history[settled].log, lacks: end) ? .temporary : .excusable)
     findings.add(.storeEntries, certainty, at: exchange.reply.position, node: node, index: end) {
       let own: String = replay.logs.entry(at: end, in: history[settled].log).map { "has \(replay.describe($0))" } ?? "has no entry"

@@ -59,13 +59,13 @@ struct RetryCheck {
     attempt?.rejection = current.rejection ?? reply
   }
 
-  private func report(_ attempt: Attempt, _ leader: Node, delay: Replay.Delay, _ findings: inout Findings) {
+  private func report(_ attempt: Attempt, _ leader: Node, delay: Findings.Delay, _ findings: inout Findings) {
     guard attempt.repeats >= Self.repeatsMin, let position = attempt.firstRepeat, let rejection = attempt.rejection else { return }
     // Where many messages are lost or delayed, a few repeats in quick succession can be chance.
     guard attempt.repeats >= 2 * Self.repeatsMin || replay.milliseconds(from: position, to: attempt.lastRepeat) ?? .max >= 400 else {
       return
     }
-    let (follower, certainty): (Node, Finding.Certainty) = (rejection.from, replay.certainty(ofDelay: delay))
+    let (follower, certainty): (Node, Finding.Certainty) = (rejection.from, findings.certainty(ofDelay: delay))
     let log: NodeLog = replay.state(of: follower, before: rejection.position).log
     if let append = replay.messages.request(of: rejection), replay.log(log, matches: append) == true {
       return findings.add(.matchPrevious, certainty, at: rejection.position, node: follower, index: append.details.prevIndex) {

@@ -36,7 +36,7 @@ struct VoteReplyCheck {
     let hasRecovered: Bool = lastTermWon >= term || (!isNewTerm && lastTerm < term + 2)
     if case .node(let other) = vote, other != candidate {
       guard let kept = origins.lineKeepingVote(of: node, in: term) else { return }
-      let certainty: Finding.Certainty = replay.certainty(ofDelay: hasRecovered ? .temporary : .lasting)
+      let certainty: Finding.Certainty = findings.certainty(ofDelay: hasRecovered ? .temporary : .lasting)
       return findings.add(.clearVote, certainty, at: history.lines[kept].position, node: node) {
         "\(replay.subject(node)) entered term \(term) and kept its vote for \(other == node ? "itself" : replay.name(other)) from an earlier "
           + "term. It then refused to vote for \(replay.name(candidate)) (\(replay.place(exchange.reply.position)))."
@@ -46,9 +46,9 @@ struct VoteReplyCheck {
       vote == .nobody || isNewTerm
     else { return }
     let sinceLeader: Int? = heard.flatMap { replay.milliseconds(from: history.lines[$0].position, to: exchange.reply.position) }
-    let delay: Replay.Delay =
+    let delay: Findings.Delay =
       sinceLeader ?? .max < Self.leaseMilliseconds ? .excusable : !hasRecovered ? .lasting : isNewTerm ? .temporary : .excusable
-    findings.add(.grantVote, replay.certainty(ofDelay: delay), at: exchange.reply.position, node: node) {
+    findings.add(.grantVote, findings.certainty(ofDelay: delay), at: exchange.reply.position, node: node) {
       let logs: String =
         own == theirs
         ? "their logs are equally up to date"

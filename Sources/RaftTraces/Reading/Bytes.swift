@@ -1,3 +1,15 @@
+extension UnsafeRawBufferPointer {
+  /// The position of the first `{"`. This runs on every line, so it avoids the generic search.
+  func firstObject(before end: Int) -> Int? {
+    var position: Int = 0
+    while position + 1 < end {
+      if self[position] == UInt8(ascii: "{") && self[position + 1] == UInt8(ascii: "\"") { return position }
+      position += 1
+    }
+    return nil
+  }
+}
+
 extension RandomAccessCollection where Element == UInt8, Index == Int {
   func firstPosition(of text: [UInt8]) -> Int? {
     var position: Int = startIndex

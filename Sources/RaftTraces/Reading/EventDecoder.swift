@@ -2,15 +2,27 @@ import TextFormats
 
 /// Turns the fields of a JSON object into an event.
 enum EventDecoder {
-  enum Name: String, CaseIterable {
+  enum Name: Int, CaseIterable {
     case state, log, slot, snapshot, send, receive, config, apply, crash, restart, call, `return`, reset, note
 
-    var number: Int { Self.all.firstIndex(of: self) ?? 0 }
-    private static let all: [Name] = allCases
+    private static let words: [String] = [
+      "state", "log", "slot", "snapshot", "send", "receive", "config", "apply", "crash", "restart", "call", "return", "reset", "note",
+    ]
 
+    var word: String { Self.words[rawValue] }
+
+    /// Returns the event that a word may be meant as: one that it differs from by one typo, or by its ending.
     static func similar(to word: String) -> Name? {
-      let forms: [String: Name] = ["recv": .receive, "rcv": .receive, "applied": .apply]
-      return forms[Keyword.key(word)] ?? Keyword.suggestion(for: word, in: all.map { $0.rawValue }).flatMap { Name(rawValue: $0) }
+      let letters: [UInt8] = Array(word.utf8).letters
+      let forms: [String: Name] = ["recv": .receive, "rcv": .receive, "applied": .apply, "crashed": .crash, "restarted": .restart]
+      return forms[String(decoding: letters, as: UTF8.self)] ?? allCases.first { areOneTypoApart(letters, Array($0.word.utf8)) }
+    }
+
+    private static func areOneTypoApart(_ first: [UInt8], _ second: [UInt8]) -> Bool {
+      let head: Int = zip(first, second).prefix { $0 == $1 }.count
+      let tail: Int = zip(first[head...].reversed(), second[head...].reversed()).prefix { $0 == $1 }.count
+      let (left, right): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (first[head...].dropLast(tail), second[head...].dropLast(tail))
+      return max(left.count, right.count) <= 1 || (left.count == 2 && left.elementsEqual(right.reversed()))
     }
 
     /// Whether an object with a similar name has the fields of this event, and so is a misspelling rather than an event of the user's own.
@@ -24,7 +36,8 @@ enum EventDecoder {
         case .receive, .return: [[.id]]
         case .call: [[.id, .op]]
         case .config: [[.voters]]
-        case .crash, .restart, .reset, .note: []
+        case .crash, .restart, .reset: [[]]
+        case .note: []
         }
       return needed.contains { $0.allSatisfy { fields.raw($0) != nil } }
     }
@@ -41,8 +54,8 @@ enum EventDecoder {
     }
   }
 
-  private static let names: WordTable<Name> = WordTable(Name.allCases.map { ($0.rawValue, $0) })
-  private static let roles: WordTable<TraceRole> = WordTable(TraceRole.allCases.map { ($0.rawValue, $0) })
+  private static let names: WordTable<Name> = WordTable(Name.allCases.map { ($0.word, $0) })
+  private static let roles: WordTable<TraceRole> = WordTable(TraceRole.allCases.map { ($0.name, $0) })
   private static let deadRoles: [String] = ["dead", "shutdown", "stopped", "killed", "crashed"]
   /// The letters of an `error` field that reports success.
   private static let noErrors: [String] = ["", "ok", "success", "none", "nil", "null", "false", "noerror", "errnone", "errok", "statusok"]
@@ -53,7 +66,7 @@ enum EventDecoder {
     if let error = fields.error { throw error }
     guard let name = name(in: fields) else {
       let word: String = fields.scanner.string(try fields.require(.event, fields[.event]))
-      throw LineError("unknown event \(SourceText.excerpt(word)); did you mean \"\(Name.similar(to: word)?.rawValue ?? "note")\"?")
+      throw LineError("unknown event \(SourceText.excerpt(word)); did you mean \"\(Name.similar(to: word)?.word ?? "note")\"?")
     }
     var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
@@ -142,12 +155,12 @@ enum EventDecoder {
     if let role = roles[span, in: fields.scanner] { return role }
     let (word, letters): (String, [UInt8]) = (fields.scanner.string(span), fields.scanner.text(span).letters)
     if letters.includes("precandidate") { return .preCandidate }
-    let named: [TraceRole] = TraceRole.allCases.filter { letters.includes($0.rawValue) }
+    let named: [TraceRole] = TraceRole.allCases.filter { letters.includes($0.name) }
     if named.count == 1 && !letters.includes("not") && !letters.includes("non") { return named[0] }
     if letters.isEmpty {
       throw LineError("the role is the number \(SourceText.excerpt(word)); print its name instead: follower, candidate or leader")
     }
-    throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map { $0.rawValue }))")
+    throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map { $0.name }))")
   }
 
   /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a number with an unexpected type is

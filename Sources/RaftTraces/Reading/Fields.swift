@@ -66,24 +66,25 @@ struct Fields {
   private(set) var end: Int = 0
   /// The syntax error, if there is one. The members before it are still available.
   private(set) var error: LineError?
-  private var spans: [JSONSpan?] = Array(repeating: nil, count: Fields.count)
+  /// Each field's span in one word, or 0 if it is missing. A larger array would make its allocation the slowest part of reading a line.
+  private var spans: [UInt64] = Array(repeating: 0, count: Fields.count)
 
   init(_ scanner: JSONScanner, at start: Int) {
     self.scanner = scanner
     do throws(LineError) {
       end = try scanner.scan(at: start) { key, value in
         guard let key, let (field, isSynonym) = Field.table[key, in: scanner] else { return }
-        if !isSynonym || spans[field.rawValue] == nil { spans[field.rawValue] = value }
+        if !isSynonym || spans[field.rawValue] == 0 { spans[field.rawValue] = value.packed }
       }
     } catch { self.error = error }
   }
 
   /// Returns the field's value, even if it is JSON `null`, or nil if the field is missing.
-  func raw(_ field: Field) -> JSONSpan? { spans[field.rawValue] }
+  func raw(_ field: Field) -> JSONSpan? { JSONSpan(packed: spans[field.rawValue]) }
 
   /// Returns the field's value, or nil if it is missing or JSON `null`.
   subscript(field: Field) -> JSONSpan? {
-    guard let span = spans[field.rawValue], span.kind != .null else { return nil }
+    guard let span = raw(field), span.kind != .null else { return nil }
     return span
   }
 

@@ -9,8 +9,9 @@ struct LineError: Error {
 
 /// The type and byte range of a JSON value within its line.
 struct JSONSpan {
-  enum Kind {
-    case string, number, object, array, null, `true`, `false`
+  enum Kind: UInt8 {
+    case string = 1
+    case number, object, array, null, `true`, `false`
   }
 
   var kind: Kind
@@ -18,6 +19,16 @@ struct JSONSpan {
   var start: Int
   var end: Int
   var hasEscapes: Bool = false
+}
+
+extension JSONSpan {
+  /// The span in one word that is never 0. An offset fits into 24 bits, because a line has at most 1 MiB.
+  var packed: UInt64 { UInt64(kind.rawValue) | (hasEscapes ? 0x100 : 0) | UInt64(start) << 16 | UInt64(end) << 40 }
+
+  init?(packed: UInt64) {
+    guard let kind = Kind(rawValue: UInt8(packed & 0xFF)) else { return nil }
+    self.init(kind: kind, start: Int(packed >> 16 & 0xFF_FFFF), end: Int(packed >> 40), hasEscapes: packed & 0x100 != 0)
+  }
 }
 
 /// Locates the values in one line of JSON without decoding them.

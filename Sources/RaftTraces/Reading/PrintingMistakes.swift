@@ -24,15 +24,15 @@ struct PrintingMistakes: Sendable {
   mutating func addDamaged(_ name: EventDecoder.Name?, _ error: LineError, at place: String) {
     let problem: String = "\(place): \(error.cause)"
     // An index of 0 after valid ones is the traced program's own bug.
-    if error.cause.hasSuffix(Self.indexesFromZero) && (name == .log || counts[name?.number ?? 0].valid == 0) { add(problem) }
+    if error.cause.hasSuffix(Self.indexesFromZero) && (name == .log || counts[name?.rawValue ?? 0].valid == 0) { add(problem) }
     if !error.isGarbled { invalid = invalid ?? problem }
-    let kind: Int = name?.number ?? counts.count - 1
+    let kind: Int = name?.rawValue ?? counts.count - 1
     counts[kind].damaged += 1
     counts[kind].firstProblem = counts[kind].firstProblem ?? problem
   }
 
   mutating func inspect(_ event: TraceEvent, _ name: EventDecoder.Name, _ fields: Fields, place: () -> String) {
-    counts[name.number].valid += 1
+    counts[name.rawValue].valid += 1
     // Only the first value gives the numbering away. A later -1 is the traced program's own bug.
     func checkFirst(_ field: Field, _ isSeen: inout Bool) -> String? {
       guard !isSeen, let span = fields[field], let value = fields.scanner.integer(span) else { return nil }

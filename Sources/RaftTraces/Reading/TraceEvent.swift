@@ -50,9 +50,18 @@ struct SourceLine: Sendable {
   var end: Int32 = 0
 }
 
-enum TraceRole: String, Sendable, CaseIterable {
-  case follower, candidate, leader, learner
-  case preCandidate = "pre-candidate"
+enum TraceRole: Sendable, CaseIterable {
+  case follower, candidate, leader, learner, preCandidate
+
+  var name: String {
+    switch self {
+    case .follower: "follower"
+    case .candidate: "candidate"
+    case .leader: "leader"
+    case .learner: "learner"
+    case .preCandidate: "pre-candidate"
+    }
+  }
 }
 
 /// The fields of a `state` event. Nil means that the event does not mention the field.

@@ -4,7 +4,6 @@ import TextFormats
 /// Reads the events of one or more files, incrementally. It performs no I/O.
 public struct TraceReader: Sendable {
   private static let marker: [UInt8] = Array("@raft".utf8)
-  private static let objectStart: [UInt8] = Array("{\"".utf8)
   private static let problemCountMax: Int = 20
 
   /// Error messages for the first few damaged lines, each formatted as `file:line: cause`.
@@ -71,7 +70,7 @@ public struct TraceReader: Sendable {
     let marked: Int? = Self.eventStart(in: scanner, from: 0)
     // An object without a marker may follow a prefix from a logger, CI or a container.
     let bare: Int? =
-      scanner[first] == UInt8(ascii: "{") ? first : scanner.slice(0, min(marked ?? .max, bytes.count)).firstPosition(of: Self.objectStart)
+      scanner[first] == UInt8(ascii: "{") ? first : bytes.firstObject(before: marked ?? bytes.count)
     guard bytes.count <= TraceLimits.lineBytes else {
       line = source.store(scanner.slice(0, 200), file: file, number: number)
       let error: LineError = LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB", isGarbled: true)

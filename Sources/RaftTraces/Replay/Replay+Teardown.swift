@@ -7,6 +7,13 @@ extension Replay {
     let failure: Int = events.result.failure.flatMap { events.order.lastIndex(of: $0) } ?? events.count
     // Go may print the verdict before the events, so a failure that no event precedes says nothing about when it happened.
     var end: Int = (0..<failure).contains { events[$0].node != nil } ? failure : events.count
+    // Unless Go has already printed its verdict, the shutdown is over only when every node is down.
+    let hasVerdict: Bool = events.order[max(failure - 20, 0)..<min(failure + 1, events.count)].contains {
+      events.source.testLines[$0]?.kind == .failed
+    }
+    guard hasVerdict || allNodes.allSatisfy({ state(of: $0, before: Int32(end)).isDown || self[$0].lines.count == 1 }) else {
+      return Int32(end)
+    }
     var (gap, crashed): (Int, Set<Symbol>) = (0, [])
     for position in (0..<end).reversed() {
       let event: TraceEvent = events[position]

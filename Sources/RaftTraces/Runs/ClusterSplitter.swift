@@ -101,7 +101,7 @@ struct ClusterSplitter {
       return lines.contains { $0 != .heading } || (bootsWithRestart && (!lines.isEmpty || (wasAllDown && ahead.fresh.count > 1)))
     }
     if !lines.isEmpty || wasAllDown { return true }
-    return ahead.continuing.isEmpty && (ahead.fresh.count > 1 || (nodes.count == 1 && ahead.hasElection))
+    return ahead.continuing.isEmpty && (ahead.fresh.count > 1 || (nodes.count == 1 && ahead.hasElection && first.canBeginCluster))
   }
 
   /// Whether a node that was in the known state is back at the start.

@@ -26,7 +26,7 @@ extension RunEvents {
   /// are treated as separate runs.
   static func runs(in source: TraceSource) -> [RunEvents] {
     let streams: [[Int32]] = FileLayout.files(in: source).flatMap { FileLayout.blocksByNode($0, source) ?? [$0] }
-    var files: [[Segment]] = streams.map { segments(in: $0, source) }.filter { $0.contains { $0.hasEvents } }
+    var files: [[Segment]] = segments(in: streams, source).filter { $0.contains { $0.hasEvents } }
     let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
     let groups: [[Segment]]
     if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
@@ -43,11 +43,21 @@ extension RunEvents {
     }
   }
 
-  private static func segments(in stream: [Int32], _ source: TraceSource) -> [Segment] {
-    var segments: [Segment] = TestSections.split(stream, source).flatMap { ClusterSplitter.split($0, source) }
-    LateLines.remove(from: &segments, source)
-    TestSections.assignResults(&segments, source)
-    return segments
+  private static func segments(in streams: [[Int32]], _ source: TraceSource) -> [[Segment]] {
+    let sections: [[Segment]] = streams.map { TestSections.split($0, source) }
+    var clusters: [[Segment]] = sections.map { $0.flatMap { ClusterSplitter.split($0, source) } }
+    // With a file for each node, a new cluster shows in most of the files. A single node that starts over has lost its state.
+    let single: [Int] = sections.indices.filter {
+      sections[$0].allSatisfy { $0.nodes.count <= 1 } && sections[$0].contains { !$0.nodes.isEmpty }
+    }
+    if 2 * single.count(where: { clusters[$0].count > sections[$0].count }) <= single.count {
+      for stream in single { clusters[stream] = sections[stream] }
+    }
+    for stream in clusters.indices {
+      LateLines.remove(from: &clusters[stream], source)
+      TestSections.assignResults(&clusters[stream], source)
+    }
+    return clusters
   }
 
   private init(_ parts: [Segment], _ source: TraceSource) {

@@ -91,7 +91,7 @@ struct ElectionHints {
       if let (rule, text) = reasonToWait(campaign) { found[rule, default: []].append((campaign, text)) }
     }
     for rule in [TraceRule.electionTimer, .heartbeats] {
-      let isTimed: Bool = stall.milliseconds(since: stall.campaigns.first?.position ?? -1) != nil
+      let isTimed: Bool = stall.milliseconds(since: stall.campaigns.last?.position ?? -1) != nil
       guard let cases = found[rule], cases.count >= max(stall.hasFailed ? 2 : isTimed ? 3 : 5, min(campaigns.count, 200) / 5) else {
         continue
       }

@@ -14,7 +14,7 @@ struct ReplicationHints {
   /// How many round trips must pass without progress.
   private let patience: Int
 
-  init(_ stall: Stall) { (self.stall, replay, patience) = (stall, stall.replay, stall.hasFailed ? 3 : 6) }
+  init(_ stall: Stall) { (self.stall, replay, patience) = (stall, stall.replay, stall.hasFailed ? 3 : 7) }
 
   func run(_ findings: inout Findings) {
     for node in replay.allNodes where !stall.state(of: node).isDown {

@@ -91,7 +91,7 @@ struct Stall {
   private func describe(_ node: Node) -> String {
     let state: NodeState = state(of: node)
     if state.isDown { return "\(replay.subject(node)) is down" }
-    let role: String = state.role.map { "\($0 == .leader ? "the" : "a") \($0.rawValue)" } ?? "running"
+    let role: String = state.role.map { "\($0 == .leader ? "the" : "a") \($0.name)" } ?? "running"
     let facts: [String?] = [
       replay.end(of: state.log).map { "its log \($0.text)" }, state.commit.map { "commit \($0)" }, state.applied.map { "applied \($0)" },
     ]

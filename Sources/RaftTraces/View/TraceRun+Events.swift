@@ -85,7 +85,7 @@ extension TraceRun {
     let (state, before): (NodeState, NodeState) = (replay[node][line], replay[node][line - 1])
     var parts: [String] = []
     if let role = state.role, role != before.role || state.term != before.term {
-      parts.append("is \(role == .leader ? "the" : "a") \(role.rawValue)" + (state.term.map { " in term \($0)" } ?? ""))
+      parts.append("is \(role == .leader ? "the" : "a") \(role.name)" + (state.term.map { " in term \($0)" } ?? ""))
     } else if let term = state.term, term != before.term {
       parts.append("is in term \(term)")
     }

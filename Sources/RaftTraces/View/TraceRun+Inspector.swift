@@ -42,7 +42,7 @@ extension TraceRun {
     let vote: String? = state.vote.map { if case .node(let other) = $0 { replay.name(other) } else { "none" } }
     let voters: String? = state.membership.map { replay.memberships[Int($0)].voters.map { replay[$0].name }.joined(separator: " ") }
     let fields: [(String, String?)] = [
-      ("role", state.role?.rawValue), ("term", state.term.map(String.init)), ("vote", vote), ("commit", state.commit.map(String.init)),
+      ("role", state.role?.name), ("term", state.term.map(String.init)), ("vote", vote), ("commit", state.commit.map(String.init)),
       ("applied", state.applied.map(String.init)), ("last index", replay.logs.lastIndex(of: state.log).map(String.init)),
       ("voters", voters),
     ]
