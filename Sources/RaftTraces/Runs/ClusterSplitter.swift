@@ -1,3 +1,5 @@
+import Raft
+
 /// Finds where a new cluster begins from the events themselves, because many test frameworks print nothing between two tests.
 ///
 /// A new cluster shows as nodes that are back at the start. It must not be confused with nodes that lose their state in a restart, or that

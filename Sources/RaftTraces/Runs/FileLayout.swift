@@ -1,3 +1,5 @@
+import Raft
+
 /// Undoes two things that happen to a program's output: rotation into several files, and grouping by node into one.
 enum FileLayout {
   /// Returns the events of each file, with the parts of a rotated file joined from oldest to newest.

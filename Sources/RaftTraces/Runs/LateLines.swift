@@ -1,3 +1,5 @@
+import Raft
+
 /// Finds the lines that the threads of a killed cluster print after the next cluster has started.
 struct LateLines {
   private static let reach: Int = 300

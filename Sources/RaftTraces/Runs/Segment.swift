@@ -1,3 +1,5 @@
+import Raft
+
 /// Events that come from one file and, once the file has been split, belong to one cluster.
 struct Segment {
   var title: Symbol?

@@ -1,3 +1,5 @@
+import Raft
+
 /// Divides a program's output among its tests, by the lines that the test framework printed.
 enum TestSections {
   /// Splits the events at each `reset` and each top-level test. The output of parallel tests goes to the test that Go names.

@@ -1,3 +1,5 @@
+import Raft
+
 extension TraceRun {
   /// Whether the test that printed the run failed.
   public var hasFailed: Bool { replay.events.result.failure != nil }
