@@ -184,14 +184,29 @@ END
 BEGIN("a-rule-switched-off.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/a-rule-switched-off.lesson"
 END
+BEGIN("commit-a-value.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/commit-a-value.lesson"
+END
 BEGIN("contention-and-fall-back.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/contention-and-fall-back.lesson"
 END
 BEGIN("delays-and-time.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/delays-and-time.lesson"
 END
+BEGIN("elect-a-leader.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/elect-a-leader.lesson"
+END
+BEGIN("elect-the-laggard.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/elect-the-laggard.lesson"
+END
+BEGIN("figure-7.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/figure-7.lesson"
+END
 BEGIN("figure-8.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/figure-8.lesson"
+END
+BEGIN("force-a-fall-back.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/force-a-fall-back.lesson"
 END
 BEGIN("leader-dies-after-a-fast-commit.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/leader-dies-after-a-fast-commit.lesson"
@@ -202,8 +217,20 @@ END
 BEGIN("log-repair.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/log-repair.lesson"
 END
+BEGIN("lose-a-committed-value.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/lose-a-committed-value.lesson"
+END
+BEGIN("lose-a-fast-commit.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/lose-a-fast-commit.lesson"
+END
+BEGIN("lose-an-entry.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/lose-an-entry.lesson"
+END
 BEGIN("membership-changes.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/membership-changes.lesson"
+END
+BEGIN("open-the-fast-track.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/open-the-fast-track.lesson"
 END
 BEGIN("partitions-and-stale-leaders.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/partitions-and-stale-leaders.lesson"
@@ -214,11 +241,20 @@ END
 BEGIN("quorum-arithmetic.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/quorum-arithmetic.lesson"
 END
+BEGIN("read-a-stale-value.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/read-a-stale-value.lesson"
+END
 BEGIN("reads-by-lease.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/reads-by-lease.lesson"
 END
 BEGIN("reads.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/reads.lesson"
+END
+BEGIN("recover-a-value.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/recover-a-value.lesson"
+END
+BEGIN("replay-figure-8.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/replay-figure-8.lesson"
 END
 BEGIN("replication-and-commit.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/replication-and-commit.lesson"
@@ -228,6 +264,9 @@ BEGIN("safety-in-one-picture.lesson")
 END
 BEGIN("snapshots.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/snapshots.lesson"
+END
+BEGIN("split-the-vote.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/split-the-vote.lesson"
 END
 BEGIN("split-votes-and-timers.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/split-votes-and-timers.lesson"
@@ -241,11 +280,26 @@ END
 BEGIN("two-frontiers.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/two-frontiers.lesson"
 END
+BEGIN("two-halves.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/two-halves.lesson"
+END
+BEGIN("two-leaders.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/two-leaders.lesson"
+END
+BEGIN("vote-twice.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/vote-twice.lesson"
+END
 BEGIN("what-is-a-log.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/what-is-a-log.lesson"
 END
 BEGIN("why-the-new-leader-must-ask.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/why-the-new-leader-must-ask.lesson"
+END
+BEGIN("win-a-collision.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/win-a-collision.lesson"
+END
+BEGIN("wipe-out-a-commit.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/wipe-out-a-commit.lesson"
 END
 BEGIN("page.css")
 #embed "../RaftExport/WebPage/page.css"

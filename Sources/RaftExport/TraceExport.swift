@@ -33,6 +33,7 @@ public struct TraceExport {
     run.seek(to: 0)
     var export: TraceExport = TraceExport(names: names)
     export.add(nil, run.cluster)
+    if !run.settings.given.isEmpty { export.addGivenPast(of: run.cluster) }
     while run.cursor < last ?? run.eventCount {
       let record: EventRecord = run.stepForward()
       export.add(record, run.cluster)
@@ -66,6 +67,19 @@ public struct TraceExport {
     for node in cluster.nodes where !node.isAlive && nodes.removeValue(forKey: node.id) != nil {
       waiting = waiting.filter { $0.client != node.id }
       write(node.id, "crash")
+    }
+  }
+
+  /// Writes the puts and the applied entries that a given state implies.
+  private mutating func addGivenPast(of cluster: Cluster) {
+    for (number, operation) in cluster.clientHistory.operations.enumerated() {
+      guard case .write(let value) = operation.action else { continue }
+      let id: [(String, String)] = [("id", "g\(number)".json), ("client", "given\(number)".json)]
+      write(1, "call", id + [("op", "put".json), ("key", operation.key.json), ("value", value.json)])
+      if operation.answered != nil { write(1, "return", id) }
+    }
+    for node in cluster.nodes {
+      for index in 0..<node.application.appliedIndex { addOutput(.applied(node.id, index + 1, .none), cluster) }
     }
   }
 

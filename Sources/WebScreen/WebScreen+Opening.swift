@@ -49,7 +49,9 @@ extension WebScreen {
       do { offer(.run(Start(shared: try ShareToken.open(token)), origin: nil), named: token) } catch {
         throw PageProblem(error.description)
       }
-    case .lesson(let name)?: offer(.lesson(name: try item(.lesson, named: name).name), named: name)
+    case .lesson(let path)?:
+      let (name, page): (String, String?) = screen.course.lessonAndPage(in: path)
+      offer(.lesson(name: try item(.lesson, named: name).name + (page.map { "/" + $0 } ?? "")), named: name)
     case .scenario(let name)?:
       let lessons: [String] = screen.course.items(.lesson).map { $0.name }
       if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(name)) }

@@ -28,7 +28,7 @@ extension WebScreen {
         throw PageProblem("\(place.name): the page could not keep this lesson; open its file again")
       }
       show(.lesson(name: place.name))
-      screen.resume(try run(of: text, at: place, lesson: screen.run), lessonStop: place.lessonStop, unsavedCount: 0)
+      screen.resume(try run(of: text, at: place, lesson: screen.lessonRun), lessonStop: place.lessonStop, unsavedCount: 0)
     case .run, .scenario:
       let run: Run = try run(of: text, at: place, lesson: nil)
       show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))

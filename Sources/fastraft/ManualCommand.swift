@@ -77,7 +77,7 @@ struct ManualCommand: ParsableCommand {
     page.section("scenarios")
     for scenario in BuiltInScenario.all { page.item(scenario.name, scenario.title) }
     page.section("lessons")
-    for lesson in BuiltInLesson.all { page.item(lesson.name, lesson.teaches) }
+    for lesson in BuiltInLesson.course { page.item(lesson.name, lesson.teaches) }
   }
 
   private static func addPlaces(to page: inout RoffPage) {

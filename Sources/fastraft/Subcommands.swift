@@ -60,7 +60,7 @@ struct Subcommands: ParsableCommand {
     else { return arguments }
     let word: String = arguments[position]
     let subcommands: [String] = all.compactMap { $0.configuration.commandName } + ["show", "help"]
-    let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.all.map(\.name))
+    let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.course.map(\.name))
     if subcommands.contains(word) || scenarios.contains(word) { return arguments }
     let isFile: Bool = TextFile.exists(word)
     if isFile ? isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
@@ -85,7 +85,7 @@ struct Subcommands: ParsableCommand {
 
   /// Whether the file is a lesson. `.lesson.txt` is accepted because Notepad appends `.txt`. A file that parses as a scenario is not a
   /// lesson, whatever its name.
-  private static func isLesson(file name: String) -> Bool {
+  static func isLesson(file name: String) -> Bool {
     guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
     return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
   }

@@ -20,6 +20,8 @@ enum ScreenAction: Sendable {
   case remember(String)
   /// Replace the current run.
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
+  /// Replace the current run with a new one. The note is added to the notice.
+  case start(ClusterSettings, note: String)
   /// Go to an event on this branch.
   case seek(Int)
   /// Go to an event on another branch, or in another run of a trace.

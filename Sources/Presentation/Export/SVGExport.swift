@@ -24,7 +24,7 @@ public enum SVGExport {
     return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
   }
 
-  /// Returns an SVG that plays equally sized frames in a loop. It uses SMIL instead of a script, so it also plays as an image in a README.
+  /// Returns an SVG that plays frames in a loop. It uses SMIL instead of a script, so it also plays as an image in a README.
   ///
   /// An element that several frames share is written once. Viewers that don't support animation show the last frame.
   public static func animation(of frames: [(buffer: CellBuffer, milliseconds: Int)], theme: Theme, ground: DefaultColors, title: String)
@@ -33,7 +33,8 @@ public enum SVGExport {
     let drawn: [SVGFrame] = frames.map { SVGFrame($0.buffer, theme: theme, ground: ground) }
     let durations: [Int] = frames.map { $0.milliseconds }
     let elements: [String] = animated(drawn.map { $0.backgrounds }, durations) + animated(drawn.map { $0.foregrounds }, durations)
-    return document(elements, cells: frames.first?.buffer.size ?? Size(width: 1, height: 1), ground: ground, title: title)
+    let (width, height): (Int?, Int?) = (frames.map { $0.buffer.size.width }.max(), frames.map { $0.buffer.size.height }.max())
+    return document(elements, cells: Size(width: width ?? 1, height: height ?? 1), ground: ground, title: title)
   }
 
   /// Groups the elements by the frames in which they appear.

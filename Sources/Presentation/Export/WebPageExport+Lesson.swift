@@ -15,9 +15,10 @@ extension WebPageExport {
   }
 
   private static func json(of stop: LessonStop) -> String {
+    let paragraphs: [String] = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary ?? [])
     var members: [(String, String)] = [
       ("event", "\(stop.event)"), ("page", "\(stop.pageNumber)"), ("title", stop.title.json),
-      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray { $0.plainText.json }),
+      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", paragraphs.jsonArray { $0.json }),
       ("reveals", "\(stop.isReveal)"),
     ]
     let pointed: [String] = stop.highlights.compactMap { highlight in

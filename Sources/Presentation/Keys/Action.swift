@@ -14,6 +14,7 @@ enum Action: String, Hashable, Sendable {
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore, nextNetwork, eagerAppend
+  case hint, startAgain, solution
   case quitAnyway, saveFirst, stay, confirm
 }
 

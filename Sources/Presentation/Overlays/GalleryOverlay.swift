@@ -26,7 +26,7 @@ struct GalleryOverlay: ListComponent {
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
   private func items(_ context: RenderContext) -> [Course.Item] {
-    context.course.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
+    context.course.all.filter { filter.accepts("\($0.isExercise ? "exercise" : $0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
   }
 
   func count(_ context: RenderContext) -> Int { items(context).count }
@@ -68,7 +68,7 @@ struct GalleryOverlay: ListComponent {
     let room = max(width - columns - 20, 8)
     return items.map { item in
       let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
-      let kind = StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
+      let kind = StyledText((item.isExercise ? "exercise" : item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
       let name = StyledText(item.name.cut(toColumns: columns, ellipsis: glyphs.ellipsis).padded(toColumns: columns + 2), .text, .bold)
       return kind + name + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
         + StyledText(brief(item, width: room), .dim)

@@ -33,7 +33,7 @@ extension LessonPane {
   }
 
   /// The titles for the frame, longest first.
-  private func titles(_ stop: LessonStop) -> [String] { ["\(title) · \(stop.title)", title] }
+  private func titles(_ stop: LessonStop) -> [String] { [stop.title == title ? title : "\(title) · \(stop.title)", title] }
 
   /// The titles for which there is no room on the frame.
   private func headings(_ stop: LessonStop, width: Int) -> [StyledText] {
@@ -51,7 +51,7 @@ extension LessonPane {
       return
     }
     canvas.writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: rect)
-    if isAway { return }
+    if isAway || stop?.exercise != nil { return }
     let more = StyledText("   other keys: experiment", .dim)
     let columns = canvas.hints(keyHints).map { $0.text }.joined(separator: "   ").columns
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
@@ -68,8 +68,13 @@ extension LessonPane {
 
   private func lines(_ stop: LessonStop, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     var lines = headings(stop, width: width) + (revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? [])
-    lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
-    if let question = stop.question {
+    // Once an exercise is solved or its solution is shown, its text makes room for the result.
+    if !progress.isSolved && !progress.showsSolution {
+      lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
+    }
+    if let task: LessonTask = stop.exercise?.task {
+      lines += self.lines(of: task, width: width, context, glyphs)
+    } else if let question = stop.question {
       lines.append(StyledText(question.text, .title, .bold))
       if question.isAnsweredByNode {
         lines.append(

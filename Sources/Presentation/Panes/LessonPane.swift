@@ -24,6 +24,8 @@ struct LessonPane: Component, Hashable {
   private(set) var position = 0
   /// The option that the user chose for each question, keyed by page index.
   private(set) var answers: [Int: Int] = [:]
+  /// The progress in each exercise, keyed by page index.
+  private var exercises: [Int: ExerciseProgress] = [:]
   var scrolling = Scrolling()
   /// The first line that did not fit in the last frame, or nil if the end of the text was visible.
   var nextPage: Int?
@@ -49,6 +51,20 @@ struct LessonPane: Component, Hashable {
     return (question, answers[position - 1])
   }
 
+  /// The progress in the current page's exercise.
+  var progress: ExerciseProgress {
+    get { exercises[position] ?? ExerciseProgress() }
+    set { exercises[position] = newValue }
+  }
+
+  /// Forgets the outcome of the exercise, and shows its text again.
+  mutating func beginAgain() {
+    progress = ExerciseProgress(hint: progress.hint)
+    scrolling = Scrolling()
+  }
+
+  mutating func scrollToEnd() { scrolling.line = .max / 2 }
+
   /// Turns to a lesson page, clamping the index to the valid range.
   mutating func turn(to stop: Int) {
     position = min(max(stop, 0), stops.count - 1)
@@ -58,7 +74,7 @@ struct LessonPane: Component, Hashable {
 
   /// Whether the user has left the lesson, by switching branches or by moving the cursor outside the current page's range of events.
   func isAway(_ place: Bookmark) -> Bool {
-    guard let stop else { return false }
+    guard let stop, stop.exercise == nil else { return false }
     return place.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(place.event)
   }
 
@@ -68,6 +84,7 @@ struct LessonPane: Component, Hashable {
   }
 
   var keyHints: [KeyHintSpec] {
+    if let task: LessonTask = stop?.exercise?.task { return keyHints(for: task) }
     if isAway { return [KeyHintSpec(.choose, label: "back to the lesson; your changes are kept as a branch")] }
     var keyHints = Self.allKeyHints
     if !scrolls, let rows = keyHints.firstIndex(where: { $0.actions.contains(.rowDown) }) {
@@ -106,7 +123,8 @@ struct LessonPane: Component, Hashable {
       answers[position] = option
       return [.read(.playToNextPage)]
     }
-    if isBackspace { return [.turn(toStop: position - 1)] }
+    if isBackspace { return stop?.exercise != nil && position == 0 ? nil : [.turn(toStop: position - 1)] }
+    if stop?.exercise != nil { return handleInExercise(press, context) }
     if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, context) != nil,
       context.keys.action(for: press.key, in: .lesson) == nil
     {

@@ -39,11 +39,11 @@ extension ClusterScreen {
     if let dialog: String = dialogText(in: frame) { return dialog }
     let headline: String = (scene?.headline.shown ?? cache.viewModel?.headline).map { "\($0.lead) \($0.detail)" } ?? scenarioTitle ?? ""
     let feedback: [String] = notice.flatMap { $0.kind == .command ? nil : [$0.text] } ?? []
-    return ((lessonPageText ?? [headline]) + feedback).joined(separator: " ")
+    return ((lessonPageText ?? [headline]) + spokenExercise + feedback).joined(separator: " ")
   }
 
   private var lessonPageText: [String]? {
-    guard let stop: LessonStop = lesson.pane?.stop, bookmark == Bookmark(branch: 0, event: stop.event) else { return nil }
+    guard let stop: LessonStop = lesson.pane?.stop, cursor == stop.event, bookmark.branch == 0 || exercise != nil else { return nil }
     let options: [String] = (stop.question?.options ?? []).enumerated().map { "\(LessonPane.letter(of: $0)): \($1.text)." }
     return ["\(stop.title)."] + stop.paragraphs.map { $0.text } + (stop.question.map { [$0.text] } ?? []) + options
   }

@@ -12,6 +12,7 @@ extension ClusterScreen {
       notice = Notice(text: "autoplay is off", kind: .information)
       return
     }
+    if exercise != nil { return problem("An exercise has no recorded events to play.") }
     if lesson.pane == nil && cursor == eventCount { seek(to: 0) }
     guard lesson.pane != nil || cursor < eventCount else {
       problem("there are no events to play; :open NAME opens a scenario")

@@ -29,7 +29,7 @@ extension ClusterScreen {
     context.ui.isAutoplayOn = playback.autoplay.isOn
     context.ui.isLessonPlaying = lesson.playhead != nil
     context.ui.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(source.bookmark) == true
-    if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
+    if let stop = lesson.pane?.stop, run.branch == 0 || stop.exercise != nil, run.cursor == stop.event, playback.motion == nil {
       context.ui.highlights = stop.highlights
     }
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
@@ -100,6 +100,7 @@ extension ClusterScreen {
     case .perform(let command, let closest): if !self.sendFaults({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
+    case .start(let settings, let note): start(settings, note: note)
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
     case .seek(let event): seek(to: event)

@@ -34,6 +34,7 @@ extension ClusterScreen {
     if let footer = source.traits.footer { return controls(for: footer.filter { !$0.actions.contains(.leave) }) }
     guard let page = lesson.pane else { return clusterControls }
     let keyHints: [KeyHintSpec] = page.keyHints
+    if exercise != nil { return controls(for: keyHints) }
     // If the lesson leaves stepping to the main screen, the user is driving the cluster.
     guard keyHints.contains(where: { $0.actions == [.forward] }) else { return controls(for: keyHints) + clusterControls }
     let own: [Control] = controls(for: [KeyHintSpec(.previousMilestone, label: "back")] + keyHints.filter { $0.actions != [.back] })

@@ -22,6 +22,12 @@ extension ClusterScreen {
 
   /// Returns the footer's key hints: the focused pane's keys, then the keys that are useful in the cluster's current state.
   private func mainKeyHints(_ context: RenderContext) -> [KeyHintSpec] {
+    if exercise != nil {
+      let own: [KeyHintSpec] = focus.pane == .lesson ? [] : self[focus.pane].keyHints + [KeyHintSpec(.nextPane, label: "pane")]
+      return own + self[.lesson].keyHints.filter { hint in
+        focus.pane == .lesson || (hint.actions != [.choose] && !own.contains { $0.actions == hint.actions })
+      }
+    }
     let view: ClusterView = context.cluster
     let hasFaultyLinks: Bool = view.network != NetworkView()
     var actions: [Action] = [.forward, .back, .propose, view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]

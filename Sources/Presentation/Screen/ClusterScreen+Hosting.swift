@@ -28,7 +28,9 @@ extension ClusterScreen {
   package var unsavedCount: Int { hasUnsaved ? autosave.unsavedCount : 0 }
   /// The index of the lesson's current page, or nil if no lesson is open.
   package var lessonStop: Int? { lesson.pane?.position }
-  package var lessonEventCount: Int { lesson.eventCount }
+  /// The run of the open lesson, without the reader's branches.
+  package var lessonRun: Run? { lesson.run }
+  package var lessonEventCount: Int { lesson.run?.eventCount ?? 0 }
 
   /// The branch of a simulation or the run of a trace, and the current event in it.
   package var position: (branch: Int, event: Int) {
@@ -53,6 +55,7 @@ extension ClusterScreen {
     showStop()
     run = earlier
     autosave.unsavedCount = unsavedCount
+    noteOutcome(from: 0)
     clearCaches()
     showNewest()
   }
@@ -67,13 +70,13 @@ extension ClusterScreen {
   package mutating func interrupt(withActionNamed name: String) {
     guard let action: Action = keyMap.bindings.first(where: { $0.action.name == name })?.action else { return }
     interrupt()
-    names.render { perform(action) }
+    names.render { supervising { $0.perform(action) } }
   }
 
   /// Runs a line of the command palette, whatever dialog is open.
   package mutating func interrupt(withCommand line: String) {
     interrupt()
-    names.render { performCommand(line) }
+    names.render { supervising { $0.performCommand(line) } }
   }
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.

@@ -8,7 +8,7 @@ import TerminalUI
 
 extension ClusterScreen {
   /// Handles a key press, mouse event or paste.
-  public mutating func handle(_ key: KeyEvent) { names.render { dispatch(key) } }
+  public mutating func handle(_ key: KeyEvent) { names.render { supervising { $0.dispatch(key) } } }
 
   private mutating func dispatch(_ key: KeyEvent) {
     // Any key cancels the animation.
@@ -62,7 +62,7 @@ extension ClusterScreen {
     if handleInPane(key) || addDigit(key) { return }
     let repeats = input.count
     input.count = nil
-    guard let action = keyMap.action(for: key, in: focus.pane) else {
+    guard let action = keyMap.action(for: key, in: focus.pane) ?? exerciseAction(for: key) else {
       reportUnboundKey(key)
       return
     }
@@ -171,7 +171,7 @@ extension ClusterScreen {
 
   /// Performs an action triggered by a key or a click.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
-    if refuse(action) { return }
+    if refuse(action) || performInExercise(action) { return }
     pauseAutoplay(for: action)
     let press = KeyPress(key: key ?? .enter, action: action, count: repeats)
     if performInPane(press, isKey: key != nil) { return }

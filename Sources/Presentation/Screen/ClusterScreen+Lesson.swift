@@ -16,7 +16,7 @@ extension ClusterScreen {
   /// - Parameter item: The lesson's entry in the course, if it has one.
   private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
     self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
-    lesson.eventCount = playback.run.eventCount
+    lesson.run = playback.run
     origin = item.map { .lesson($0.name) }
     lesson.pane = LessonPane(playback, next: item.flatMap { preferences.course.lesson(after: $0) })
     perform([.focus(.lesson)])
@@ -76,8 +76,23 @@ extension ClusterScreen {
     showNewest()
   }
 
-  /// Replaces the run with a lesson of the course.
-  package mutating func openLesson(_ name: String) {
+  /// Shows a page of the open lesson, by its position in ``LessonPlayback/stops``.
+  public mutating func show(stop position: Int) {
+    lesson.pane?.turn(to: position)
+    showStop()
+  }
+
+  /// Moves to an event. In a lesson, also turns to the page that the event belongs to.
+  public mutating func show(event: Int) {
+    guard let page = lesson.pane else { return seek(to: event) }
+    show(stop: page.stops.lastIndex { $0.event <= event } ?? 0)
+    if event != cursor { run.checkout(0, at: event) }
+    showNewest()
+  }
+
+  /// Replaces the run with a lesson of the course. Its name may be followed by a page.
+  package mutating func openLesson(_ text: String) {
+    let (name, page): (String, String?) = course.lessonAndPage(in: text)
     guard let item = course.item(.lesson, named: name) else {
       let names: [String] = course.items(.lesson).map { $0.name }
       problem("unknown lesson \"\(name)\"; " + Keyword.hint(for: name, in: names, otherwise: "\(keyName(of: .gallery)) lists the lessons"))
@@ -86,11 +101,16 @@ extension ClusterScreen {
     let (parsed, played): (Lesson, LessonPlayback)
     do { parsed = try Lesson.parse(item.text, file: item.file) } catch { return problem(error.description) }
     do { played = try LessonPlayback(parsed, file: item.file) } catch { return problem(error.description) }
+    var position: Int = 0
+    if let page {
+      do { position = try played.stop(named: page) } catch { return problem(error.description) }
+    }
     let before = self
     if refuseIfLive() { return }
     self = ClusterScreen(lesson: played, item, preferences)
     copySettings(of: before)
-    if before.playback.autoplay.isOn { autoplay(true) }
+    if position > 0 { show(stop: position) }
+    if before.playback.autoplay.isOn && exercise == nil { autoplay(true) }
   }
 
   /// Plays the introductory tour.
@@ -101,7 +121,7 @@ extension ClusterScreen {
 
   mutating func showStop() {
     guard let page = lesson.pane, let stop = page.stop else { return }
-    saveProgress(in: page)
+    if stop.exercise == nil { saveProgress(in: page) }
     run.checkout(0, at: stop.event)
     playback.play.isPlaying = false
     focus.lowerPane =
@@ -110,6 +130,12 @@ extension ClusterScreen {
       case .votes: .votes
       case .events: .events
       }
+    if let exercise {
+      beginAttempt(at: exercise)
+      let text: String = "Your turn. Keys act on the selected node, and \(keyName(of: .back)) steps back."
+      notice = Notice(text: text, kind: .information)
+      return
+    }
     let commands = stop.commands.map { ":\($0)" }.joined(separator: "  ")
     notice = Notice(
       text: commands.isEmpty

@@ -27,10 +27,11 @@ extension ClusterScreen {
     return format.text(of: buffer, theme: theme, title: title)
   }
 
-  private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
+  func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
     var context: RenderContext = context(CachedViewModel(source, viewModelKey(width: size.width), messagesFrom: first))
     if isReadOnly { context.ui.highlights = [] }
     context.ui.glyphs = glyphs
+    context.ui.time = part == .cluster ? shownTime : nil
     guard part == .race else { return part.buffer(context, size: size, growsToFit: first != nil) }
     var drawing: RaceDrawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: keyMap))
     drawing.drawRace(in: Rect(size))
@@ -51,6 +52,7 @@ extension ScreenPart {
       case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
       case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
       case .clients: clients.count
+      case .cluster: size.height * 2 / 3
       case .votes, .race: size.height
       }
     var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
@@ -62,6 +64,10 @@ extension ScreenPart {
       (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
       drawing.draw(in: canvas.bounds, on: &canvas)
     case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
+    case .cluster:
+      var places: TokenPlaces = TokenPlaces()
+      ClusterDrawing(view: view, time: context.ui.time, highlights: context.ui.highlights)
+        .drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
     case .race: break
     }
     return canvas.buffer.trimmed()

@@ -26,7 +26,7 @@ extension ClusterScreen {
   public mutating func elapse(milliseconds: Int) -> Bool {
     if let moving { return stack[moving].elapse(milliseconds: milliseconds) }
     if playback.motion != nil { return advanceAnimation(milliseconds: milliseconds) }
-    if isPacing { return advanceScene(milliseconds: milliseconds) }
+    if isPacing { return supervising { $0.advanceScene(milliseconds: milliseconds) } }
     // Hold autoplay while an overlay is open, so that the user can read it.
     if playback.autoplay.isRunning { return stack.isEmpty && advanceAutoplay(milliseconds: milliseconds) }
     let due: Int = playback.play.elapse(milliseconds: milliseconds)

@@ -9,7 +9,7 @@ extension ClusterScreen {
   /// Copies and shows a command line, or on the web page a link, that reproduces the current state.
   mutating func share() {
     do {
-      let line: String = (pageAddress.map { $0 + "#" } ?? "fastraft ") + (try ShareToken(run).text)
+      let line: String = (pageAddress.map { $0 + "#" } ?? "fastraft ") + (try solvedToken ?? ShareToken(run).text)
       effects.append(.copy(line))
       open(ShareOverlay(line: line, isLink: pageAddress != nil))
     } catch { problem("\(error)") }

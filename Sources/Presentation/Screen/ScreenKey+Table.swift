@@ -3,7 +3,7 @@ import TerminalUI
 
 extension KeyBinding {
   /// All key bindings. The first one that applies to the focused pane wins.
-  package static let table = ScreenKey.all.map { $0.binding } + common + Components.all.flatMap { $0.bindings }
+  package static let table = ScreenKey.all.map { $0.binding } + common + Components.all.flatMap { $0.bindings } + LessonPane.bindings
 }
 
 extension ScreenKey {

@@ -22,10 +22,16 @@ extension ScreenVerb {
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
+    ScreenVerb(
+      usage: "given [log|term|vote NODE …]", help: "Start a new run from the current logs and terms, with one of them changed if you like."
+    ) {
+      $0.startFromCurrentState(changing: $1)
+      return true
+    }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
     numbered("goto EVENT", help: "Go to an event.") { $0.seek(to: $1) },
     performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
     performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
-    naming("lesson NAME", help: "Open a built-in lesson.") { $0.replaceRun(from: .lesson($1)) }
+    naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.replaceRun(from: .lesson($1)) }
       .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
     numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
       if let event = screen.trace?.event(atLine: line) { screen.seek(to: event) }

@@ -79,6 +79,7 @@ extension ScreenVerb {
   }
 
   var inSimulations: ScreenVerb { available { $0.run != nil } }
+  var withLogs: ScreenVerb { available { $0.traits.panes.contains(.logs) } }
   var inTraces: ScreenVerb { available { $0 is TraceSource } }
 
   private func available(where isAvailable: @escaping @Sendable (any EventSource) -> Bool) -> ScreenVerb {

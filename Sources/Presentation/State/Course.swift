@@ -1,5 +1,6 @@
 import RaftLessons
 import RaftSession
+import TextFormats
 
 /// The lessons and scenarios that can be opened by name: the user's own, followed by the built-in ones.
 public struct Course: Sendable {
@@ -14,21 +15,24 @@ public struct Course: Sendable {
     public let file: String
     public let text: String
     let title: String
+    /// Whether it is a lesson that sets a task.
+    let isExercise: Bool
     /// A one-line description.
     public let summary: String
 
     public init(_ lesson: Lesson, name: String, file: String, text: String) {
       (kind, self.name, self.file, self.text) = (.lesson, name, file, text)
       (title, summary) = (lesson.title, lesson.teaches.isEmpty ? lesson.title : lesson.teaches)
+      isExercise = lesson.pages.contains { $0.items.contains { if case .task = $0 { true } else { false } } }
     }
 
     public init(scenarioTitled title: String, name: String, file: String, text: String) {
       (kind, self.name, self.file, self.text) = (.scenario, name, file, text)
-      (self.title, summary) = (title, title)
+      (self.title, summary, isExercise) = (title, title, false)
     }
   }
 
-  static let builtInLessons: [Item] = BuiltInLesson.all.compactMap { builtIn in
+  static let builtInLessons: [Item] = BuiltInLesson.course.compactMap { builtIn in
     (try? builtIn.lesson()).map { Item($0, name: builtIn.name, file: builtIn.name, text: builtIn.text) }
   }
   static let builtInScenarios: [Item] = BuiltInScenario.all.map {
@@ -60,6 +64,16 @@ public struct Course: Sendable {
   }
 
   public func item(_ kind: Item.Kind, named name: String) -> Item? { items(kind).first { $0.name == name } }
+
+  /// Splits `NAME PAGE` or `NAME/PAGE`. The name of the user's own lesson may itself contain a space.
+  public func lessonAndPage(in text: String) -> (name: String, page: String?) {
+    let scalars: [Unicode.Scalar] = Array(text.unicodeScalars)
+    let splits: [(name: String, page: String?)] = scalars.indices.filter { scalars[$0] == " " || scalars[$0] == "/" }.prefix(16).map {
+      (SourceText.string(scalars[..<$0]), SourceText.trimmed(scalars[($0 + 1)...]))
+    }
+    let names: [String] = items(.lesson).map { $0.name }
+    return ([(text, nil)] + splits).first { Keyword.match($0.name, in: names) != nil } ?? (text, nil)
+  }
 
   /// The lesson to read after `lesson`. The user's own lessons don't lead on to the built-in ones.
   func lesson(after lesson: Item) -> Item? {

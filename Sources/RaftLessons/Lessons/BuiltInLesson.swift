@@ -28,8 +28,18 @@ public struct BuiltInLesson: Hashable, Sendable {
     "what-is-a-log", "leader-election", "split-votes-and-timers", "replication-and-commit", "log-repair", "figure-8",
     "safety-in-one-picture", "partitions-and-stale-leaders", "reads", "reads-by-lease", "snapshots", "membership-changes", "the-fast-track",
     "quorum-arithmetic", "contention-and-fall-back", "leader-dies-after-a-fast-commit", "why-the-new-leader-must-ask", "two-frontiers",
-    "a-rule-switched-off", "pre-vote", "a-lost-disk", "delays-and-time", "tour",
+    "a-rule-switched-off", "pre-vote", "a-lost-disk", "delays-and-time", "figure-7", "two-halves", "tour",
   ].map { BuiltInLesson($0) }
 
-  public static func named(_ name: String) -> BuiltInLesson? { all.first { $0.name == name } }
+  /// The lessons that consist of one task, from easy to hard.
+  public static let exercises: [BuiltInLesson] = [
+    "elect-a-leader", "commit-a-value", "two-leaders", "open-the-fast-track", "elect-the-laggard", "lose-an-entry", "split-the-vote",
+    "force-a-fall-back", "win-a-collision", "recover-a-value", "lose-a-committed-value", "read-a-stale-value", "wipe-out-a-commit",
+    "lose-a-fast-commit", "vote-twice", "replay-figure-8",
+  ].map { BuiltInLesson($0) }
+
+  /// The lessons, followed by the exercises.
+  public static let course: [BuiltInLesson] = all + exercises
+
+  public static func named(_ name: String) -> BuiltInLesson? { course.first { $0.name == name } }
 }

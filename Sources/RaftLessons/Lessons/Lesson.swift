@@ -18,6 +18,8 @@ public struct Lesson: Hashable, Sendable {
     /// A question for the reader. The commands and text that follow it on the page reveal the answer.
     case question(LessonQuestion)
     case cue(LessonCue)
+    /// Something for the reader to do. The lesson itself continues from the state before the task.
+    case task(LessonTask)
   }
 
   public struct Paragraph: Hashable, Sendable {
@@ -47,7 +49,7 @@ public struct Lesson: Hashable, Sendable {
   /// Likely mistakes that the parser found.
   public var warnings: [FileWarning] = []
 
-  /// The number of statements in the lesson's text, expectations and questions that are checked when the lesson runs.
+  /// The number of statements in the lesson's text, expectations, questions and goals that are checked when the lesson runs.
   public var claimCount: Int {
     pages.flatMap { $0.items }.reduce(0) { count, item in
       switch item {
@@ -55,6 +57,7 @@ public struct Lesson: Hashable, Sendable {
       case .step(let step): if step.command.claim != nil { count + 1 } else { count }
       case .question(let question): count + 1 + question.claims.count
       case .cue: count
+      case .task(let task): count + task.goals.count
       }
     }
   }

@@ -32,12 +32,26 @@ struct LessonParser {
     "sets": { parser, groups throws(CommandSyntaxError) in
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
+    "goal": { parser, claim throws(CommandSyntaxError) in try parser.readGoal(claim) },
+    "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) } },
+    "hint": { parser, text throws(CommandSyntaxError) in
+      if text.isEmpty { throw CommandSyntaxError("the hint is empty", expected: "hint TEXT") }
+      let hint: String = parser.plainText(text)
+      try parser.editTask { $0.hints.append(hint) }
+    },
+    "solved": { parser, text throws(CommandSyntaxError) in
+      let sentence: String = parser.plainText(text)
+      try parser.editTask { $0.conclusion += ($0.conclusion.isEmpty ? "" : " ") + sentence }
+    },
+    "solution": { parser, rest throws(CommandSyntaxError) in try parser.beginSolution(rest) },
   ]
 
   private var lesson: Lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
   private var commands: CommandReader = CommandReader()
   /// Whether the previous line was paragraph text, so that another text line continues the same paragraph.
   private var isInParagraph: Bool = false
+  /// The line of the `solution` whose `end` has not been read yet.
+  private var openSolutionLine: Int?
   /// The line being read or checked.
   private(set) var lineNumber: Int = 0
 
@@ -55,6 +69,7 @@ struct LessonParser {
     let directive: Directive? = Self.directives[keyword]
     guard directive != nil || ["|", "?", "-", "+"].contains(marker) else { return try readCommand(rawLine, keyword: keyword) }
     if commands.openBlockLine != nil { throw CommandSyntaxError("only commands can be repeated", expected: "end before this line") }
+    if openSolutionLine != nil { throw CommandSyntaxError("a solution holds only commands", expected: "end before this line") }
     if let directive { return try directive(&self, Self.text(line.dropFirst(word.count + 1))) }
     switch marker {
     case "|": try readNarration(Self.text(line.dropFirst()))
@@ -65,6 +80,11 @@ struct LessonParser {
 
   private mutating func readCommand(_ line: String, keyword: String) throws(CommandSyntaxError) {
     if lesson.title.isEmpty, let title: String = Scenario.comment(in: line) { lesson.title = plainText(title) }
+    if keyword == "given" && (lesson.pages.count > 1 || taskPosition != nil) { throw CommandReader.lateGiven }
+    if keyword == "end" && openSolutionLine != nil && commands.openBlockLine == nil {
+      openSolutionLine = nil
+      return
+    }
     let steps: [Scenario.Step]
     do throws(CommandSyntaxError) { steps = try commands.read(line, number: lineNumber) } catch {
       guard error.isUnknownCommand else { throw error }
@@ -75,6 +95,7 @@ struct LessonParser {
     if commands.settingsLine == lineNumber && !lesson.pages.isEmpty {
       throw CommandSyntaxError("the cluster line comes too late", expected: "the cluster line before the first page")
     }
+    if openSolutionLine != nil { return try editTask { $0.solution += steps } }
     for step in steps { try add(.step(step)) }
   }
 
@@ -200,12 +221,64 @@ extension LessonParser {
   }
 }
 
+// Parsing of a page's task.
+extension LessonParser {
+  private var taskPosition: Int? { lesson.pages.last?.items.lastIndex { if case .task = $0 { true } else { false } } }
+
+  /// Changes the current page's task, creating it if the page has none yet.
+  private mutating func editTask(_ edit: (inout LessonTask) throws(CommandSyntaxError) -> Void) throws(CommandSyntaxError) {
+    if taskPosition == nil { try add(.task(LessonTask(line: lineNumber))) }
+    let page: Int = lesson.pages.count - 1
+    guard let position: Int = taskPosition, case .task(var task) = lesson.pages[page].items[position] else { return }
+    for item in lesson.pages[page].items[position...] {
+      switch item {
+      case .step(let step) where step.command.claim != nil: break
+      case .step, .question:
+        throw CommandSyntaxError("a command or question interrupts the task of line \(task.line)", expected: "a new page for another task")
+      case .paragraph, .cue, .task: break
+      }
+    }
+    // Take the task out of the page first, so that appending to it does not trigger a copy-on-write.
+    lesson.pages[page].items[position] = .task(LessonTask(line: task.line))
+    try edit(&task)
+    lesson.pages[page].items[position] = .task(task)
+  }
+
+  private mutating func readGoal(_ text: String) throws(CommandSyntaxError) {
+    let (claim, warnings): (Expectation, [String]) = try Expectation.parse(text, usage: "goal CLAIM")
+    for warning in warnings { warn(warning) }
+    let goal: LessonTask.Goal = LessonTask.Goal(line: lineNumber, claim: claim)
+    try editTask { $0.goals.append(goal) }
+    if warnings.isEmpty { commands.checkValues(of: claim, line: lineNumber) }
+  }
+
+  private mutating func beginSolution(_ rest: String) throws(CommandSyntaxError) {
+    guard try Token.words(of: rest).isEmpty else {
+      throw CommandSyntaxError("text after solution", expected: "the commands on the following lines, and then end")
+    }
+    let line: Int = lineNumber
+    try editTask { task throws(CommandSyntaxError) in
+      if task.solutionLine != nil { throw CommandSyntaxError("a second solution", expected: "only one on a page") }
+      task.solutionLine = line
+    }
+    openSolutionLine = line
+  }
+}
+
 // Checks that need the whole file.
 extension LessonParser {
   mutating func finish() throws(CommandSyntaxError) -> Lesson {
     if let line: Int = commands.openBlockLine {
       lineNumber = line
       throw CommandReader.unclosedBlock
+    }
+    if let line: Int = openSolutionLine {
+      lineNumber = line
+      throw CommandSyntaxError("solution without end", expected: "end after its last command")
+    }
+    if let flaw = commands.givenFlaw {
+      lineNumber = flaw.line
+      throw flaw.problem
     }
     if lesson.title.isEmpty { throw CommandSyntaxError("the lesson has no title", expected: "# TITLE in the first line") }
     if lesson.teaches.isEmpty { throw CommandSyntaxError("the lesson has no summary", expected: "teaches TEXT") }
@@ -218,7 +291,9 @@ extension LessonParser {
 
   private mutating func check(_ page: Lesson.Page) throws(CommandSyntaxError) {
     lineNumber = page.line
-    guard case .paragraph? = page.items.last else {
+    switch page.items.last {
+    case .paragraph?, .task?: break
+    default:
       throw CommandSyntaxError("the page \"\(page.title)\" does not end with text", expected: "| TEXT after the last command or question")
     }
     var hasClaim: Bool = false
@@ -230,6 +305,11 @@ extension LessonParser {
       case .question(let question):
         hasClaim = true
         try check(question)
+      case .task(let task):
+        hasClaim = true
+        guard task.goals.isEmpty else { break }
+        lineNumber = task.line
+        throw CommandSyntaxError("the task has no goal", expected: "goal CLAIM on this page")
       case .cue: break
       }
     }

@@ -38,6 +38,15 @@ public struct LessonPlayback: Sendable {
 
   /// Returns the position in ``stops`` of the last stop at or before `event`, which is an event number on the lesson's branch.
   public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
+
+  /// Returns the position in ``stops`` of a page, given by the number that the screen shows or by its title.
+  public func stop(named page: String) throws(CommandSyntaxError) -> Int {
+    if let number: Int = Int(clampingText: page), (1...stops.count).contains(number) { return number - 1 }
+    if let position: Int = stops.firstIndex(where: { Keyword.key($0.title) == Keyword.key(page) }) { return position }
+    throw CommandSyntaxError(
+      "the lesson has no page \(SourceText.excerpt(page))", expected: "a number from 1 to \(stops.count), or a page's title",
+      suggestion: Int(clampingText: page) == nil ? Keyword.suggestion(for: page, in: stops.map { $0.title }) : nil)
+  }
 }
 
 extension LessonPlayback {
@@ -55,13 +64,23 @@ extension LessonPlayback {
         stop.paragraphs.append(run.typeset(paragraph))
         checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
-        if step.command.claim == nil && !stop.paragraphs.isEmpty {
+        if step.command.claim == nil && (!stop.paragraphs.isEmpty || stop.exercise != nil) {
           close(stop)
           stop = emptyStop(page, number)
         }
         try perform(step)
         if step.command.claim == nil { stop.commandLines.append(step.text) }
+      case .task(let task):
+        try checkPending()
+        try apply(&cues, to: &stop)
+        stop.exercise = Exercise(task, after: run)
+        try stop.exercise?.check(after: run, file: file)
+        claimCount += task.goals.count
       case .question(var question):
+        if stop.exercise != nil {
+          close(stop)
+          stop = emptyStop(page, number)
+        }
         try checkPending()
         try apply(&cues, to: &stop)
         try check(question.claims)
@@ -99,7 +118,7 @@ extension LessonPlayback {
     var stop = stop
     stop.event = run.cursor
     stop.isReveal = stops.last?.question != nil
-    if !stop.paragraphs.isEmpty || stop.question != nil { stops.append(stop) }
+    if !stop.paragraphs.isEmpty || stop.question != nil || stop.exercise != nil { stops.append(stop) }
   }
 
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {

@@ -17,6 +17,7 @@ public struct LessonStop: Hashable, Sendable {
   /// Whether the text reveals the answer to the question asked at the previous pause.
   public var isReveal: Bool
   public var question: LessonQuestion?
+  public var exercise: Exercise?
   /// The pane to show if the screen is too small to show more than one pane.
   public var pane: LessonPaneChoice
   /// The nodes, entries and messages to highlight.

@@ -32,6 +32,14 @@ extension Expectation {
 
   static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
 
+  /// Parses a claim that stands on its own, such as a lesson's goal.
+  package static func parse(_ text: String, usage: String) throws(CommandSyntaxError) -> (claim: Expectation, warnings: [String]) {
+    var reader: TokenReader = TokenReader(try Token.words(of: text), usage: usage)
+    let claim: Expectation = try read(from: &reader)
+    try reader.end()
+    return (claim, reader.warnings)
+  }
+
   /// Parses an expectation from the tokens that follow `expect` in a command.
   static func read(from reader: inout TokenReader, depth: Int = 0) throws(CommandSyntaxError) -> Expectation {
     if reader.take("not") {

@@ -23,7 +23,7 @@ public struct Run: Sendable {
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
 
-  /// Creates a run whose cluster has every node running, no leader and empty logs.
+  /// Creates a run whose cluster has every node running and no leader.
   public init(settings: ClusterSettings) {
     let start = Cluster(settings: settings)
     box = Boxed(wrappedValue: start)
@@ -68,7 +68,7 @@ extension Run {
   }
 
   /// Starts an empty branch at the cursor.
-  mutating func fork() {
+  package mutating func fork() {
     keepLiveHead()
     branch = journal.fork(from: branch, at: cursor)
     window.cut(after: cursor)

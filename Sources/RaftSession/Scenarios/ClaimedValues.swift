@@ -68,6 +68,15 @@ struct ClaimedValues {
     }
   }
 
+  mutating func add(_ log: GivenState.Log) {
+    for value in log.entries.map({ $0.value }) + log.slots.compactMap({ $0 }) {
+      entries.add(value.tag)
+      guard case .put(let pair) = value else { continue }
+      keys.add(pair.key)
+      storedValues.add(pair.value)
+    }
+  }
+
   mutating func add(_ claim: Expectation, line: Int) { claims.append((line, claim)) }
 
   /// The warnings about suspicious values. Valid only once the whole file has been processed, because an expectation may refer to a value

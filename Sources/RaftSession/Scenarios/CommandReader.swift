@@ -1,8 +1,8 @@
 import RaftSimulation
 import TextFormats
 
-/// Reads the lines that scenarios and lessons have in common: the `cluster` line, commands and `repeat` blocks. It enforces the limits
-/// that apply to a whole file.
+/// Reads the lines that scenarios and lessons have in common: the `cluster` and `given` lines, commands and `repeat` blocks. It enforces
+/// the limits that apply to a whole file.
 package struct CommandReader {
   /// The total size of the commands read so far, counting repetitions.
   private struct Size {
@@ -24,6 +24,7 @@ package struct CommandReader {
   /// The tokens of the `cluster` line, followed by those of any settings written on separate lines.
   private var settingWords: [Token] = [Token("cluster")]
   private var hasClusterLine: Bool = false
+  private var givenLines: [GivenState.Part: Int] = [:]
   private var lineWarnings: [FileWarning] = []
   private var values: ClaimedValues = ClaimedValues()
   private var blocks: [Block] = []
@@ -40,6 +41,7 @@ package struct CommandReader {
   /// because the run's proposals do not appear as commands in the file.
   package var warnings: [FileWarning] { (lineWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line } }
 
+  package static let lateGiven: CommandSyntaxError = CommandSyntaxError("given comes too late", expected: "it before the first command")
   package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")
 
   /// Parses one line and returns the steps that it completes. Steps inside a `repeat` block are not returned until the block's `end`.
@@ -52,6 +54,8 @@ package struct CommandReader {
       try addSettings(words.dropFirst(), line: number)
     } else if ScenarioSettings.isAssignment(words) {
       try addSettings(words[...], line: number)
+    } else if reader.take("given") {
+      try addGiven(Array(words.dropFirst()), line: number)
     } else if reader.take("repeat") {
       let count: Int = try reader.number(
         "a count (1 to \(InputLimits.repeatCount))", in: 1...InputLimits.repeatCount, units: ["times", "x"])
@@ -82,7 +86,26 @@ package struct CommandReader {
   private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
     if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }
     settingWords += words
+    let given: GivenState = settings.given
     (settings, settingsLine) = (try ScenarioSettings.parse(settingWords), line)
+    settings.given = given
+  }
+
+  private mutating func addGiven(_ words: [Token], line: Int) throws(CommandSyntaxError) {
+    if size.commands > 0 || !blocks.isEmpty { throw Self.lateGiven }
+    let part: GivenState.Part = try settings.given.read(words)
+    if let earlier: Int = givenLines.updateValue(line, forKey: part) {
+      throw CommandSyntaxError("line \(earlier) already gives this", expected: "one log, one term and one vote for each node")
+    }
+    if case .log(let node) = part, let log = settings.given.logs[node] { values.add(log) }
+  }
+
+  /// The reason why the given state cannot occur, with the last of the lines that conflict. Valid once the whole file has been read.
+  package var givenFlaw: (line: Int, problem: CommandSyntaxError)? {
+    do throws(GivenState.Flaw) { try settings.given.check(in: settings) } catch {
+      return (error.parts.compactMap { givenLines[$0] }.max() ?? 1, CommandSyntaxError(error.problem, expected: error.expected))
+    }
+    return nil
   }
 
   private mutating func closeBlock() throws(CommandSyntaxError) {

@@ -40,8 +40,9 @@ extension Scenario {
       }
     }
     if let line: Int = reader.openBlockLine { throw ScenarioError(file: file, line: line, problem: CommandReader.unclosedBlock) }
-    let warnings: [FileWarning] =
-      reader.warnings + (steps.isEmpty && reader.settingsLine == nil ? [FileWarning(line: 1, message: "the file has no commands")] : [])
+    if let flaw = reader.givenFlaw { throw ScenarioError(file: file, line: flaw.line, problem: flaw.problem) }
+    let isEmpty: Bool = steps.isEmpty && reader.settingsLine == nil && reader.settings.given.isEmpty
+    let warnings: [FileWarning] = reader.warnings + (isEmpty ? [FileWarning(line: 1, message: "the file has no commands")] : [])
     return Scenario(title: title(of: lines), settings: reader.settings, steps: steps, settingsLine: reader.settingsLine, warnings: warnings)
   }
 
@@ -64,7 +65,7 @@ extension Scenario {
       "\0\n\r".unicodeScalars.contains($0) || SourceText.isRareLineBreak($0) ? " " : $0
     }
     let comment: [String] = title.isEmpty ? [] : ["# " + String(String.UnicodeScalarView(scalars))]
-    return (comment + [ScenarioSettings.text(of: settings)] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
+    return (comment + [settings.header] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
   }
 }
 

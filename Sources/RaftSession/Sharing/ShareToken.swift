@@ -4,7 +4,7 @@ import TextFormats
 
 /// A run encoded as one line of text, from which the same run and cursor can be reproduced on any machine.
 ///
-/// The prefix `fastraft1.` is followed by base64url data: the format and behaviour versions, the settings, the cursor, a digest of the
+/// The prefix `fastraft1.` is followed by base64url data: the format and behaviour versions, the settings with any given state, the cursor, a digest of the
 /// state at the cursor, the journal of the current branch, and a checksum. Consecutive automatic steps are stored as a count, so many
 /// thousands of events fit in a token.
 public struct ShareToken: Hashable, Sendable {
@@ -31,7 +31,7 @@ public struct ShareToken: Hashable, Sendable {
     var writer = ByteWriter()
     writer.write(number: Self.formatVersion)
     writer.write(number: Self.behaviourVersion)
-    writer.write(text: run.settings.line)
+    writer.write(text: run.settings.header)
     writer.write(number: UInt64(run.cursor))
     writer.write(number: digest)
     var journal = JournalWriter()
@@ -103,7 +103,7 @@ public struct ShareToken: Hashable, Sendable {
     guard let format = reader.readNumber(), let behaviour = reader.readNumber() else { throw .damaged }
     guard format == formatVersion else { throw .otherFormat }
     guard let line = reader.readText(), let cursor = reader.readNumber(), let digest = reader.readNumber(),
-      let journal = reader.readBytes(), reader.isAtEnd, let settings = try? ScenarioSettings.parse(line), cursor <= UInt64(eventCountMax)
+      let journal = reader.readBytes(), reader.isAtEnd, let settings = ClusterSettings(header: line), cursor <= UInt64(eventCountMax)
     else { throw .damaged }
     var run = Run(settings: settings)
     var inputs = JournalReader(journal)

@@ -2,7 +2,7 @@ import RaftSimulation
 
 /// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.
 ///
-/// The first line has the cluster's settings. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and `= BRANCH NAME`
+/// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and `= BRANCH NAME`
 /// names one. Every other line is an input, encoded as in a share token.
 package struct WorkLog {
   private struct Written {
@@ -21,7 +21,7 @@ package struct WorkLog {
     written = [Written(eventCount: known)]
   }
 
-  package var firstLine: String { settings.line + "\n" }
+  package var firstLine: String { settings.header + "\n" }
 
   /// Whether `run` can have grown from the run that was written so far.
   package func canContinue(with run: Run) -> Bool {
@@ -65,9 +65,11 @@ package struct WorkLog {
   /// - Parameter lesson: The run of the lesson that was open, if any.
   package static func run(from text: String, lesson: Run?) -> Run? {
     let lines: [ArraySlice<UInt8>] = Array(text.utf8).split(separator: UInt8(ascii: "\n"))
-    guard let first = lines.first, let settings = try? ScenarioSettings.parse(String(decoding: first, as: UTF8.self)) else { return nil }
+    let headerCount: Int = 1 + lines.dropFirst().prefix { $0.starts(with: "given ".utf8) }.count
+    let header: String = lines.prefix(headerCount).map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\n")
+    guard let settings = ClusterSettings(header: header) else { return nil }
     var run: Run = lesson ?? Run(settings: settings)
-    for line in lines.dropFirst() {
+    for line in lines.dropFirst(headerCount) {
       guard replay(line.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }, on: &run) else { return nil }
     }
     return run

@@ -97,7 +97,7 @@ extension Command {
       let typed: String = first.keyword ?? first.text
       var error: CommandSyntaxError = CommandSyntaxError(
         "unknown command \(SourceText.excerpt(first.text))", expected: "a command such as propose, crash or expect (see fastraft manual)",
-        suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map { $0.name } + ["cluster", "repeat"].filter { $0 != typed }))
+        suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map { $0.name } + ["cluster", "repeat", "given"].filter { $0 != typed }))
       error.isUnknownCommand = true
       throw error
     }

@@ -42,4 +42,7 @@ package enum Verbs {
 extension Input {
   /// Whether this input occurs only as a user action. False for inputs that can also occur automatically, such as ticks and deliveries.
   package var isIntervention: Bool { !Verbs.find { $1.produces(self) ? $1.isSpontaneous : nil } }
+
+  /// The name of the verb that produces exactly this input.
+  package var verbName: String { Verbs.find { $1.produces(self) ? $0.name : nil } }
 }

@@ -56,7 +56,7 @@ public struct Cluster: Sendable {
   /// Creates an input recorder for a node each time the node starts. Copies of the cluster share this closure.
   let recorder: (@Sendable (NodeID) -> any InputRecorder)?
 
-  /// Creates a cluster with all nodes running and no leader. Logs are empty, except for the entries added by ``ClusterSettings/bootstrap``.
+  /// Creates a cluster with all nodes running and no leader. Logs are empty, unless they are given or bootstrapped.
   public init(settings: ClusterSettings) { self.init(settings: settings, traceLogger: nil) }
 
   /// Creates a cluster whose nodes log trace events or record their inputs.
@@ -76,16 +76,17 @@ public struct Cluster: Sendable {
     // Start simulated request numbers high so that they do not collide with those of real clients.
     if settings.isRecorded { requestCounts = requestCounts.map { _ in 1 << 32 } }
     let founders = initialConfState
-    for id in founders.voters + founders.learners {
-      nodes.append(SimulatedNode(id: id, confState: storedConfState))
+    nodes = (founders.voters + founders.learners).map { SimulatedNode(id: $0, confState: storedConfState) }
+    if !settings.given.isEmpty { installGivenState() }
+    for position in nodes.indices {
       if settings.isRecorded {
-        nodes[nodes.count - 1].recorded = RecordedState()
-        network.setDown(id, true)
+        nodes[position].recorded = RecordedState()
+        network.setDown(nodes[position].id, true)
         continue
       }
-      start(at: nodes.count - 1)
-      if settings.bootstrap { found(with: founders.voters, at: nodes.count - 1) }
-      pump(at: nodes.count - 1)
+      start(at: position)
+      if settings.bootstrap { found(with: founders.voters, at: position) }
+      pump(at: position)
     }
     draft = EventDraft()
   }

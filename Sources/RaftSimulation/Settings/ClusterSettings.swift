@@ -75,6 +75,9 @@ public struct ClusterSettings: Hashable, Sendable {
   public var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
   package var recordedIDs: [NodeID] = []
+  /// The logs, terms and votes before the first event. It must have passed `GivenState.check(in:)`.
+  package var given: GivenState = GivenState()
+
   /// Whether nodes record each protocol step as a `Decision`, from which event explanations are generated. Soak tests turn this off.
   public var recordsDecisions = true
 

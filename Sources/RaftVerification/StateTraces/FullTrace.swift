@@ -32,9 +32,10 @@ public struct FullTrace: Hashable, Sendable {
 
   /// Records the trace of a run up to its cursor.
   ///
-  /// - Throws: ``StateTraceProblem/recorded``.
+  /// - Throws: ``StateTraceProblem/recorded`` or ``StateTraceProblem/given``.
   public init(of run: Run) throws(StateTraceProblem) {
     if run.settings.isRecorded { throw .recorded }
+    if !run.settings.given.isEmpty { throw .given }
     self.init(settings: run.settings, inputs: (0..<run.cursor).compactMap { run.input(of: $0 + 1) })
   }
 

@@ -36,6 +36,7 @@ public enum StateTrace {
   /// Returns the reason why etcd/raft's format cannot represent this cluster, or nil if it can.
   public static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
     if settings.isRecorded { return .recorded }
+    if !settings.given.isEmpty { return .given }
     return settings.fastPath ? .fastTrack : settings.learnerCount > 0 ? .learners : settings.hasSlowDisks ? .slowDisks : nil
   }
 

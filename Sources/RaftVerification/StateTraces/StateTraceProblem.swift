@@ -8,6 +8,8 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   case slowDisks
   /// The run was loaded from recordings, which do not necessarily start at the cluster's initial state.
   case recorded
+  /// The run starts from a given state.
+  case given
   /// When the run is replayed on a cluster started with `bootstrap(peers:)`, it diverges from the original at this event.
   case diverged(event: Int, command: String)
 
@@ -19,6 +21,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
       "etcd/raft's trace format starts from bootstrapped voters; expected a cluster line without learners=N, followed by learner N commands"
     case .slowDisks: "etcd/raft's trace format covers only synchronous writes; expected a cluster line without slow-disks"
     case .recorded: "a trace begins with empty disks; expected a simulated cluster, not a recorded one"
+    case .given: "a trace begins with empty disks; expected a scenario without given lines"
     case .diverged(let event, let command):
       "event \(event), \(command), behaves differently with bootstrapped members, which a state trace requires; write bootstrap on the "
         + "cluster line to see that run"

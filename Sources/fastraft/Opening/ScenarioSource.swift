@@ -27,11 +27,26 @@ enum ScenarioSource {
 enum LessonSource {
   /// Loads a lesson and returns it with the name to use for it in messages.
   static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
-    let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.all.map { ($0.name, $0.text) }).load(name)
+    let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.course.map { ($0.name, $0.text) }).load(name)
     let lesson: Lesson
     do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name) } catch { throw Failure.unusable(error.description) }
     Output.warn(lesson.warnings, in: name)
     return (lesson, name)
+  }
+
+  /// Runs a lesson. Returns nil unless `name` is that of a built-in lesson or a `.lesson` file.
+  static func playback(ifLesson name: String) throws -> LessonPlayback? {
+    let isBuiltIn: Bool = !TextFile.exists(name) && Keyword.match(name, in: BuiltInLesson.course.map(\.name)) != nil
+    guard isBuiltIn || Subcommands.isLesson(file: name) else { return nil }
+    let lesson: Lesson = try load(name).lesson
+    do { return try LessonPlayback(lesson, file: name) } catch { throw Failure.failed(error.description) }
+  }
+}
+
+extension LessonPlayback {
+  /// The position in `stops` of the page that `--page` names.
+  func position(ofPage page: String) throws -> Int {
+    do { return try stop(named: page) } catch { throw Failure(message: "--page: \(error.description)", status: 64) }
   }
 }
 

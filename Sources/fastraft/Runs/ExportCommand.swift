@@ -1,6 +1,7 @@
 import ArgumentParser
 import Presentation
 import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import RaftTraces
@@ -15,7 +16,7 @@ struct ExportCommand: ParsableCommand {
     commandName: "export",
     abstract: "Export a run (web page, JSON Lines, ShiViz, Mermaid, trace, asciicast) or its screen (SVG, text).",
     usage:
-      "fastraft export <file> --format <format> [--part <part>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
+      "fastraft export <file> --format <format> [--part <part>] [--page <page>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))
 
   enum Format: CaseIterable, ExpressibleByArgument, CustomStringConvertible {
@@ -44,7 +45,7 @@ struct ExportCommand: ParsableCommand {
     var isStill: Bool { if case .screen(let format) = self { format != .asciicast } else { false } }
     var isPage: Bool { if case .run(.html) = self { true } else { false } }
     /// Whether `--from` and `--to` select a range of events.
-    var hasRange: Bool { description == "asciicast" || description == "mermaid" }
+    var hasRange: Bool { ["asciicast", "mermaid", "svg"].contains(description) }
 
     var help: String {
       switch self {
@@ -56,7 +57,7 @@ struct ExportCommand: ParsableCommand {
   }
 
   @Argument(
-    help: ArgumentHelp("A scenario file, the name of a built-in scenario, or a trace.", valueName: "file"),
+    help: ArgumentHelp("A scenario or a lesson, as a file or by its built-in name, or a trace.", valueName: "file"),
     completion: Completions.scenarios)
   var file: String
 
@@ -76,10 +77,15 @@ struct ExportCommand: ParsableCommand {
 
   @Option(
     name: .long,
+    help: ArgumentHelp("The page of a lesson: its number, as the lesson pane shows it, or its title. (default: 1)", valueName: "page"))
+  var page: String?
+
+  @Option(
+    name: .long,
     help: ArgumentHelp(
       """
       The first event to include. Applies to asciicast and mermaid output, which otherwise covers the whole run, and to \
-      '--part messages', which otherwise shows only the latest messages.
+      '--part messages', which otherwise shows only the latest messages. Any other svg becomes an animation of the events.
       """, valueName: "event"))
   var from: Int?
 
@@ -111,14 +117,18 @@ struct ExportCommand: ParsableCommand {
       throw ValidationError("export: --part applies only to the formats svg and text; --part race also works with html")
     }
     if from != nil && part != .messages && !format.hasRange {
-      throw ValidationError("export: --from applies only to asciicast, mermaid, and svg or text with --part messages")
+      throw ValidationError("export: --from applies only to asciicast, mermaid, svg, and text with --part messages")
     }
+    if from != nil && part == .race { throw ValidationError("export: --from does not apply to --part race") }
+    if page != nil && at != nil { throw ValidationError("export: --page and --at both choose an event; expected one of them") }
     if look.mouse || look.color != nil {
       throw ValidationError("export: --mouse and --color only apply to terminals; use --theme or --ascii")
     }
   }
 
   func run() throws {
+    if let lesson: LessonPlayback = try LessonSource.playback(ifLesson: file) { return try exportLesson(lesson) }
+    if page != nil { throw Failure(message: "export: --page applies only to a lesson; use --at for an event", status: 64) }
     let start: Start
     do { start = try Start(file: file, settings: ClusterSettings()) } catch {
       guard let runs = try TraceInput.runs(ifTrace: file) else { throw error }
@@ -149,6 +159,25 @@ struct ExportCommand: ParsableCommand {
     if let truncation = exported.truncation { Output.error("fastraft: warning: the export \(truncation.warning)") }
   }
 
+  /// Whether the output is an animated SVG.
+  private var isAnimation: Bool { from != nil && format.description == "svg" && part != .messages }
+
+  /// Exports a lesson's screen, by default at its first page. Formats that hold a run get the lesson's run, by default all of it.
+  private func exportLesson(_ lesson: LessonPlayback) throws {
+    let stop: Int? = try page.map(lesson.position) ?? (format.isStill && from == nil && at == nil ? 0 : nil)
+    let event: Int = try lastEvent(default: stop.map { lesson.stops[$0].event } ?? lesson.run.eventCount, count: lesson.run.eventCount)
+    if format.isPage && part == nil { return try write(ExportedText(WebPageExport.text(of: lesson, names: naming.names ?? .paper))) }
+    guard case .screen(let picture) = format, format.isStill else {
+      var run: Run = lesson.run
+      run.seek(to: event)
+      return try write(try export(run, title: lesson.lesson.title))
+    }
+    var screen: ClusterScreen = ClusterScreen(lesson: lesson, themeName: "dark", themeNames: [], isMouseOn: false, keyMap: .standard)
+    if let names = naming.names { screen.use(names) }
+    if let stop { screen.show(stop: stop) } else { screen.show(event: event) }
+    try write(try self.picture(of: screen, as: picture))
+  }
+
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.
   private func exportTrace(_ runs: [TraceRun]) throws {
     let setting: ScreenSetting = try ScreenSetting(look)
@@ -159,6 +188,7 @@ struct ExportCommand: ParsableCommand {
       if let run = screen.traceRun { try write(format.export(run, title: file, from: from, to: screen.cursor)) }
     case .screen(let format) where part != .race:
       let (size, glyphs): (Size, GlyphSet) = (Size(width: width, height: height), setting.options.ascii ? .ascii : .unicode)
+      if isAnimation { return try write(try picture(of: screen, as: format)) }
       let first = from.map { min($0, screen.cursor) }
       if format == .asciicast {
         let events = max(first ?? 0, screen.recordedEvents.lowerBound)...screen.cursor
@@ -179,7 +209,7 @@ struct ExportCommand: ParsableCommand {
     case .run(.mermaid): return MermaidExport.export(run, events: (from ?? 1)...max(run.cursor, 1), names: names)
     case .run(let format): return format.export(run, title: title, names: names)
     case .token: return ExportedText(try ShareCommand.token(of: run) + "\n")
-    case .screen(let format): return try picture(of: run, as: format, title: title)
+    case .screen(let format): return try picture(of: makeScreen(run, title: title), as: format)
     }
   }
 
@@ -189,16 +219,19 @@ struct ExportCommand: ParsableCommand {
     return screen
   }
 
-  private func picture(of run: Run, as format: PictureFormat, title: String) throws -> ExportedText {
+  private func picture(of shown: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
     let setting: ScreenSetting = try ScreenSetting(look)
-    var screen: ClusterScreen = makeScreen(run, title: title)
+    var screen: ClusterScreen = shown
     let size: Size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
+    if isAnimation, let from {
+      return screen.animation(of: min(from, screen.cursor)...screen.cursor, part: part, size: size, glyphs: glyphs, theme: setting.theme)
+    }
     if let part {
       return ExportedText(screen.picture(format, of: part, from: from, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
     }
     if format == .asciicast {
-      return screen.recording(of: min(from ?? 0, run.cursor)...run.cursor, size: size, theme: setting.theme, glyphs: glyphs)
+      return screen.recording(of: min(from ?? 0, screen.cursor)...screen.cursor, size: size, theme: setting.theme, glyphs: glyphs)
     }
     return ExportedText(screen.picture(format, of: nil, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
   }

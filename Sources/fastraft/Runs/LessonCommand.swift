@@ -12,17 +12,20 @@ import UserFiles
 struct LessonCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lesson",
-    abstract: "Open a lesson with its cluster next to the text, list all lessons, or check every claim in a lesson.",
+    abstract: "Open a lesson with its cluster next to the text, list all lessons, check a lesson, or grade attempts at its exercises.",
     discussion: """
       A lesson is a text file: a scenario with pages of text. fastraft runs the lesson and checks its expectations, the answers to its \
       questions, and its inline claims. For example, the inline claim {S1|leader} prints S1 and checks that S1 is the leader. The first \
       false claim is reported with its file and line.
+
+      With --grade, the arguments after the lesson are attempts: share tokens, files that hold one, or scenario files. The exit status \
+      is 0 if all are solved, 1 if one is not, and 2 if one is unusable.
       """)
 
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)
   var files: [String] = []
 
-  @Flag(name: .long, help: "List the built-in lessons in course order, with a summary of each.")
+  @Flag(name: .long, help: "List the built-in lessons and exercises in course order, with a summary of each.")
   var list = false
 
   @Flag(name: .long, help: "Run the lessons and check every claim. Without a file, check all built-in lessons.")
@@ -34,11 +37,29 @@ struct LessonCommand: ParsableCommand {
   @Flag(name: .long, help: "Print the lesson as one web page, with its questions, instead of opening it.")
   var html = false
 
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The page to open or grade: its number, as the lesson pane shows it, or its title.", valueName: "page"))
+  var page: String?
+
+  @Flag(name: .long, help: "Replay attempts at the lesson's exercise, and print the result of each.")
+  var grade: Bool = false
+
+  @Flag(name: .long, help: "With --grade, print each result as a line of JSON.")
+  var json: Bool = false
+
   @OptionGroup var look: DisplayOptions
 
   @OptionGroup var audience: PresentationOptions
 
   func validate() throws {
+    if grade {
+      if files.count < 2 { throw ValidationError("lesson: expected a lesson and at least one attempt: lesson FILE --grade ATTEMPT…") }
+      if check || text || html || list || audience.isGiven { throw ValidationError("lesson: --grade takes only --page and --json") }
+      return
+    }
+    if json { throw ValidationError("lesson: --json applies only to --grade") }
+    if page != nil && (check || text || html || list) { throw ValidationError("lesson: --page applies to opening a lesson, and to --grade") }
     if files.isEmpty && !list && !check {
       throw ValidationError("lesson: expected a lesson file, the name of a built-in one, --list or --check")
     }
@@ -53,9 +74,10 @@ struct LessonCommand: ParsableCommand {
   }
 
   func run() throws {
+    if grade { return try Grading(lesson: files[0], page: page).report(on: Array(files.dropFirst()), asJSON: json) }
     if list { try printList() }
     var hasFailed = false
-    let names = files.isEmpty && check ? BuiltInLesson.all.map(\.name) : files
+    let names = files.isEmpty && check ? BuiltInLesson.course.map(\.name) : files
     for name in names {
       let source = try LessonSource.load(name)
       let playback: LessonPlayback
@@ -84,18 +106,20 @@ struct LessonCommand: ParsableCommand {
   }
 
   private func open(_ playback: LessonPlayback) throws {
+    let stop: Int? = try page.map(playback.position)
     let setting = try ScreenSetting(look)
     var model = ClusterScreen(
       lesson: playback, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
       keyMap: setting.keyMap)
+    if let stop { model.show(stop: stop) }
     try model.begin(with: audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
     try loop.run()
   }
 
   private func printList() throws {
-    let width = BuiltInLesson.all.map(\.name.count).max() ?? 0
-    for lesson in BuiltInLesson.all {
+    let width = BuiltInLesson.course.map(\.name.count).max() ?? 0
+    for lesson in BuiltInLesson.course {
       try Output.line(lesson.name + String(repeating: " ", count: width - lesson.name.count + 2) + lesson.teaches)
     }
   }
@@ -110,6 +134,9 @@ struct LessonCommand: ParsableCommand {
       }
       for command in stop.commands { try Output.line("> \(command)") }
       for paragraph in stop.paragraphs { try Output.line(paragraph.plainText) }
+      if let task: LessonTask = stop.exercise?.task {
+        for line in task.summary + task.hints.map({ "Hint: \($0)" }) { try Output.line(line) }
+      }
       guard let question = stop.question else { continue }
       try Output.line("? \(question.text)")
       for (letter, option) in zip("abcdefghi", question.options) { try Output.line("  \(letter)  \(option.text)") }

@@ -28,7 +28,7 @@ struct ClusterDrawing {
     } else {
       if view.messages.contains(where: { $0.isRoutine }) { key.append(StyledText("●", .message) + StyledText(" heartbeat", .dim)) }
       if view.nodes.contains(where: { $0.timer != nil }) { key.append(StyledText("━━", .text) + StyledText(" ticks to election", .dim)) }
-      key.append(StyledText("▸ selected", .dim))
+      if selectedNode != nil { key.append(StyledText("▸ selected", .dim)) }
     }
     canvas.writeLegend(key, below: rect)
   }

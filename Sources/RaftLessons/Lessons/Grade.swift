@@ -1,0 +1,82 @@
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// The result of an attempt at a lesson's exercise.
+public struct Grade: Hashable, Sendable {
+  public enum Result: String, Hashable, Sendable {
+    case solved
+    case goalMissed = "goal-missed"
+    case otherStart = "other-start"
+    case forbidden
+    /// The attempt could not be read or replayed.
+    case unusable
+  }
+
+  public var result: Result
+  /// The page of the exercise, as the screen numbers it. Nil if the attempt does not lead up to any.
+  public var page: Int?
+  /// The event that solved the exercise, was forbidden or differs from the lesson's.
+  public var event: Int?
+  /// The result in words.
+  public var text: String
+
+  public init(_ result: Result, page: Int? = nil, event: Int? = nil, _ text: String) {
+    self.result = result
+    self.page = page
+    self.event = event
+    self.text = text
+  }
+}
+
+extension LessonPlayback {
+  /// The pages that set a task, as the screen numbers them.
+  public var exercisePages: [Int] { stops.indices.filter { stops[$0].exercise != nil }.map { $0 + 1 } }
+
+  /// Grades a run against the exercises on some pages. It is solved if it solves one of them. Otherwise the result is that for the last
+  /// exercise that it leads up to.
+  public func grade(_ attempt: Run, pages: [Int]) -> Grade {
+    let grades: [Grade] = pages.compactMap { page in stops[page - 1].exercise?.grade(attempt, page: page) }
+    return grades.last { $0.result == .solved } ?? grades.last { $0.result != .otherStart } ?? grades.first
+      ?? Grade(.unusable, "unusable: the lesson sets no task")
+  }
+
+  /// Grades a scenario by its events. Its expectations are ignored.
+  public func grade(_ attempt: Scenario, pages: [Int]) -> Grade {
+    var run: Run = Run(settings: attempt.settings)
+    for step in attempt.steps where step.command.claim == nil {
+      do throws(CommandFailure) { try run.perform(step.command) } catch {
+        // A `settle` or `play until` that gives up has still produced its events.
+        guard error.kind == .impossible || error.kind == .syntax else { continue }
+        let grade: Grade = grade(run, pages: pages)
+        let hasDiverged: Bool = grade.result == .otherStart && grade.event ?? 0 <= run.eventCount
+        return hasDiverged || grade.result == .forbidden ? grade : Grade(.unusable, "unusable: line \(step.line): \(error.message)")
+      }
+      if run.cursor > InputLimits.events { return Grade(.unusable, "unusable: line \(step.line): more than \(InputLimits.events) events") }
+    }
+    return grade(run, pages: pages)
+  }
+}
+
+extension Exercise {
+  fileprivate func grade(_ attempt: Run, page: Int) -> Grade {
+    let other: String = "starts from another state"
+    switch objection(to: attempt) {
+    case .otherCluster?: return Grade(.otherStart, "\(other): expected \(settings.line)")
+    case .otherGivenState?: return Grade(.otherStart, "\(other): its given lines are not the lesson's")
+    case .otherOpening(let event)?:
+      let detail: String = event > attempt.eventCount ? "it ends before the task, which follows event \(start)" : "event \(event) differs"
+      return Grade(.otherStart, event: event, "\(other): \(detail)")
+    case .forbidden(let verb, let event)?:
+      return Grade(.forbidden, page: page, event: event, "uses a forbidden command on page \(page): \(verb), in event \(event)")
+    case nil: break
+    }
+    if let event: Int = solvingEvent(in: attempt, through: attempt.eventCount) {
+      return Grade(.solved, page: page, event: event, "solved page \(page) in \(counted(event - start, "event"))")
+    }
+    var end: Run = attempt
+    end.seek(to: attempt.eventCount)
+    let detail: String = missedGoal(in: end).map { ": expected \($0.goal.claim), but \($0.seen)" } ?? ""
+    return Grade(.goalMissed, page: page, "misses the goal of page \(page)\(detail)")
+  }
+}

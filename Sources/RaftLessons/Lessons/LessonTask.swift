@@ -1,0 +1,60 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// What a lesson's page asks the reader to do: its `goal`, `allow`, `hint`, `solution` and `solved` lines.
+public struct LessonTask: Hashable, Sendable {
+  public struct Goal: Hashable, Sendable {
+    public var line: Int
+    public var claim: Expectation
+
+    /// The claim in words, such as `S3 is the leader`.
+    public var text: String { claim.sentence }
+  }
+
+  /// The task's first line.
+  public var line: Int
+  /// The claims that must hold together.
+  public var goals: [Goal] = []
+  /// The names of the allowed verbs. If it is empty, every verb is allowed.
+  public var allowed: [String] = []
+  /// The hints, from the gentlest to the most explicit.
+  public var hints: [String] = []
+  public var solution: [Scenario.Step] = []
+  var solutionLine: Int?
+  /// The text that is shown once the goals hold.
+  public var conclusion: String = ""
+
+  /// The goals and the allowed verbs, as lines of text.
+  public var summary: [String] {
+    goals.map { "Goal: \($0.text)" } + (allowed.isEmpty ? [] : ["Allowed: " + allowed.joined(separator: ", ")])
+  }
+
+  /// The names of the verbs whose events are allowed. An attempt is judged by its events, because a share token holds nothing else.
+  public var allowedEvents: Set<String> {
+    Set(
+      allowed.flatMap { (verb: String) -> [String] in
+        switch verb {
+        case "step", "play", "settle": ["deliver", "tick", "persist"]
+        case "partition", "isolate": ["cut"]
+        case "contend": ["propose"]
+        default: [verb]
+        }
+      })
+  }
+
+  /// Adds the verbs of an `allow` line.
+  mutating func allow(_ text: String) throws(CommandSyntaxError) {
+    let words: [String] = try Token.words(of: text).flatMap { $0.text.unicodeScalars.split(separator: ",").map { String($0) } }
+    if words.isEmpty { throw CommandSyntaxError("allow names no command", expected: "allow VERB…, such as allow campaign step") }
+    for word in words where word != "and" {
+      guard let verb: Verb = Verbs.named(word) else {
+        throw CommandSyntaxError(
+          "unknown command \(SourceText.excerpt(word))", expected: "a verb such as campaign, crash or step; time travel is always allowed",
+          suggestion: Keyword.suggestion(for: word, in: Verbs.all.map { $0.name }))
+      }
+      if !allowed.contains(verb.name) { allowed.append(verb.name) }
+    }
+  }
+}
