@@ -83,10 +83,14 @@ extension LessonPane {
     var lines: [StyledText] = Self.packed(goals(of: task, context, glyphs), width: width)
     if case .solved(let token)? = progress.outcome {
       lines.append(StyledText("Solved! ", .success, .bold) + StyledText(task.conclusion, .text))
-      guard let token else { return lines + [StyledText("The run is too long for a token. Use :save FILE, and hand in the file.", .warning)] }
+      guard let token else {
+        return lines + [StyledText("The run is too long for a token. Use :save FILE, and hand in the file.", .warning)]
+      }
       let bytes: [UInt8] = Array(token.utf8)
       return lines + [StyledText("The token to hand in:", .title, .bold)]
-        + stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self), .match) }
+        + stride(from: 0, to: bytes.count, by: width).map {
+          StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self), .match)
+        }
     }
     if progress.showsSolution {
       let commands: [String] = task.solution.filter { $0.command.claim == nil }.map { ":" + context.ui.names.translating(command: $0.text) }

@@ -32,7 +32,8 @@ extension ClusterScreen {
       }
     }
     let title: String = (scenarioTitle ?? "fastraft") + (part.map { ": \($0.rawValue)" } ?? "")
-    let truncation = ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "\(Self.animatedEventCountMax) events")
+    let truncation = ExportedText.Truncation(
+      lastWritten: last, lastWanted: events.upperBound, limit: "\(Self.animatedEventCountMax) events")
     return ExportedText(
       SVGExport.animation(of: frames, theme: theme, ground: .matching(theme), title: title),
       truncation: last < events.upperBound ? truncation : nil)

@@ -49,7 +49,9 @@ extension ClusterScreen {
   }
 
   private mutating func showHint(of task: LessonTask) {
-    if task.hints.isEmpty { return problem("This exercise has no hints. Press \(keyName(of: .whyNot)) to see what the cluster is waiting for.") }
+    if task.hints.isEmpty {
+      return problem("This exercise has no hints. Press \(keyName(of: .whyNot)) to see what the cluster is waiting for.")
+    }
     let hint: Int = ((lesson.pane?.progress.hint ?? -1) + 1) % task.hints.count
     lesson.pane?.progress.hint = hint
     lesson.pane?.progress.showsSolution = false
@@ -106,7 +108,9 @@ extension ClusterScreen {
     guard let exercise, let page: LessonPane = lesson.pane, !page.progress.isSolved, run.branch != 0 else { return }
     let isSolution: Bool = run.branches[run.branch].name == Self.solutionBranch
     if isSolution && page.progress.outcome != nil { return }
-    guard let event: Int = exercise.solvingEvent(in: run, from: first, through: run.cursor), exercise.objection(to: run) == nil else { return }
+    guard let event: Int = exercise.solvingEvent(in: run, from: first, through: run.cursor), exercise.objection(to: run) == nil else {
+      return
+    }
     playback.play.isPlaying = false
     lesson.pane?.scrolling = Scrolling()
     if isSolution {

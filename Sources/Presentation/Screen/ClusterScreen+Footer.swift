@@ -24,9 +24,10 @@ extension ClusterScreen {
   private func mainKeyHints(_ context: RenderContext) -> [KeyHintSpec] {
     if exercise != nil {
       let own: [KeyHintSpec] = focus.pane == .lesson ? [] : self[focus.pane].keyHints + [KeyHintSpec(.nextPane, label: "pane")]
-      return own + self[.lesson].keyHints.filter { hint in
-        focus.pane == .lesson || (hint.actions != [.choose] && !own.contains { $0.actions == hint.actions })
-      }
+      return own
+        + self[.lesson].keyHints.filter { hint in
+          focus.pane == .lesson || (hint.actions != [.choose] && !own.contains { $0.actions == hint.actions })
+        }
     }
     let view: ClusterView = context.cluster
     let hasFaultyLinks: Bool = view.network != NetworkView()

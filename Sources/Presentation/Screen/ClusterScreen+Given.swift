@@ -14,12 +14,14 @@ extension ClusterScreen {
   mutating func startFromCurrentState(changing change: String) {
     if refuseIfLive() { return }
     let last: LogIndex = max(source.lastIndex, 1)
-    let view: ClusterView = source.clusterView(indexes: max(last, Self.givenIndexCount) - Self.givenIndexCount + 1...last, messagesFrom: nil)
+    let view: ClusterView = source.clusterView(
+      indexes: max(last, Self.givenIndexCount) - Self.givenIndexCount + 1...last, messagesFrom: nil)
     let members: MembershipView? = source.run?.membership
     let voters: [NodeView] = view.nodes.filter { members?.voters.contains($0.id) ?? ($0.role != .learner && $0.role != .nonMember) }
     let learners: [NodeView] = view.nodes.filter { members?.learners.contains($0.id) ?? ($0.role == .learner) }
     guard !voters.isEmpty, voters.count + learners.count <= ClusterSettings.nodeCountMax else {
-      return problem("A simulation needs 1 to \(ClusterSettings.nodeCountMax) members, but this cluster has \(voters.count + learners.count).")
+      return problem(
+        "A simulation needs 1 to \(ClusterSettings.nodeCountMax) members, but this cluster has \(voters.count + learners.count).")
     }
     var settings: ClusterSettings = source.run?.settings ?? ClusterSettings(fastPath: view.fastTrack != .unsupported)
     (settings.nodeCount, settings.learnerCount, settings.dropsWhenDown) = (voters.count, learners.count, true)

@@ -18,7 +18,8 @@ struct ShownState {
     self.view = view
     // A given log starts at index 1, so leave out the indexes up to the last one that is compacted, or unreported, everywhere.
     let lost: Int? = view.columns.indices.last { column in
-      committedCell(at: column) == nil && nodes.contains { $0.cells[column].state == .compacted || Self.isUnreportedCommit($0.cells[column]) }
+      committedCell(at: column) == nil
+        && nodes.contains { $0.cells[column].state == .compacted || Self.isUnreportedCommit($0.cells[column]) }
     }
     let columns: Range<Int> = (lost.map { $0 + 1 } ?? 0)..<view.columns.count
     for (position, node) in nodes.enumerated() {

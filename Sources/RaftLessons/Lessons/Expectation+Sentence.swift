@@ -53,7 +53,8 @@ extension Expectation {
   }
 
   private static func sentence(_ claim: CommitExpectation, isNegated: Bool) -> String {
-    let place: String = (claim.index.map { " at index \($0)" } ?? "") + (claim.track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
+    let place: String =
+      (claim.index.map { " at index \($0)" } ?? "") + (claim.track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
     guard let node: NodeSelector = claim.node else { return "\(value(claim.tag)) is \(isNegated ? "not " : "")committed\(place)" }
     let knows: String = !isNegated ? "\(name(node)) knows" : node == .all ? "not \(name(node)) knows" : "\(name(node)) does not know"
     return "\(knows) that \(value(claim.tag)) is committed\(place)"

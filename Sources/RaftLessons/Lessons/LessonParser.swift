@@ -33,7 +33,8 @@ struct LessonParser {
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
     "goal": { parser, claim throws(CommandSyntaxError) in try parser.readGoal(claim) },
-    "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) } },
+    "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) }
+    },
     "hint": { parser, text throws(CommandSyntaxError) in
       if text.isEmpty { throw CommandSyntaxError("the hint is empty", expected: "hint TEXT") }
       let hint: String = parser.plainText(text)

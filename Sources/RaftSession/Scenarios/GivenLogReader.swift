@@ -36,7 +36,8 @@ struct GivenLogReader {
     if value == .noop { return "no-op" }
     let text: String = value == .text("") ? "" : value.tag
     let word: String = quoted(text)
-    let isPlain: Bool = pieces(of: Token(text)) == [.word(text, isQuoted: false)] && term(in: text) == nil && !["..", "--", "ok"].contains(text)
+    let isPlain: Bool =
+      pieces(of: Token(text)) == [.word(text, isQuoted: false)] && term(in: text) == nil && !["..", "--", "ok"].contains(text)
     return word.unicodeScalars.first == "\"" || (isPlain && self.value(of: text) == value) ? word : "\"\(word)\""
   }
 

@@ -17,7 +17,9 @@ extension GivenState {
     reader.skip("is", "=", "for")
     if isTerm {
       var rest: [Token] = Array(words.suffix(reader.remainingWords.count))
-      if let word: String = rest.first?.keyword, word.hasPrefix("t"), UInt64(word.dropFirst()) != nil { rest[0] = Token(String(word.dropFirst())) }
+      if let word: String = rest.first?.keyword, word.hasPrefix("t"), UInt64(word.dropFirst()) != nil {
+        rest[0] = Token(String(word.dropFirst()))
+      }
       reader = TokenReader(rest, usage: "given term NODE TERM")
       terms[node] = Term(try reader.number("a term (0 to \(Self.termMax))", in: 0...Self.termMax.value))
     } else {
@@ -31,7 +33,9 @@ extension GivenState {
   package mutating func edit(_ text: String) throws(CommandSyntaxError) { _ = try read(try Token.words(of: text)) }
 
   /// The meaning of a value as the screen shows it: `no-op` is a leader's empty entry, and `k=v` is a put.
-  package static func value(shownAs text: String) -> EntryValue { text == EntryValue.text("").tag ? .text("") : GivenLogReader.value(of: text) }
+  package static func value(shownAs text: String) -> EntryValue {
+    text == EntryValue.text("").tag ? .text("") : GivenLogReader.value(of: text)
+  }
 
   /// The state as the `given` lines of a scenario.
   package var lines: [String] {

@@ -53,7 +53,8 @@ extension Cluster {
       // A race starts a classic cluster from the same state, without what only the fast track could have done.
       for (offset, value) in log.slots.enumerated() where settings.fastPath {
         guard let value else { continue }
-        let slot: Entry = proposals.entry(value, at: log.entries.count + offset, term: max(log.lastTerm, 1), holder: id, isSelfApproved: true)
+        let slot: Entry = proposals.entry(
+          value, at: log.entries.count + offset, term: max(log.lastTerm, 1), holder: id, isSelfApproved: true)
         write.slotWrites.append(.insert(slot))
       }
       let commit: Int = zip(log.entries, classic).prefix(log.committedCount).count { $0.term == $1.term }

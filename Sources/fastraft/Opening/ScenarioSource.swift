@@ -27,7 +27,8 @@ enum ScenarioSource {
 enum LessonSource {
   /// Loads a lesson and returns it with the name to use for it in messages.
   static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
-    let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.course.map { ($0.name, $0.text) }).load(name)
+    let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.course.map { ($0.name, $0.text) }).load(
+      name)
     let lesson: Lesson
     do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name) } catch { throw Failure.unusable(error.description) }
     Output.warn(lesson.warnings, in: name)

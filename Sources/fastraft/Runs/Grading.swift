@@ -62,7 +62,8 @@ struct Grading {
   private static func json(of grade: Grade, attempt: String) -> String {
     JSONText.object([
       ("attempt", JSONText.string(attempt)), ("result", JSONText.string(grade.result.rawValue)), ("solved", "\(grade.result == .solved)"),
-      ("page", grade.page.map { "\($0)" } ?? "null"), ("event", grade.event.map { "\($0)" } ?? "null"), ("text", JSONText.string(grade.text)),
+      ("page", grade.page.map { "\($0)" } ?? "null"), ("event", grade.event.map { "\($0)" } ?? "null"),
+      ("text", JSONText.string(grade.text)),
     ])
   }
 }

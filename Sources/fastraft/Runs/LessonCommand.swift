@@ -59,7 +59,9 @@ struct LessonCommand: ParsableCommand {
       return
     }
     if json { throw ValidationError("lesson: --json applies only to --grade") }
-    if page != nil && (check || text || html || list) { throw ValidationError("lesson: --page applies to opening a lesson, and to --grade") }
+    if page != nil && (check || text || html || list) {
+      throw ValidationError("lesson: --page applies to opening a lesson, and to --grade")
+    }
     if files.isEmpty && !list && !check {
       throw ValidationError("lesson: expected a lesson file, the name of a built-in one, --list or --check")
     }
