@@ -25,7 +25,7 @@ struct GalleryOverlay: ListComponent {
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
   private func items(_ context: RenderContext) -> [Course.Item] {
-    context.course.all.filter { filter.accepts("\($0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
+    context.course.all.filter { filter.accepts("\($0.isExercise ? "exercise" : $0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
   }
 
   func count(_ context: RenderContext) -> Int { items(context).count }
@@ -73,7 +73,7 @@ struct GalleryOverlay: ListComponent {
   private static func lines(_ item: Course.Item, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
     let head: StyledText =
-      StyledText((item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
+      StyledText((item.isExercise ? "exercise" : item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
       + StyledText(item.name.padded(toColumns: nameColumns) + " ", .text, .bold)
       + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
     let isBeside: Bool = width >= 100 && item.name.columns <= nameColumns
