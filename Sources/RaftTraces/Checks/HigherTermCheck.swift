@@ -35,8 +35,9 @@ struct HigherTermCheck {
           !message.isPreVote
         else { continue }
         if kind == .receive {
-          // A node that has won or given up need not wait for the remaining votes.
+          // A node may drop the reply to a request from an earlier term, and need not wait for votes once it has won or given up.
           guard message.kind?.isResponse == true, let term = message.details.term, term > own,
+            replay.messages.request(of: message)?.details.term ?? own == own,
             message.kind != .voteResponse || state.role ?? .candidate == .candidate
           else { continue }
           if episode == nil { episode = Episode(reply: message, term: term, received: position) }
@@ -44,7 +45,7 @@ struct HigherTermCheck {
             episode?.roundTrips += 1
             episode?.pending = nil
           }
-        } else if var current = episode, message.isFromLeader || message.kind == .vote, message.details.term ?? own < current.term {
+        } else if var current = episode, message.isFromLeader || message.kind == .vote, message.details.term ?? own == own {
           (current.firstRequest, current.lastRequest) = (current.firstRequest ?? line, position)
           current.pending = current.pending ?? position
           episode = current
@@ -61,7 +62,7 @@ struct HigherTermCheck {
     let hasPrintedSince: Bool = (history.line(at: Int(episode.received))..<line).contains { history.lines[$0].kind == .state }
     let needed: Int = duration.map { $0 < 50 ? 4 : isOver ? 2 : 1 } ?? (isOver ? 2 : hasPrintedSince && replay.isInOrder ? 0 : 1)
     guard episode.roundTrips >= needed else { return }
-    findings.add(.adoptTerm, replay.certainty(ofDelay: isOver ? .temporary : .lasting), at: history.lines[line].position, node: node) {
+    findings.add(.adoptTerm, findings.certainty(ofDelay: isOver ? .temporary : .lasting), at: history.lines[line].position, node: node) {
       let more: String = episode.roundTrips == 0 ? "" : " It ignored at least \(episode.roundTrips + 1) such replies."
       return "\(replay.subject(node)) carried on in term \(history[line].term ?? 0) after a reply from \(replay.name(episode.reply.from)) "
         + "had told it of term \(episode.term) (\(replay.place(episode.received))).\(more)"
