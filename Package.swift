@@ -101,7 +101,6 @@ let program: [Target] = [
   module("TextFormats", []),
   module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"], settings: explicitImports),
   module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"], settings: explicitImports),
-  module("WebModule", ["WebScreen"]),
   module("WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
   .executableTarget(
     name: "fastraft",

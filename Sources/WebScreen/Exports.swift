@@ -1,4 +1,4 @@
-import WebScreen
+// The functions that the WebAssembly module exports. In a module of their own, the compiler would optimize the whole screen once more.
 
 /// The WebAssembly module's state. The module has one thread.
 private enum Instance {
@@ -15,7 +15,7 @@ private enum Instance {
 /// Returns the address at which the page must write a request of `count` bytes.
 @_expose(wasm, "fastraft_request")
 @_cdecl("fastraft_request")
-public func request(count: Int32) -> UnsafeMutablePointer<UInt8>? {
+public func exportedRequest(count: Int32) -> UnsafeMutablePointer<UInt8>? {
   Instance.replaceBuffer(count: Int(count))
   return Instance.buffer.baseAddress
 }
@@ -23,7 +23,7 @@ public func request(count: Int32) -> UnsafeMutablePointer<UInt8>? {
 /// Handles the request, and returns the address of the response.
 @_expose(wasm, "fastraft_respond")
 @_cdecl("fastraft_respond")
-public func respond() -> UnsafeMutablePointer<UInt8>? {
+public func exportedRespond() -> UnsafeMutablePointer<UInt8>? {
   let response: [UInt8] = Instance.screen.respond(to: Array(Instance.buffer))
   Instance.replaceBuffer(count: response.count)
   _ = Instance.buffer.initialize(fromContentsOf: response)
@@ -32,4 +32,4 @@ public func respond() -> UnsafeMutablePointer<UInt8>? {
 
 @_expose(wasm, "fastraft_response_size")
 @_cdecl("fastraft_response_size")
-public func responseSize() -> Int32 { Int32(Instance.buffer.count) }
+public func exportedResponseSize() -> Int32 { Int32(Instance.buffer.count) }
