@@ -12,10 +12,18 @@ struct DataDirectory {
   var recordingsPath: String { "\(path)/recordings" }
   var hasUnfinishedRestore: Bool { SystemFile.isDirectory(restorePath) != nil }
   var hasLogFile: Bool { SystemFile.isDirectory("\(path)/log") != nil }
+  private var recordings: [String] {
+    ((try? FileManager.default.contentsOfDirectory(atPath: recordingsPath)) ?? []).filter { $0.hasSuffix(".frlog") }
+  }
 
   /// Opens the log without changing anything. Returns nil if the directory is fit for a new node.
   func examine() throws -> WriteAheadLog? {
-    let log: WriteAheadLog? = hasUnfinishedRestore && !hasLogFile ? nil : try WriteAheadLog.examine(directory: path, node: node)
+    let log: WriteAheadLog?
+    do { log = hasUnfinishedRestore && !hasLogFile ? nil : try WriteAheadLog.examine(directory: path, node: node) } catch {
+      // The log's first line has no checksum. If this node has run here, the id in that line is damaged or the log is another node's.
+      guard case LogFileError.otherNode = error, recordings.contains(where: { $0.hasPrefix("node-\(node).") }) else { throw error }
+      throw NodeError("\(error), although node \(node) has run here; the log is damaged or has been replaced", status: .badData)
+    }
     if hasUnfinishedRestore && log?.lastIndex() ?? 0 == 0 {
       throw NodeError(
         "\(path): a restore has not finished here; run --restore again, or use an empty directory for an empty store", status: .badData)
@@ -25,7 +33,7 @@ struct DataDirectory {
   }
 
   private func requireNoOtherData() throws {
-    if (try? FileManager.default.contentsOfDirectory(atPath: recordingsPath))?.contains(where: { $0.hasSuffix(".frlog") }) == true {
+    if !recordings.isEmpty {
       throw LogFileError.damaged(file: "\(path)/log", offset: 0, reason: "the log is missing, but recordings show that a node has run here")
     }
     if SystemFile.isDirectory("\(path)/\(node)/log") == false {

@@ -33,10 +33,16 @@ struct NodeError: Error, CustomStringConvertible {
     case is LogFileError, is DataLossError: self.init("\(error)", status: .badData)
     case ServerError.invalidAddress, ServerError.unprotectedAddress, is ConfigError: self.init("\(error)", status: .badOption)
     case let error as SystemError:
-      let isWrongPlace: Bool = [EACCES, ELOOP, ENAMETOOLONG, ENOTDIR].contains(error.number)
+      let isWrongPlace: Bool = [EACCES, EISDIR, ELOOP, ENAMETOOLONG, ENOTDIR].contains(error.number)
       self.init("\(error)", status: isWrongPlace ? .badOption : .temporary)
     default: self.init("\(error)", status: otherwise)
     }
+  }
+
+  /// The error for a directory that was created with the other setting of `--classic`.
+  static func otherTrack(in directory: String, wasClassic: Bool) -> NodeError {
+    let (found, remedy): (String, String) = wasClassic ? ("with", "add") : ("without", "remove")
+    return NodeError("\(directory) was created \(found) --classic, which cannot change later; \(remedy) that flag", status: .badOption)
   }
 
   /// The error of the system call that has just failed on `path`.

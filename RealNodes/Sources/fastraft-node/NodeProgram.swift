@@ -127,7 +127,7 @@ import RaftServer
   }
 
   private func runCluster(_ cluster: LocalCluster) async throws {
-    try cluster.examineDirectories()
+    try cluster.examineDirectories(isClassic: classic)
     try await cluster.checkPorts(allowingFaults: allowFaults)
     try DataDirectory.create(data)
     var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }

@@ -82,9 +82,7 @@ struct NodeTask {
       // This succeeds only if the directory is empty, as it is if this start created it.
       rmdir(directory.recordingsPath)
       guard case RaftError.fastPathMismatch = error else { throw NodeError(error, otherwise: .badData) }
-      let (found, remedy): (String, String) = options.classic ? ("without", "remove") : ("with", "add")
-      throw NodeError(
-        "\(directory.path) was created \(found) --classic, which cannot change later; \(remedy) that flag", status: .badOption)
+      throw NodeError.otherTrack(in: directory.path, wasClassic: !options.classic)
     }
   }
 

@@ -37,6 +37,8 @@ import Testing
         try bytes.write(to: log)
         try await expectRefusal(single(servers), 65, words, servers)
       }
+      try Data(Array(intact).replacing("node 1\n".utf8, with: "node 3\n".utf8, maxReplacements: 1)).write(to: log)
+      try await expectRefusal(single(servers), 65, "is damaged or has been replaced", servers)
       try intact.write(to: log)
       try await servers.start(1)
       #expect(try await servers.retryUntilOK(1, "keys/big") == value)
@@ -80,7 +82,7 @@ import Testing
       try await servers.stop(1)
       let cluster = ["--data", servers.directory.path, "--port", "\(servers.port)", "--nodes"]
       try await expectRefusal(cluster + ["3"], 64, "--id 2 --join \(servers.address(of: 2))", servers)
-      #expect(try await servers.run(cluster + ["1", "--classic"]).status == 64)
+      try await expectRefusal(cluster + ["1", "--classic"], 64, "was created without --classic", servers)
       try Data("x".utf8).write(to: servers.data(of: 1).appending(path: "log"))
       try await expectRefusal(cluster + ["3"], 65, "expected \"fastraft log", servers)
       #expect(try await servers.run(cluster + ["1"]).status == 65)

@@ -9,6 +9,8 @@
     public private(set) var knownNodes: Set<NodeID>
     /// The nodes that have connected to this node.
     public let contactedNodes: Set<NodeID>
+    /// Whether the fast track is on. Nil if the node has never seen a leader, and may still change that setting.
+    public let usesFastTrack: Bool?
     private let founders: String
 
     /// Reads a storage without changing it. Returns nil if the node does not belong to a cluster yet.
@@ -25,6 +27,8 @@
 
     init(_ storage: some Storage, cluster: ClusterInfo, identity: StorageIdentity) throws {
       let latest: Snapshot = try storage.snapshot()
+      let hardState: HardState = try storage.initialState().hardState
+      usesFastTrack = hardState.term > 1 ? hardState.incarnation > 0 : nil
       (founders, contactedNodes) = (try storage.founders(cluster), Set(identity.peers.keys))
       (voters, knownNodes) = (Set(latest.confState.voters), Set(identity.peers.keys).union(latest.confState.all))
       if storage.lastIndex() <= latest.index { return }

@@ -28,9 +28,9 @@ struct LocalCluster {
     }
   }
 
-  /// Throws if starting these nodes would split the stored cluster, or leave it without a majority. A node whose own directory is unusable
+  /// Throws if starting these nodes would split the stored cluster, leave it without a majority, or change its track. A node whose own directory is unusable
   /// reports that itself, and the others run without it.
-  func examineDirectories() throws {
+  func examineDirectories(isClassic: Bool) throws {
     if SystemFile.isDirectory("\(directory)/log") == false {
       throw NodeError("\(directory) is the directory of a single node; start that node with --id", status: .badOption)
     }
@@ -54,6 +54,7 @@ struct LocalCluster {
     let couldFoundCluster: Bool = empty.count > nodes.count / 2
     if couldFoundCluster, let damage { throw damage }
     guard let newest: StoredCluster = stored.max(by: { $0.lastIndex < $1.lastIndex })?.cluster else { return }
+    if newest.usesFastTrack == isClassic { throw NodeError.otherTrack(in: directory, wasClassic: !isClassic) }
     try requireSameSize(as: newest, knownNodes: Set(stored.flatMap(\.cluster.knownNodes)))
     let lost: [NodeID] = empty.filter { node in stored.contains { $0.cluster.contactedNodes.contains(node) } }
     if couldFoundCluster && !lost.isEmpty {
