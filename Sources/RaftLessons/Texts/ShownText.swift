@@ -41,7 +41,7 @@ extension ShownText {
             let place = "\(file):\(paragraph.spans.first?.line ?? page.line)"
             return paragraph.sets == nil ? [ShownText(place, paragraph.text, values: values)] : []
           case .question(let question): return [ShownText("\(file):\(question.line)", question.text, values: values)]
-          case .step, .cue: return []
+          case .step, .cue, .task: return []
           }
         }
       }
