@@ -36,7 +36,7 @@ import Testing
 
   @Test("The built-in lessons pass, and a false claim fails with its file, its line and status 1") func lessons() throws {
     let all = try fastraft("lesson", "--check")
-    #expect(all.status == 0 && all.output.split(separator: "\n").count == 23)
+    #expect(all.status == 0 && all.output.split(separator: "\n").count == 41)
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("lesson-\(UUID().uuidString).lesson")
     let text = "# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n| {S2|leader} leads.\n"
     try Data(text.utf8).write(to: file)
@@ -45,6 +45,26 @@ import Testing
     #expect(wrong.status == 1)
     #expect(wrong.errors == "fastraft: \(file.path):7: the text says \"S2\", but the run gives \"S1\"\n")
     #expect(try fastraft("lesson", "nowhere").status == 2)
+  }
+
+  @Test("Grading prints one result for each attempt, and exits with the status of the worst") func grading() throws {
+    let files = try TemporaryFiles()
+    let cluster = "cluster nodes=5 seed=7 classic drop-when-down\n"
+    try files.write(cluster + "campaign 3\nsettle\n", to: "right")
+    try files.write(cluster + "campaign 2\nsettle\n", to: "wrong")
+    let (right, wrong) = (files.file("right").path, files.file("wrong").path)
+    let token = try fastraft("share", right).output
+    try files.write("Here is my answer:\n> \(token)Thanks", to: "mail")
+    #expect(try fastraft("lesson", "elect-a-leader", "--grade", right, token, files.file("mail").path).status == 0)
+    #expect(try fastraft("lesson", "elect-a-leader", "--grade", wrong, right).status == 1)
+    let mixed = try fastraft("lesson", "elect-a-leader", "--grade", "fastraft1.AAAA", wrong, right, "--json")
+    #expect(mixed.status == 2 && mixed.output.matches(of: /"result":"([a-z-]+)"/).map(\.1) == ["unusable", "goal-missed", "solved"])
+  }
+
+  @Test("A lesson's page is exported as a picture, and a range of events as an animation") func pictures() throws {
+    #expect(try fastraft("export", "the-fast-track", "--page", "3", "--format", "text").output.contains("3 of "))
+    let animation = try fastraft("export", "fast-commit", "--format", "svg", "--part", "cluster", "--from", "26", "--to", "28").output
+    #expect(animation.contains("<animate ") && animation.contains("<title>") && animation.contains(": cluster</title>"))
   }
 
   @Test("An export that reaches its limit warns on standard error") func truncatedExport() throws {

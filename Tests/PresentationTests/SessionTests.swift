@@ -266,7 +266,7 @@ import Testing
     driver.press(.enter)
     #expect(driver.shows("Enter continue") && driver.shows("The fast track"))
     driver.type("O")
-    for _ in 0...BuiltInLesson.all.count { driver.press(.down) }
+    for _ in 0...BuiltInLesson.course.count { driver.press(.down) }
     driver.press(.enter)
     #expect(driver.shows("Press l to step") && !driver.shows("Enter continue"))
     driver.command("lesson leader-election")

@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
-    #expect(BuiltInLesson.all.count == 23)
+    #expect(BuiltInLesson.all.count == 25)
     #expect(Self.names.first == "what-is-a-log" && Self.names.last == "tour")
     let isFast = try BuiltInLesson.all.prefix(19).map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")

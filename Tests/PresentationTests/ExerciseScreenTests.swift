@@ -1,0 +1,91 @@
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Presentation
+
+@Suite("Exercises and teaching on the screen") struct ExerciseScreenTests {
+  private func driver(_ command: String) throws -> ScreenDriver {
+    let driver = try ScreenDriver()
+    driver.command(command)
+    return driver
+  }
+
+  @Test("Keys solve an exercise, a forbidden one changes nothing, and the token is graded as solved") func solving() throws {
+    let driver = try driver("lesson elect-a-leader")
+    #expect(driver.shows("[ ] S3 is the leader"))
+    driver.type("x")
+    #expect(driver.shows("does not allow crash") && driver.application.run.eventCount == 0)
+    driver.type("z")
+    #expect(driver.shows("Hint 1 of 3"))
+    driver.type("jjtllllllll")
+    #expect(driver.shows("[✓] S3 is the leader") && driver.shows("The token to hand in"))
+    let playback = try LessonPlayback(try #require(BuiltInLesson.named("elect-a-leader")).lesson(), file: "l")
+    #expect(playback.grade(try ShareToken.open(try #require(driver.application.solvedToken)).run, pages: [1]).result == .solved)
+    driver.type("b")
+    #expect(driver.shows("[ ] S3 is the leader") && driver.application.run.eventCount == 0)
+  }
+
+  @Test("Watching the solution gives no token") func watching() throws {
+    let driver = try driver("lesson two-leaders")
+    driver.type("!")
+    driver.wait(60_000)
+    #expect(driver.shows("The solution has reached the goal") && driver.application.solvedToken == nil)
+  }
+
+  @Test("An attempt cannot branch off before the task") func tooEarly() throws {
+    let driver = try driver("lesson two-leaders")
+    driver.type("gjjt")
+    #expect(driver.shows("The exercise starts at event") && driver.application.run.branches.count == 2)
+  }
+
+  @Test("A lesson opens at a page", arguments: ["the-fast-track 3", "the-fast-track/votes"]) func page(name: String) throws {
+    #expect(try driver("lesson \(name)").application.lessonStop == 2)
+  }
+
+  @Test(
+    ":given accepts every state of a scenario, and keeps its logs", arguments: ["contention", "leader-dies-after-fast-commit", "partition"])
+  func given(name: String) throws {
+    let screen = try driver("open \(name)").application
+    func logs(_ screen: ClusterScreen) -> [[String]] {
+      screen.source.clusterView(indexes: 1...6, messagesFrom: nil).nodes.map { node in
+        ["\(node.term)"] + node.cells.map { "\($0.value) \($0.term ?? 0) \($0.state == .committed)" }
+      }
+    }
+    for event in stride(from: 0, through: screen.eventCount, by: 3) {
+      var (before, after) = (screen, screen)
+      before.seek(to: event)
+      after.seek(to: event)
+      after.performCommand("given")
+      try #require(after.eventCount == 0, "event \(event): \(after.notice?.text ?? "")")
+      #expect(logs(after) == logs(before), "event \(event)")
+      #expect(try Scenario.parse(after.run.sessionText(), file: "saved").settings == after.run.settings)
+    }
+  }
+
+  @Test("The demo in Teaching.md shows what the page says") func demo() throws {
+    let driver = ScreenDriver.opening()
+    let rows = try SourceTree.text("Documentation/Teaching.md").matches(of: /\n\| \d \| (`[^|]+`) \| “([^”]+)”/)
+    #expect(rows.count >= 5)
+    for row in rows {
+      for key in row.1.split(separator: " ") { driver.press(try #require(KeyName.key(String(key.dropFirst().dropLast())))) }
+      #expect(driver.shows(String(row.2)), "\(driver.picture(120, 36))")
+    }
+  }
+
+  @Test("The clicker's keys in Teaching.md turn a lesson's pages") func clicker() throws {
+    let text = try #require(try SourceTree.text("Documentation/Teaching.md").firstMatch(of: /```toml\n([^`]+)```/)).1
+    var keys = KeyMap.standard
+    for line in text.matches(of: /([a-z-]+) = \[(.+)\]/) {
+      try keys.rebind(String(line.1), to: line.2.matches(of: /"([^"]+)"/).map { String($0.1) })
+    }
+    let playback = try LessonPlayback(try #require(BuiltInLesson.named("what-is-a-log")).lesson(), file: "l")
+    let driver = ScreenDriver(
+      ClusterScreen(lesson: playback, themeName: "dark", themeNames: [], isMouseOn: false, keyMap: try keys.checked()))
+    driver.press(.pageDown, .pageDown, .pageUp)
+    #expect(driver.application.lessonStop == 1)
+  }
+}
