@@ -9,7 +9,8 @@ extension ClusterScreen {
   /// Copies and shows a command line, or on the web page a link, that reproduces the current state.
   mutating func share() {
     do {
-      let line: String = (pageAddress.map { $0 + "#" } ?? "fastraft ") + (try solvedToken ?? ShareToken(run).text)
+      let token: String = if let solvedToken { solvedToken } else { try ShareToken(run).text }
+      let line: String = (pageAddress.map { $0 + "#" } ?? "fastraft ") + token
       effects.append(.copy(line))
       open(ShareOverlay(line: line, isLink: pageAddress != nil))
     } catch { problem("\(error)") }
