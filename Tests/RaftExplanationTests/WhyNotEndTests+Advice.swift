@@ -30,7 +30,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle; propose 1 a; deliver all; tick 2", subject: .elect(3),
       present: ["S3 is elected", "S3 would hear from S1, the leader of term 1"],
-      absent: ["did not try every delivery order", "until none are in flight", "is not enough"]),
+      absent: ["The search gave up", "until none are in flight", "is not enough"]),
   ]
 
   private static let prices = [
@@ -99,7 +99,7 @@ extension WhyNotEndTests {
     // A node that has not applied a membership change yet has an outdated view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
-      present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "did not try every delivery order"]),
+      present: ["is not a member of the cluster", "`add 2`"], absent: ["not applied", "The search gave up"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; joint add 4 remove 3 explicit; deliver all; deliver all; crash 1",
       subject: .elect(4), isPossible: false, present: ["is a learner", "the membership change ‘add S4, remove S3’"]),
@@ -146,7 +146,7 @@ extension WhyNotEndTests {
       absent: ["not enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .commit(index: 2, content: nil),
-      present: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], absent: ["did not try every delivery order"]),
+      present: ["After `deliver 13` and `campaign 2`", "‘a’ commits at index 2"], absent: ["The search gave up"]),
     Case(
       lines: "campaign 1; settle; remove 1; deliver all; deliver all; deliver all; deliver all", subject: .lag(1), isPossible: false,
       present: ["is not a member of the cluster", "`add 1`"]),

@@ -95,7 +95,7 @@ extension WhyNotEndTests {
       lines:
         "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; "
         + "transfer 2 from 1; tick 10",
-      subject: .read(1), isPossible: false, absent: ["did not try every delivery order", "found no steps"]),
+      subject: .read(1), isPossible: false, absent: ["The search"]),
   ]
 
   private static let idleQuestions = [
