@@ -11,6 +11,7 @@ export class Engine {
   constructor(listener) {
     this.listener = listener;
     this.worker = null;
+    this.queue = [];
     document.addEventListener("visibilitychange", () => {
       if (this.worker && !this.current) this.sendNext();
     });
@@ -39,25 +40,29 @@ export class Engine {
   }
 
   send(verb, ...values) {
-    if (!this.worker) return;
-    this.queue.push({ verb, values });
-    if (!this.current) this.sendNext();
+    this.enqueue({ verb, values });
   }
 
   /** Sends a request that makes an earlier one of the same `kind` pointless, if that is still last in the queue. */
   sendLatest(kind, verb, ...values) {
-    if (!this.worker) return;
     if (this.queue.length > 0 && this.queue[this.queue.length - 1].kind === kind) this.queue.pop();
-    this.queue.push({ kind, verb, values });
+    this.enqueue({ kind, verb, values });
+  }
+
+  enqueue(request) {
+    if (!this.worker) return;
+    this.queue.push(request);
+    // The screen's own wake-ups don't count as being busy, or an animation on a slow machine would never leave that state.
+    if (request.verb !== "wait") this.listener.onBusy(true);
     if (!this.current) this.sendNext();
   }
 
   sendNext() {
     clearTimeout(this.timer);
     this.current = this.queue.shift();
-    this.listener.onBusy(Boolean(this.current));
     const elapsed = Math.floor(performance.now() - this.sentAt);
     if (!this.current) {
+      this.listener.onBusy(false);
       if (this.wake !== null && !document.hidden) this.timer = setTimeout(() => this.send("wait"), this.wake - elapsed);
       return;
     }
