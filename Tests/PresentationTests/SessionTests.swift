@@ -72,7 +72,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["loss 1>2 30", "latency 1>2 250", "cut 1>2 MsgApp", "loss 3>4 10"] { driver.command(line) }
     driver.type("c")
-    #expect(driver.shows("S1   ·    ~→"))
+    #expect(driver.shows("S1    ·   ~→"))
     #expect(driver.shows("S1>S2: drops 30% of messages, takes 250 ms, blocks MsgApp"))
     driver.type("jj")
     #expect(!driver.shows("S1>S2: drops"))
@@ -141,11 +141,11 @@ import Testing
     #expect(!driver.shows("Why, event"))
   }
 
-  @Test("W lists the deliveries that would commit an index, and Enter performs them")
+  @Test("W gives the commands that would commit an index, and Enter runs them")
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("If you take one step from each line"))
+    #expect(driver.shows("Run  :"))
     driver.press(.enter)
     #expect(driver.application.run.cluster.commits.lastIndex >= 2)
   }
@@ -328,10 +328,14 @@ import Testing
     #expect(driver.shows(":step \(driver.application.run.cursor - proposed)"))
     driver.type("L")
     #expect(driver.application.run.milestones.last?.kind == .commitFast)
+    driver.type("L")
+    #expect(driver.application.run.messagesInFlight.isEmpty)
+    driver.type("L")
+    #expect(driver.shows("The cluster is idle. Press p to propose a value."))
     for node in 1...3 { driver.command("crash \(node)") }
     let crashed = driver.application.run.eventCount
     driver.type("L")
-    #expect(driver.shows("The cluster is idle. Press p to propose a value."))
+    #expect(driver.shows("There is no quorum. Press W to see what is missing."))
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("gH")
     #expect(driver.shows("There is no earlier election, decision, commit or fault"))
@@ -339,13 +343,13 @@ import Testing
 
   @Test("playback runs at the chosen speed, and any jump pauses it")
   func play() throws {
-    let driver = try ScreenDriver()
-    driver.type(" ")
-    #expect(driver.application.wakeAfterMilliseconds == 200)
+    let (driver, faster) = (try ScreenDriver(), try ScreenDriver())
     let before = driver.application.run.cursor
-    let hasMoved = driver.application.elapse(milliseconds: 1000)
-    #expect(hasMoved)
-    #expect(driver.application.run.cursor == before + 5)
+    driver.type(" ")
+    faster.type("] ")
+    driver.wait(4000)
+    faster.wait(2000)
+    #expect(driver.application.run.cursor > before && driver.application.run.cursor == faster.application.run.cursor)
     driver.type("h")
     #expect(driver.application.wakeAfterMilliseconds == nil)
   }

@@ -20,18 +20,21 @@ enum ScreenAction: Sendable {
   case remember(String)
   /// Replace the current run.
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
+  /// Replace the current run with a new one. The note is added to the notice.
+  case start(ClusterSettings, note: String)
   /// Go to an event on this branch.
   case seek(Int)
   /// Go to an event on another branch, or in another run of a trace.
   case go(to: Bookmark)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Apply a solution that the "why not" dialog proposed: first the inputs in `opening`, such as starting an election, then the solution's
-  /// message deliveries.
-  case applySolution(WhyNot.Solution, opening: [Input])
+  /// Run the commands that the "why not" dialog advised.
+  case followAdvice(WhyNot.Advice)
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)
+  /// Offer the actions of the selected node, if the source has any.
+  case openNodeMenu
   /// Select a message and focus the messages pane.
   case selectMessage(MessageNumber)
   /// Focus a pane.
