@@ -64,6 +64,24 @@ class Pair {
     }
   }
 
+  /** Steps through a lesson until it ends or leads on to the next one. In an exercise, it asks for a hint and watches the solution. */
+  async readLesson() {
+    const position = () => String([this.frame.place[4], this.frame.place[5]]);
+    const [, name] = this.frame.place;
+    for (const seen = new Set(); this.frame.place[1] === name && !seen.has(position());) {
+      seen.add(position());
+      assert.ok(seen.size < 2000, "the lesson does not end");
+      if (!this.frame.controls.some(([, label]) => label === "Begin again")) {
+        await this.send("key", "l");
+        continue;
+      }
+      await this.send("key", "z");
+      let { wake } = await this.send("key", "!");
+      for (let count = 0; wake !== null && count < 2000; count++) ({ wake } = await this.send("wait", wake));
+      await this.send("key", "Enter");
+    }
+  }
+
   async look(keys) {
     for (const key of keys) for (const name of [key, "Escape"]) await this.send("key", name);
   }
@@ -104,7 +122,7 @@ async function compareBuiltIn() {
   for (const [number, name] of lessons.entries()) {
     await compare(name, SIZES[number % SIZES.length], async (pair) => {
       await pair.open("link", `lesson/${name}`);
-      await pair.repeat("l", 10000);
+      await pair.readLesson();
     });
   }
 }
