@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { encodeFields, instantiate } from "../src/module.js";
-import { LARGE_NUMBER_COMMANDS, largeNumberFiles, RandomInputs } from "./inputs.js";
+import { LARGE_NUMBER_COMMANDS, largeNumberFiles, OVERSIZED_TRACES, RandomInputs } from "./inputs.js";
 
 const [modulePath, nativePath, inputCount = 20000, firstSeed = 1] = process.argv.slice(2);
 if (!nativePath) {
@@ -160,6 +160,10 @@ async function compareLargeNumbers() {
       await pair.send("key", "Q");
       await pair.send("open", ...file);
       await pair.look("Gw");
+    }
+    for (const text of OVERSIZED_TRACES) {
+      const [[, problem]] = JSON.parse(pair.respond(["open", 0, "a.log", text])).effects.filter(([name]) => name === "problem");
+      assert.match(problem, /^a\.log:1: "\w+" must be a whole number below 2\^29$/);
     }
   });
 }

@@ -5,32 +5,46 @@ const LARGE_NUMBERS = [
   "2147483647", "2147483648", "-2147483649", "4294967297", "9223372036854775807", "18446744073709551615", "99999999999999999999",
 ];
 
-const withLargeNumbers = (patterns) => patterns.flatMap((pattern) => LARGE_NUMBERS.map((number) => pattern.split("NUM").join(number)));
+/** The largest term or index in a trace that the page reads. The terminal program goes further. */
+const TRACE_NUMBER_MAX = 2 ** 29;
+
+const withNumbers = (patterns, numbers) => patterns.flatMap((pattern) => numbers.map((number) => pattern.split("NUM").join(number)));
+const withLargeNumbers = (patterns) => withNumbers(patterns, LARGE_NUMBERS);
+const event = (fields) => `@raft {"node": 1, ${fields}}\n`;
+
+const TERMS_AND_INDEXES = [
+  '"event": "state", "role": "leader", "term": NUM', '"event": "state", "commit": NUM', '"event": "snapshot", "index": NUM, "term": 1',
+  '"event": "log", "from": NUM, "entries": [{"term": NUM}]',
+  '"event": "send", "id": 1, "to": 2, "type": "AppendEntries", "prevIndex": NUM, "entries": NUM',
+].map(event);
+
+/** Traces of one line that only the terminal program reads. */
+export const OVERSIZED_TRACES = withNumbers(TERMS_AND_INDEXES.slice(0, -1), [TRACE_NUMBER_MAX + 1, 2 ** 31, 2 ** 32 + 1]);
 
 export const LARGE_NUMBER_COMMANDS = withLargeNumbers([
   "goto NUM", "tick NUM", "step NUM", "play NUM", "deliver NUM", "drop NUM", "crash NUM", "propose NUM x", "compact 1 NUM", "compare 1 NUM",
   "delay 1 2 NUM", "expect committed NUM x", "expect term 1 NUM", "explore states=NUM", "explore proposals=NUM", "repeat NUM tick",
-  "add NUM", "explain RNUM",
+  "add NUM", "explain RNUM", "given term 1 NUM", "given log 1 tNUM", "given vote 1 NUM",
 ]);
 
 /** The names and contents of files. */
 export function largeNumberFiles() {
-  const event = (fields) => `@raft {"node": 1, ${fields}}\n`;
   const patterns = {
     "a.fastraft": [
       ...["seed", "nodes", "latency", "jitter", "election", "heartbeat"].map((setting) => `cluster ${setting}=NUM\ncampaign 1\nstep 20\n`),
-      "cluster nodes=3\ncampaign 1\nsettle\nexpect applied 1 NUM\n",
+      "cluster nodes=3\ncampaign 1\nsettle\nexpect applied 1 NUM\n", "cluster nodes=3\ngiven log 1 a tNUM\n",
     ],
     "a.lesson": ["# A\ncluster nodes=3\npage One\npoint index NUM\n| Text\n", "# A\ncluster nodes=3\npage One\n| {NUM|voters}\n"],
     "a.toml": ['inherits = "dark"\n[colors]\naccent = { indexed = NUM }\n'],
     "a.log": [
-      event('"event": "state", "role": "leader", "term": NUM'), event('"event": "state", "commit": NUM'),
-      event('"event": "snapshot", "index": NUM, "term": 1'), event('"event": "log", "from": NUM, "entries": [{"term": NUM}]'),
-      event('"event": "send", "id": NUM, "to": NUM, "type": "AppendEntries", "prevIndex": NUM, "entries": NUM'),
+      event('"event": "send", "id": NUM, "to": NUM, "type": "AppendEntries"'),
       event('"event": "state", "term": 1, "time": 1') + event('"event": "state", "term": 2, "time": NUM'),
     ],
   };
-  return Object.entries(patterns).flatMap(([name, texts]) => withLargeNumbers(texts).map((text) => [name, text]));
+  return [
+    ...Object.entries(patterns).flatMap(([name, texts]) => withLargeNumbers(texts).map((text) => [name, text])),
+    ...withNumbers(TERMS_AND_INDEXES, [TRACE_NUMBER_MAX]).map((text) => ["a.log", text]),
+  ];
 }
 
 const PRINTABLE = Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index));

@@ -23,17 +23,15 @@ struct ExploreOptions: Hashable, Sendable {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
       guard parts.count == 2, let number = Int(clampingText: parts[1]) else { throw Self.validationError(to: word) }
-      if parts[0] == "states" {
-        guard Self.statesRange.contains(number) else {
-          throw ArgumentError(text: "\(word): expected a number from 1 to \(Self.statesRange.upperBound)")
-        }
-        statesMax = number
-      } else {
-        guard let setting = OnwardBounds.Setting(rawValue: parts[0]) else { throw Self.validationError(to: word) }
-        bounds[setting] = number
+      let setting: OnwardBounds.Setting? = OnwardBounds.Setting(rawValue: parts[0])
+      guard setting != nil || parts[0] == "states" else { throw Self.validationError(to: word) }
+      let range: ClosedRange<Int> = setting?.range ?? Self.statesRange
+      // Quote the word, because in the browser a large number has been clamped.
+      guard range.contains(number) else {
+        throw ArgumentError(text: "\(word): expected a number from \(range.lowerBound) to \(range.upperBound)")
       }
+      if let setting { bounds[setting] = number } else { statesMax = number }
     }
-    if let text = bounds.validationError { throw ArgumentError(text: text) }
   }
 
   private static func validationError(to word: Substring) -> ArgumentError {
