@@ -15,11 +15,12 @@ struct Fastraft: ParsableCommand {
       <file> is a scenario file or the name of a built-in scenario. fastraft run --list lists the built-in ones. The screen steps through \
       the scenario. fastraft run checks scenarios without a screen.
 
-      Exit status: 0 success; 1 an expectation or a safety property failed; 2 a file or the environment is unusable; 64 a bad \
-      argument.
+      Exit status: 0 success; 1 an expectation or a safety property failed; 2 a file or the environment is unusable; 3 a search \
+      stopped before it was complete; 64 a bad argument.
       """,
     version: Version.text,
-    subcommands: [Show.self] + Subcommands.all,
+    subcommands: [Show.self],
+    groupedSubcommands: Subcommands.groups,
     defaultSubcommand: Show.self)
 
   static let screenUsage = "fastraft [<file>] " + ScreenOptions.usageString().split(separator: " ").dropFirst().joined(separator: " ")

@@ -9,18 +9,27 @@ import TextFormats
 /// ArgumentParser lets a parent consume options that follow a subcommand, so `fastraft soak --nodes 5` would set the screen's `--nodes`.
 /// This root has no options of its own, which avoids that.
 struct Subcommands: ParsableCommand {
-  static let configuration = CommandConfiguration(commandName: "fastraft", version: Fastraft.configuration.version, subcommands: all)
+  static let configuration = CommandConfiguration(
+    commandName: "fastraft", version: Fastraft.configuration.version, groupedSubcommands: groups)
 
-  static let all: [any ParsableCommand.Type] = [
-    RunScenario.self, OpenCommand.self, WhyCommand.self, LessonCommand.self, ExportCommand.self, ShareCommand.self, Explore.self,
-    OnwardCommand.self,
-    Soak.self, Mutants.self, TracesCommand.self, VerifyCommand.self,
-    Compare.self,
-    Transcript.self, ConfigurationTemplate.self, ManualCommand.self, TextsCommand.self, ServeCommand.self, AttachCommand.self,
-    ChaosCommand.self,
+  /// The subcommands, grouped by what a user wants to do. The help adds "subcommands" to each group's name.
+  static let groups: [CommandGroup] = [
+    CommandGroup(name: "Learning and teaching", subcommands: [LessonCommand.self, Compare.self, ExportCommand.self, ShareCommand.self]),
+    CommandGroup(name: "Debugging", subcommands: [RunScenario.self, OpenCommand.self, WhyCommand.self]),
+    CommandGroup(
+      name: "Verification",
+      subcommands: [VerifyCommand.self, Soak.self, Explore.self, OnwardCommand.self, Mutants.self, ValidateCommand.self, Transcript.self]),
+    CommandGroup(name: "Real cluster", subcommands: [ServeCommand.self, AttachCommand.self, ChaosCommand.self]),
+    CommandGroup(name: "Setup", subcommands: [ConfigurationTemplate.self, ManualCommand.self, TextsCommand.self]),
   ]
 
-  static func isName(_ text: String) -> Bool { all.contains { $0.configuration.commandName == text } }
+  /// The names of all subcommands, in the order of the help.
+  static let names: [String] = groups.flatMap(\.subcommands).compactMap { $0.configuration.commandName }
+
+  /// The earlier names of renamed subcommands.
+  private static let aliases: [String] = groups.flatMap(\.subcommands).flatMap { $0.configuration.aliases }
+
+  static func isName(_ text: String) -> Bool { names.contains(text) || aliases.contains(text) }
 
   static func parse(arguments typed: [String]) throws -> any ParsableCommand {
     let arguments: [String] = try interpreting(typed)
@@ -28,13 +37,13 @@ struct Subcommands: ParsableCommand {
     let command = try Fastraft.parseAsRoot(arguments)
     guard let name = type(of: command).configuration.commandName, isName(name) else { return command }
     // Move the subcommand's name to the front, so that the subcommand also parses the options that were typed before its name.
-    guard let position = position(of: name, in: arguments) else { return command }
+    guard let position = position(of: [name] + type(of: command).configuration.aliases, in: arguments) else { return command }
     return try parseAsRoot([name] + arguments[..<position] + arguments[(position + 1)...])
   }
 
   /// The position of a subcommand's name, ignoring option values.
-  private static func position(of name: String, in arguments: [String]) -> Int? {
-    arguments.indices.first { arguments[$0] == name && !isOptionValue(at: $0, in: arguments) }
+  private static func position(of spellings: [String], in arguments: [String]) -> Int? {
+    arguments.indices.first { spellings.contains(arguments[$0]) && !isOptionValue(at: $0, in: arguments) }
   }
 
   private static func isOptionValue(at position: Int, in arguments: [String]) -> Bool {
@@ -42,7 +51,7 @@ struct Subcommands: ParsableCommand {
   }
 
   /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token or link, a lesson name
-  /// without the `lesson` subcommand, and a capitalized subcommand.
+  /// without the `lesson` subcommand, a trace without `open`, and a capitalized subcommand.
   ///
   /// - Throws: ``Failure`` with a suggestion, if the first argument is probably a typo.
   private static func interpreting(_ typed: [String]) throws -> [String] {
@@ -59,14 +68,14 @@ struct Subcommands: ParsableCommand {
     guard let position: Int = arguments.indices.first(where: { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) })
     else { return arguments }
     let word: String = arguments[position]
-    let subcommands: [String] = all.compactMap { $0.configuration.commandName } + ["show", "help"]
+    let subcommands: [String] = names + aliases + ["show", "help"]
     let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.course.map(\.name))
     if subcommands.contains(word) || scenarios.contains(word) { return arguments }
     let isFile: Bool = TextFile.exists(word)
     if isFile ? isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
       return ["lesson"] + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
-    if isFile { return arguments }
+    if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
     if let match: String = Keyword.match(word, in: subcommands + scenarios) {
       arguments[position] = match
     } else if let suggestion: String = Keyword.suggestion(for: word, in: subcommands + scenarios + lessons) {

@@ -65,6 +65,14 @@ import Testing
     #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])
   }
 
+  @Test("Nodes of any release are sent mend, and the screen says reconnect", arguments: ["reconnect", "mend"])
+  func reconnecting(verb: String) throws {
+    let fault = try #require(FaultCommand("\(verb) 1>2"))
+    #expect(fault.description == "mend 1>2")
+    driver.application.faultApplied(fault)
+    #expect(driver.shows(":reconnect 1>2   applied to the live cluster"))
+  }
+
   @Test("The status line reports a paused node, since the node itself sends nothing") func paused() {
     driver.application.faultApplied(.node(3, .pause))
     #expect(driver.picture(80, 24).contains("live, S3 paused"))

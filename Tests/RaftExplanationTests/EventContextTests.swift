@@ -74,7 +74,7 @@ import Testing
       present: ["Another value won the index"], absent: ["may have been lost"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "self-approves ‘v’ at index 2",
-      present: ["S6 is a learner, so its vote does not count"], absent: ["votes for it", "may vote"]),
+      present: ["S6 is not a voter in its own configuration, and a leader counts only voters."], absent: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
@@ -108,8 +108,8 @@ import Testing
     for words in example.absent { #expect(!text.contains(words), "\(text)") }
   }
 
-  @Test("A line that does not apply is absent", arguments: EventContextTests.absentLines) func absence(_ example: Case) throws {
-    let story = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n"))
-    #expect(!story.texts.contains { $0.hasPrefix(example.line) })
+  @Test("A line that does not apply is absent", arguments: EventContextTests.roundTrips) func absence(_ changes: String) throws {
+    let story = try Story("nodes=3 classic", "campaign 1; settle; \(changes); settle".replacingOccurrences(of: "; ", with: "\n"))
+    #expect(!story.texts.contains { $0.hasPrefix("already has that configuration") })
   }
 }

@@ -9,7 +9,7 @@ extension WhyNotEndTests {
       subject: .elect(2), present: ["S2 is elected. S2 does not have ‘x’ at index 2"]),
     Case(
       lines: settled + "propose 1 a; deliver all; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["S2 has stored index 2, but its acknowledgement has not reached S1"], absent: ["Delivering"]),
+      present: ["S2 has stored index 2, but its acknowledgement has not reached S1"]),
     Case(
       cluster: "nodes=5 fast", lines: settled + "propose 2 x; deliver all MsgFastProp; drop 3>1 MsgFastVote",
       subject: .commit(index: 2, content: nil), present: ["S3 has stored a value at index 2, but its vote has not reached S1"]),
@@ -30,17 +30,17 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic uncommitted=4", lines: settled + "propose 1 aaaa; propose 1 bbbb", subject: .commit(index: 3, content: nil),
       isPossible: false,
-      present: ["its uncommitted entries have reached their limit", "To make progress, wait 2 ticks, run `propose 1 new`"]),
+      present: ["its uncommitted entries have reached their limit", "`propose 1 bbbb`"]),
     Case(
       lines: settled + "propose 2 a; drop all", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["To make progress, run `propose 1 new`, then"]),
+      present: ["Run `propose 2 a` and `step 4`. Then ‘a’ commits at index 2."]),
     // Another node's pending fast proposal does not keep a lost proposal alive.
     Case(
       cluster: "nodes=3 fast", lines: settled + "propose 2 a; drop all; fast off; propose 3 b; drop all; crash 1",
       subject: .commit(index: 2, content: nil), isPossible: false, present: ["is in no log or message"]),
     Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["S2 would not use the fast track"]),
     Case(
-      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes: 0"]),
+      cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes"]),
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
       present: ["S3 has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),

@@ -7,7 +7,7 @@ enum CommandGenerator {
     "propose N V", "put N V V", "read N V", "contend N V N V", "deliver I", "deliver all", "deliver all to N", "drop I", "drop all from N",
     "duplicate I", "hold I", "hold all", "release all", "reorder I first", "delay I by 20", "crash N", "crash N before write",
     "crash N after write", "crash all", "restart N", "restart all", "persist N", "apply N off", "apply N on", "cut N N", "cut N>N",
-    "mend N N",
+    "reconnect N N",
     "partition N N | N N", "isolate N", "heal", "campaign N", "transfer N", "forget-leader N", "tick I", "tick I at N", "step I",
     "step 3 at N",
     "play I", "settle", "settle", "fast off", "fast on", "snapshot N", "compact N", "compact N to I", "add N", "remove N", "learner N",

@@ -2,10 +2,12 @@
 public struct Finding: Hashable, Sendable {
   public enum Certainty: String, Hashable, Sendable {
     case violation
-    /// Whether the step is a violation depends on information that the trace lacks, such as the cluster's membership.
+    /// The step departs from Raft but did no harm in this run, or the trace lacks what is needed to be sure.
     case warning
     /// A correct implementation can also behave this way, so the finding is reported only if a violation follows it.
     case suspicion
+    /// A likely reason why the cluster makes no progress. No rule is broken.
+    case hint
   }
 
   public let rule: TraceRule
@@ -22,7 +24,29 @@ public struct Finding: Hashable, Sendable {
 /// Collects findings, keeping only the earliest for each combination of rule and certainty. Later findings are usually consequences of the
 /// earliest one.
 struct Findings {
+  /// What became of a step that departs from Figure 2 without endangering safety by itself.
+  enum Delay {
+    /// The cluster never got past it.
+    case lasting
+    /// The cluster got past it.
+    case temporary
+    /// Some correct programs take such a step on purpose.
+    case excusable
+  }
+
   private var earliest: [Finding] = []
+  private let result: TestResult
+  private let isComplete: Bool
+  /// Whether the checks of safety have found a violation.
+  var isUnsafe: Bool = false
+
+  init(_ replay: Replay) { (result, isComplete) = (replay.events.result, replay.isComplete) }
+
+  /// Many programs that pass their tests take steps that delay progress. So one is a violation only if it may be why the run went wrong.
+  func certainty(ofDelay delay: Delay) -> Finding.Certainty {
+    guard isComplete, result != .passed else { return .warning }
+    return delay == .lasting || (delay == .temporary && result == .unknown && !isUnsafe) ? .violation : .warning
+  }
 
   mutating func add(
     _ rule: TraceRule, _ certainty: Finding.Certainty = .violation, at position: Int32, node: Node?, index: Int? = nil, text: () -> String
@@ -35,6 +59,10 @@ struct Findings {
     earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
   }
 
+  var hasViolation: Bool { earliest.contains { $0.certainty == .violation } }
+
+  var hasHint: Bool { earliest.contains { $0.certainty == .hint } }
+
   /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.
   var sorted: [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
@@ -42,6 +70,9 @@ struct Findings {
     func rank(_ finding: Finding) -> (Int, Int, String) {
       (finding.step, TraceRule.allCases.firstIndex(of: finding.rule) ?? 0, finding.certainty.rawValue)
     }
-    return earliest.filter { $0.certainty != .suspicion || $0.step < first }.sorted { rank($0) < rank($1) }
+    return earliest.filter { (finding: Finding) -> Bool in
+      if finding.certainty == .warning { return !violations.contains { $0.rule == finding.rule } }
+      return finding.certainty != .suspicion || finding.step < first
+    }.sorted { rank($0) < rank($1) }
   }
 }

@@ -16,7 +16,9 @@ extension TraceRun {
   }
 
   private func section(_ title: String, step: Int) -> InspectorView.Section {
-    var rows: [InspectorView.Row] = findings.filter { $0.step == step }.map { .remark(TraceReport.oneLine($0.text), .violation) }
+    var rows: [InspectorView.Row] = findings.filter { $0.step == step }.map {
+      .remark(TraceReport.oneLine($0.text), $0.certainty == .violation ? .violation : .neutral)
+    }
     let text: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line)
     let fields: [InspectorView.Row] = text.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> [InspectorView.Row] in
       let scanner: JSONScanner = JSONScanner(bytes: bytes)
@@ -40,7 +42,7 @@ extension TraceRun {
     let vote: String? = state.vote.map { if case .node(let other) = $0 { replay.name(other) } else { "none" } }
     let voters: String? = state.membership.map { replay.memberships[Int($0)].voters.map { replay[$0].name }.joined(separator: " ") }
     let fields: [(String, String?)] = [
-      ("role", state.role?.rawValue), ("term", state.term.map(String.init)), ("vote", vote), ("commit", state.commit.map(String.init)),
+      ("role", state.role?.name), ("term", state.term.map(String.init)), ("vote", vote), ("commit", state.commit.map(String.init)),
       ("applied", state.applied.map(String.init)), ("last index", replay.logs.lastIndex(of: state.log).map(String.init)),
       ("voters", voters),
     ]

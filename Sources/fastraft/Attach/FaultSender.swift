@@ -39,7 +39,7 @@ struct FaultSender {
     if missing.isEmpty && !appliedAt.isEmpty { return }
     for answer in answers { _ = try answer.get() }
     let part = appliedAt.isEmpty ? "" : "applied only at \(nodeNames(appliedAt)): "
-    throw Failure.unusable("\(part)no --orders address reaches \(nodeNames(missing))")
+    throw Failure.unusable("\(part)no --faults address reaches \(nodeNames(missing))")
   }
 
   /// Sends a fault command to one server and returns the nodes at which it was applied. If `fault` is nil, only checks the token.
