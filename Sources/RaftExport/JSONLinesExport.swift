@@ -17,11 +17,12 @@ public enum JSONLinesExport {
     var replay: RunReplay = RunReplay(run)
     var body: String = ""
     names.render { while let event = replay.next() { body += line(of: event) + "\n" } }
-    let header: String = JSONText.object([
+    var header: [(String, String)] = [
       ("format", JSONText.string("fastraft-run")), ("version", "1"), ("cluster", JSONText.string(run.settings.line)),
       ("events", "\(run.eventCount)"), ("digest", JSONText.string(String(replay.run.stateDigest(), radix: 16))),
-    ])
-    return header + "\n" + body
+    ]
+    if !run.settings.given.isEmpty { header.append(("given", JSONText.array(run.settings.given.lines.map { JSONText.string($0) }))) }
+    return JSONText.object(header) + "\n" + body
   }
 
   private static func line(of event: RunReplay.Event) -> String {
