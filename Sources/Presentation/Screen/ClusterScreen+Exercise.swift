@@ -122,7 +122,6 @@ extension ClusterScreen {
     for input in (1...event).compactMap({ run.input(of: $0) }) { attempt.apply(input) }
     lesson.pane?.progress.outcome = .solved(token: try? ShareToken(attempt).text)
     saveProgress(in: page)
-    focus.pane = .lesson
     notice = Notice(text: "Solved at event \(event). Press \(keyName(of: .share)) to copy the token.", kind: .information)
   }
 
