@@ -78,11 +78,19 @@ struct LogColumns {
         self.labels[density.valueLength] ?? ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
       self.labels[density.valueLength] = labels
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
+      // Where space is short, an entry that was given by its term alone shows just that number, as in the Raft paper's figures.
+      let index: LogIndex = view.columns[position].index
+      func bareTerm(_ cell: LogCell) -> String? {
+        density.isPadded ? nil : cell.term.flatMap { cell.value == "\(index).\($0)" ? "\($0)" : nil }
+      }
+      let entries: [LogCell] = view.nodes.map { $0.cells[position] }.filter { $0.hasEntry }
+      let isBare: Bool = !entries.isEmpty && entries.allSatisfy { bareTerm($0) != nil }
       let blocks: [LogBlock] = view.nodes.map {
         let cell: LogCell = $0.cells[position]
+        if let term: String = bareTerm(cell) { return LogBlock(cell: cell, label: term, isPadded: false, showsTerm: false, glyphs: glyphs) }
         return LogBlock(cell: cell, label: labels[cell.value], isPadded: density.isPadded, showsTerm: !isBrief, glyphs: glyphs)
       }
-      let least: Int = max(isBrief ? 3 : density.minimumWidth, "\(view.columns[position].index)".count)
+      let least: Int = max(isBrief || isBare ? 3 : density.minimumWidth, "\(index)".count)
       return Column(position: position, width: blocks.reduce(least) { max($0, $1.width(latestTerm: view.term)) }, blocks: blocks)
     }
   }
