@@ -231,7 +231,8 @@ import Testing
     driver.command("export svg")
     #expect(driver.shows("missing file name; try: export svg run.svg"))
     driver.command("export")
-    #expect(driver.shows("Usage: export jsonl|shiviz|mermaid|html|trace|asciicast|svg|text [logs|votes|messages|race|clients] FILE"))
+    #expect(
+      driver.shows("Usage: export jsonl|shiviz|mermaid|html|trace|asciicast|svg|text [logs|votes|messages|race|clients|cluster] FILE"))
   }
 
   @Test(":export writes one part of the screen, as the command line does; a file may have the name of a part")

@@ -75,8 +75,10 @@ public struct Course: Sendable {
     return ([(text, nil)] + splits).first { Keyword.match($0.name, in: names) != nil } ?? (text, nil)
   }
 
-  /// The lesson to read after `lesson`. The user's own lessons don't lead on to the built-in ones.
+  /// The lesson to read after `lesson`. The user's own lessons don't lead on to the built-in ones, nor those to the exercises.
   func lesson(after lesson: Item) -> Item? {
-    (own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons).drop { $0 != lesson }.dropFirst().first
+    let series: [Item] =
+      own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons.filter { $0.isExercise == lesson.isExercise }
+    return series.drop { $0 != lesson }.dropFirst().first
   }
 }
