@@ -89,7 +89,7 @@ private struct RandomSession {
     if draw(12) == 0 { run.seek(to: draw(run.eventCount + 1)) }
     if draw(16) == 0 { run.checkout(draw(run.branches.count)) }
     if draw(10) == 0 { for line in sequence() { perform(line) } }
-    if let cut = run.cluster.network.cutLinks.first, draw(4) == 0 { perform("mend \(cut.from)>\(cut.to)") }
+    if let cut = run.cluster.network.cutLinks.first, draw(4) == 0 { perform("reconnect \(cut.from)>\(cut.to)") }
     perform(line())
   }
 
@@ -134,7 +134,7 @@ private struct RandomSession {
     case 15: return "crash \(node())" + ["", " before write", " after write"][draw(3)]
     case 16: return "restart all"
     case 17: return "cut \(node())>\(node())"
-    case 18: return ["heal", "mend 1 2", "partition 1 2 | 3", "isolate \(node())", "mend \(node())>\(node())"][draw(5)]
+    case 18: return ["heal", "reconnect 1 2", "partition 1 2 | 3", "isolate \(node())", "reconnect \(node())>\(node())"][draw(5)]
     case 19: return "campaign \(node())"
     case 20: return "transfer \(node())"
     case 21: return "forget-leader \(node())"
