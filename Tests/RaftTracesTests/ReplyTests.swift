@@ -102,6 +102,8 @@ struct ReplyTests {
     \(leading(entries: 1)); 0>1 A term:1 prevIndex:0 prevTerm:0 entries:1; 1 log from:1 entries:[{term:1}]
     1/0 AR term:1 success:true; \(restarted); 1 log from:1 entries:[]
     """,
+    // A thread of the killed leader prints its state after the restart.
+    "\(leading()); 0 crash; 0 restart; 0 is follower 1 0; elect 1 2; 0 is leader 1 0; 0/1 A term:1 prevIndex:0; 0>1 AR term:2",
     // The voter never prints its reply.
     """
     start; 1>2 V term:1; 2>1 VR term:1 granted:false; 0 is candidate 2 0; 0>1 V term:2; 1 is follower 2 0; 0 receive id:999

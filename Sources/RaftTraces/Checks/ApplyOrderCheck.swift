@@ -132,7 +132,12 @@ struct ApplyOrderCheck {
     let entry: TraceEntry? = replay.logs.entry(at: index, in: history[line].log)
     func mayHaveStored(_ voter: Node) -> Bool {
       let log: NodeLog = replay.state(of: voter, before: position).log
-      return voter == node
+      let last: Int = replay[voter].line(at: Int(position))
+      // The voter may print its log late, too.
+      let wasOffered: Bool = (max(last - 32, 0)...last).contains { (line: Int) -> Bool in
+        replay[voter].lines[line].kind == .receive && replay.message(voter, at: line)?.details.endIndex ?? 0 >= index
+      }
+      return voter == node || wasOffered
         || !(replay.logs.entry(at: index, in: log)?.differs(from: entry ?? TraceEntry()) ?? replay.logs.log(log, lacks: index))
     }
     let next: Int? = history.nearest(.state, from: line, direction: 1)

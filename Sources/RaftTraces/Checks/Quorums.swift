@@ -38,8 +38,10 @@ extension Elections {
   /// Whether the voter's state shows a vote for the leader, before the election was won.
   private func hasVoted(_ voter: Node, in election: Election, _ replay: Replay) -> Bool {
     let history: NodeHistory = replay[voter]
-    let last: Int = replay.events.isTotallyOrdered && replay.isInOrder ? history.line(at: Int(election.position)) : history.lines.count - 1
-    return (0...last).reversed().lazy.prefix { history[$0].term ?? .max >= election.term }
+    // Unless the lines are known to be in order, the vote may be printed later.
+    let slack: Int = replay.events.isTotallyOrdered && replay.isInOrder ? 0 : 1000
+    let last: Int = min(history.line(at: Int(election.position)) + slack, history.lines.count - 1)
+    return (max(last - 2000, 0)...last).reversed().lazy.prefix { history[$0].term ?? .max >= election.term }
       .contains { history[$0].term == election.term && history[$0].vote == .node(election.node) }
   }
 }
@@ -90,7 +92,7 @@ extension Replay {
     }
     let hasAppeared: Bool =
       self[other].line(at: Int(position)) > 0 || self[other].lines.count == 1
-      || messages.messages.prefix { $0.position < position }.prefix(1000).contains { $0.to == other }
+      || messages.messages.prefix(1000).contains { $0.position < position && $0.to == other }
     return hasAppeared && sendCount < 3 * nodes.count
   }
 }

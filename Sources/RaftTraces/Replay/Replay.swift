@@ -24,6 +24,8 @@ struct Replay: Sendable {
     /// Whether the node is known to have restarted although the trace has no `restart` event for it yet. That event may still follow.
     var isUnannounced: Bool = false
     var awaitsRestart: Bool = false
+    /// The term that the node led when it was killed. It cannot lead that term again.
+    var killedLeaderTerm: Int?
   }
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
@@ -85,8 +87,14 @@ struct Replay: Sendable {
     case .crash: return !isDown
     case .restart:
       let isRepeated: Bool = incarnation.isUnannounced && !isDown && event.incarnation == incarnation.number
-      incarnation = Incarnation(number: event.incarnation ?? incarnation.number)
+      let last: NodeState = nodes[node].lines[nodes[node].lines.count - 1].state
+      incarnation = Incarnation(number: event.incarnation ?? incarnation.number, killedLeaderTerm: last.role == .leader ? last.term : nil)
       return !isRepeated
+    case .state(let report) where report.role == .leader && report.term != nil && report.term == incarnation.killedLeaderTerm:
+      // This is a late line of the killed leader, unless the node has forgotten that term and won it again.
+      let current: NodeState = nodes[node].lines[nodes[node].lines.count - 1].state
+      if !isDown && event.incarnation == nil && current.role != .leader && current.term ?? 0 > report.term ?? 0 { return false }
+      fallthrough
     default:
       if isDown && !isNewer && (incarnation.awaitsRestart || (event.incarnation != nil && event.incarnation == incarnation.number)) {
         return false

@@ -172,7 +172,7 @@ struct ReplicationHints {
       guard replay.node(of: event) == node, case .note(let text?) = event.body else { return nil }
       return replay.events.source.symbols.bytes(of: text).includes("held the lock") ? text : nil
     }.first
-    let isLong: Bool = stall.milliseconds(since: start).map { $0 > 1000 && waiting.count > 1 } ?? (waiting.count >= 2 * patience)
+    let isLong: Bool = stall.milliseconds(since: start).map { $0 > 1000 && waiting.count > 1 } ?? (waiting.count >= patience + 3)
     guard start >= 0, isLong || (note != nil && stall.hasFailed) else { return }
     findings.add(.answerRequests, .hint, at: start, node: node) {
       let silence: String = waiting.isEmpty ? "did nothing after this" : "answered none of the \(waiting.count) requests from here on"
