@@ -74,6 +74,7 @@ struct ReplyTests {
     """,
     // A kept vote that the node never acts on.
     "\(askedAgain); 2 is follower 2 0; 2 is follower 2 1; 2>1 VR term:2 granted:true",
+    "\(leading()); 1 is candidate 2 0; 1>2 V term:2; 2 is follower 2 1; 2>1 VR term:2 granted:true; 1 is leader 2 1",
     // Other threads send appends while the higher term waits for the lock.
     "\(leading()); 2 is candidate 3 2; \(ignored); 0/1 A term:1 prevIndex:0; 0/2 A term:1 prevIndex:0; 0 is follower 3 -1",
     // The replies answer requests of an earlier term.

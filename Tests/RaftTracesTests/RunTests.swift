@@ -81,6 +81,10 @@ struct RunTests {
     ("0 state term:0 commit:-1", #"f0:1: "commit" is -1, so the log indexes seem to begin at 0"#),
     ("0 log from:0 entries:[{term:1}]", #"f0:1: "from" is below 1"#), ("0 apply index:0", #"f0:1: "index" is below 1"#),
     ("0 log from:1 entries:[{term:0},{term:1}]", "f0:1: entry 1 has term 0, so it seems to be a placeholder"),
+    (
+      "0 state role:\"leader\" term:1\n0 log from:1 entries:[{term:1},{term:1}]\n0 log from:2 entries:[]\n0 apply index:2",
+      "f0:3: the log seems to have been compacted"
+    ),
     ("0 state term:1\n0 state role:2", #"f0:2: the role is the number "2""#),
     (
       "1 log from:1 entries:[{term:1,value:1},{term:1,value:2}]\n0 log from:1 entries:[{term:1,value:1},{term:1,value:2}]\n"

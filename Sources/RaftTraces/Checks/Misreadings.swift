@@ -9,6 +9,9 @@ struct Misreadings {
       return "\(place): the events of several clusters seem to be mixed, so they cannot be checked; run one test at a time, for example "
         + "with go test -parallel 1"
     }
+    if let node = violation.node, omitsSnapshot(node, at: Int32(violation.step - 1)) {
+      return "\(place): the log seems to have been compacted; print a snapshot event, and keep the indexes of the remaining entries"
+    }
     var first: (position: Int32, cause: String)?
     for node in replay.allNodes {
       for line in replay[node].lines.indices where replay[node].lines[line].kind == .log {
@@ -43,6 +46,17 @@ struct Misreadings {
     }
     // A program that prints its state at every tick repeats it more often than that.
     return starts.count { $0 > 1 } > max(starts.count / 2, 1) && starts.allSatisfy { $0 <= 4 }
+  }
+
+  /// Whether the node's log shrinks here, and the node then applies an entry beyond its end, in a run that reports no snapshot.
+  private func omitsSnapshot(_ node: Node, at position: Int32) -> Bool {
+    let (history, line): (NodeHistory, Int) = (replay[node], replay[node].line(at: Int(position)))
+    guard history.lines[line].kind == .log, let before = replay.logs.lastIndex(of: history[line - 1].log),
+      replay.logs.log(history[line].log, lacks: before), let apply = history.nearest(.apply, from: line, direction: 1),
+      let index = history[apply].applied
+    else { return false }
+    return replay.logs.log(history[apply].log, lacks: index)
+      && replay.nodes.allSatisfy { $0.lines.allSatisfy { $0.state.log.snapshotIndex == 0 } }
   }
 
   private func cause(_ node: Node, _ line: Int) -> String? {

@@ -33,7 +33,7 @@ struct VoteOrigins {
       }
       for (line, term, vote) in entered where (senders[term, default: 0] | senders[0, default: 0]) & 1 << UInt64(vote) == 0 {
         let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
-        if window.lines.allSatisfy({ history[$0].role != .candidate }) { kept[Key(node: node, term: term)] = line }
+        if vote != node || window.lines.allSatisfy({ history[$0].role != .candidate }) { kept[Key(node: node, term: term)] = line }
       }
     }
   }

@@ -35,7 +35,7 @@ struct VoteReplyCheck {
     let isNewTerm: Bool = history[exchange.lines.lowerBound].term ?? term < term
     let hasRecovered: Bool = lastTermWon >= term || (!isNewTerm && lastTerm < term + 2)
     if case .node(let other) = vote, other != candidate {
-      guard let kept = origins.lineKeepingVote(of: node, in: term) else { return }
+      guard history[settled].role != .candidate, let kept = origins.lineKeepingVote(of: node, in: term) else { return }
       let certainty: Finding.Certainty = findings.certainty(ofDelay: hasRecovered ? .temporary : .lasting)
       return findings.add(.clearVote, certainty, at: history.lines[kept].position, node: node) {
         "\(replay.subject(node)) entered term \(term) and kept its vote for \(other == node ? "itself" : replay.name(other)) from an earlier "

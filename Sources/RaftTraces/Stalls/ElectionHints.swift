@@ -34,6 +34,8 @@ struct ElectionHints {
     let terms: Int = Set(stall.campaigns.map { $0.term }).count
     guard splits.count >= 3, 2 * splits.count >= (stall.hasFailed ? min(terms, rivals.count + 2) : rivals.count) else { return }
     let gaps: [Int] = splits.compactMap { replay.milliseconds(from: $0[0].position, to: $0[1].position) }
+    // On a slow network, candidates that start far apart split the vote too.
+    guard 2 * gaps.count(where: { $0 > 50 }) <= gaps.count || Set(gaps).count == 1 else { return }
     findings.add(.randomTimeouts, .hint, at: splits[0][1].position, node: splits[0][1].node) {
       let timing: String = gaps.max().map { ", starting within \(max($0, 1)) ms of each other" } ?? ""
       return "\(replay.subject(splits[0][0].node)) and \(replay.name(splits[0][1].node)) split the vote in term \(splits[0][0].term). "
@@ -165,7 +167,9 @@ struct ElectionHints {
       let idle: Int? = stall.milliseconds(since: position)
       let missed: Int = replay.messages.messages.reversed().prefix { $0.position > position }.count { $0.to == node && $0.isFromLeader }
       let isIdle: Bool = (isSilent || replay.reported.contains(.receive)) && (idle.map { $0 > 2500 } ?? (missed > 30))
-      guard isIdle || (isSilent && idle ?? 0 < 100 && stall.failure(mentions: "gotnone", "noleader", "agreement")) else { continue }
+      guard
+        isIdle || (isSilent && idle ?? 0 < 100 && stall.campaigns.count <= 3 && stall.failure(mentions: "gotnone", "noleader", "agreement"))
+      else { continue }
       findings.add(.electionTimer, .hint, at: position, node: node) {
         let duration: String = idle.flatMap { $0 > 2500 ? " for \($0) ms" : nil } ?? ""
         return "After this, \(replay.name(node)) heard from no leader\(duration), but started no\(state.role == .candidate ? " new" : "") "
