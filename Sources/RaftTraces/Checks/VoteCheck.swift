@@ -73,7 +73,7 @@ struct VoteCheck {
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
         !window.isCutShort && window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
-      if isSettled && !isRestored && isHarmlessToClear(term, node, line) {
+      if isSettled && history[former.line].incarnation == state.incarnation && isHarmlessToClear(term, node, line) {
         ballots[term]?.isCleared = true
         findings.add(.keepVote, .warning, at: history.lines[line].position, node: node) {
           "\(replay.subject(node)) cleared its vote in term \(term) (cast at \(replay.place(history.lines[former.line].position))) without "
