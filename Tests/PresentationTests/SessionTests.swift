@@ -257,11 +257,15 @@ import Testing
     #expect(page.contains("Fast track or classic Raft?"))
   }
 
-  @Test("O opens the gallery: lessons and scenarios, each with one line; Enter opens one, a lesson with its text beside the cluster")
+  @Test("O opens the gallery: lessons and scenarios, each with its description; Enter opens one, a lesson with its text beside the cluster")
   func gallery() throws {
     let driver = try ScreenDriver()
     driver.type("O")
-    for lesson in BuiltInLesson.all { #expect(driver.shows(lesson.name)) }
+    for lesson in BuiltInLesson.all {
+      #expect(driver.shows(lesson.name) && driver.shows(String(lesson.teaches.split(separator: " ").last ?? "")))
+      driver.press(.down)
+    }
+    for _ in BuiltInLesson.all { driver.press(.up) }
     let position = try #require(BuiltInLesson.all.firstIndex { $0.name == "the-fast-track" })
     for _ in 0..<position { driver.press(.down) }
     driver.press(.enter)

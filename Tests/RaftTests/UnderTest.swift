@@ -17,6 +17,10 @@ extension RawNode {
   /// - Parameter mutants: The rules to disable. Use this to test that the invariant checks detect the resulting violation.
   init(underTest config: Config, storage: Store, mutants: BrokenRules = []) throws {
     let broken = mutants.union(.underTest)
-    try self.init(config: config, storage: storage, broken: broken, checksItself: mutants.isSound ? nil : true)
+    do { try self.init(config: config, storage: storage, broken: broken, checksItself: mutants.isSound ? nil : true) } catch {
+      // The tests are about the errors that users see, so let the public initializer fail in its own way.
+      _ = try RawNode(config: config, storage: storage)
+      throw error
+    }
   }
 }

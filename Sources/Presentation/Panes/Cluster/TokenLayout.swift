@@ -50,14 +50,27 @@ struct TokenLayout {
     for token in view.tokens {
       guard let lane = TokenLane(NodeLink(from: token.message.from, to: token.message.to), geometry, in: room) else { continue }
       var item = Item(token: token, lane: lane)
-      if let rect = previous[token.message.number], keep(&item, at: rect) { items.append(item) } else { unplaced.append(item) }
+      if let rect = previous[token.message.number], isFree(rect, margin: 0) {
+        keep(&item, at: rect)
+        items.append(item)
+      } else {
+        unplaced.append(item)
+      }
+    }
+    for position in items.indices.reversed() where items[position].stops.isEmpty {
+      let item: Item = items.remove(at: position)
+      items.append(placed(item, notBefore: item.rect) ?? item)
     }
     // Moving one token can make room for another, so go round twice.
     for _ in 0..<2 {
       for position in items.indices { advance(position) }
     }
     for item in unplaced.filter({ !$0.token.message.isRoutine }) + unplaced.filter({ $0.token.message.isRoutine }) {
-      place(item, notBefore: previous[item.token.message.number])
+      if let item = placed(item, notBefore: nil) {
+        items.append(item)
+      } else if item.token.message.status != .blocked && item.token.message.status != .lost {
+        hiddenCount += 1 + item.token.otherCount
+      }
     }
     for position in items.indices { markIfStopped(position) }
   }
@@ -66,12 +79,12 @@ struct TokenLayout {
     TokenPlaces(boxes: geometry.boxes, rects: Dictionary(uniqueKeysWithValues: items.map { ($0.token.message.number, $0.rect) }))
   }
 
-  /// Leaves a token where it was, provided that it still has a form of that width.
-  private func keep(_ item: inout Item, at rect: Rect) -> Bool {
-    guard let text = forms(of: item).first(where: { $0.columns == rect.width }), isFree(rect, margin: 0) else { return false }
+  /// Leaves a token where it was. If its text or its lane has changed, it gets no stops, and waits there until it can be placed further on.
+  private func keep(_ item: inout Item, at rect: Rect) {
+    let text: StyledText = forms(of: item).first { $0.columns <= rect.width } ?? StyledText()
     prepare(&item, text)
     item.rect = rect
-    return item.stops.contains(rect)
+    if !item.stops.contains(rect) { item.stops = [] }
   }
 
   private mutating func advance(_ position: Int) {
@@ -82,8 +95,8 @@ struct TokenLayout {
     }
   }
 
-  /// Puts a token in the free place that is nearest to its goal, in the longest form for which there is one.
-  private mutating func place(_ item: Item, notBefore previous: Rect?) {
+  /// Returns the token in the free place that is nearest to its goal, in the longest form for which there is one.
+  private func placed(_ item: Item, notBefore previous: Rect?) -> Item? {
     var item: Item = item
     let forms: [StyledText] = forms(of: item)
     let least: Int = previous.map(item.lane.distance) ?? .min
@@ -96,12 +109,10 @@ struct TokenLayout {
           let stop = order.lazy.map({ item.stops[$0] }).first(where: { item.lane.distance(of: $0) >= least && isFree($0, margin: margin) })
         else { continue }
         item.rect = stop
-        return items.append(item)
+        return item
       }
     }
-    // Rather than hide a token whose new text fits only further back, let it go back.
-    if previous != nil { return place(item, notBefore: nil) }
-    if item.token.message.status != .blocked && item.token.message.status != .lost { hiddenCount += 1 + item.token.otherCount }
+    return nil
   }
 
   private func isFree(_ rect: Rect, margin: Int, ignoring own: Int? = nil) -> Bool {
@@ -130,7 +141,7 @@ struct TokenLayout {
   private mutating func markIfStopped(_ position: Int) {
     let item: Item = items[position]
     if item.token.message.status == .lost { items[position].symbol = "×" }
-    if item.token.message.status == .blocked && item.goal == item.stops.count - 1 { items[position].symbol = "ø" }
+    if item.token.message.status == .blocked && item.goal >= item.stops.count - 1 { items[position].symbol = "ø" }
   }
 
   /// The ways to write a token, longest first.

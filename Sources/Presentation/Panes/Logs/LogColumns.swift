@@ -29,7 +29,7 @@ struct LogColumns {
     Density(isPadded: true, valueLength: 32, minimumWidth: 17), Density(isPadded: true, valueLength: 32, minimumWidth: 11),
     Density(isPadded: false, valueLength: 32, minimumWidth: 7), Density(isPadded: false, valueLength: 12, minimumWidth: 7),
     Density(isPadded: false, valueLength: 12, minimumWidth: 7, dropsOldTerms: true),
-    Density(isPadded: false, valueLength: 6, minimumWidth: 7, dropsOldTerms: true),
+    Density(isPadded: false, valueLength: 8, minimumWidth: 7, dropsOldTerms: true),
   ]
   /// The position in `densities` from which on columns are narrowed one by one.
   private static let unpadded: Int = 2

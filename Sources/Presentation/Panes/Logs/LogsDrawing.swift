@@ -52,7 +52,8 @@ struct LogsDrawing {
     guard !rect.isEmpty else { return }
     let labels: [StyledText] = labels(canvas.glyphs)
     let labelWidth: Int = max(labels.map { $0.columns }.max() ?? 0, 10) + 1
-    let showsProgress: Bool = view.nodes.contains { $0.progress != nil } && rect.width - labelWidth >= 36
+    let showsProgress: Bool =
+      view.nodes.contains { $0.progress != nil } && hasRoomForProgress(width: rect.width - labelWidth, canvas.glyphs)
     let table: Rect = rect.columns(0, count: rect.width - (showsProgress ? Self.progressTitle.count : 0))
 
     // Use spare rows for the legend first, then for a taller header, and then for spacing between the nodes.
@@ -105,6 +106,15 @@ struct LogsDrawing {
       line += 1
     }
     for (offset, text) in footer.enumerated() { canvas.write(text, row: max(rect.height - footer.count, line) + offset, in: rect) }
+  }
+
+  /// The next and match indexes give way if they would push a highlighted entry out of view.
+  private func hasRoomForProgress(width: Int, _ glyphs: GlyphSet) -> Bool {
+    guard width >= 36 else { return false }
+    guard !highlights.isEmpty else { return true }
+    let columns = LogColumns(view, width: width - Self.progressTitle.count - max(laterText.columns, 1), isLarge: false, glyphs: glyphs)
+    let hidden: ArraySlice<LogColumn> = view.columns.prefix(columns.columns.first?.position ?? 0)
+    return !hidden.contains { column in view.nodes.contains { highlights.contains(.cell($0.id, column.index)) } }
   }
 
   private func labels(_ glyphs: GlyphSet) -> [StyledText] {
