@@ -86,7 +86,7 @@ import Testing
     let part = try fastraft("export", "fast-commit", "--format", "text", "--part", "messages", "--from", "20", "--to", "22")
     #expect(part.status == 0 && part.output.contains("append") && !part.output.contains("request vote"))
     for wrong in [
-      ["--format", "jsonl", "--part", "logs"], ["--format", "svg", "--from", "3"], ["--format", "mermaid", "--from", "30", "--to", "20"],
+      ["--format", "jsonl", "--part", "logs"], ["--format", "text", "--from", "3"], ["--format", "mermaid", "--from", "30", "--to", "20"],
       ["--format", "svg", "--part", "clock"],
     ] {
       let result = try Fastraft.run(["export", "fast-commit"] + wrong)
