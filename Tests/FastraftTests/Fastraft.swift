@@ -6,8 +6,7 @@ enum Fastraft {
   static let path = TerminalHarness.builtProgram("fastraft")
 
   /// The usage line in error messages.
-  static let usage =
-    "usage: fastraft [<file>] [--nodes <count>] [--seed <number>] [--classic] [--tuned] [--plain] [--ascii] [--theme <name|path>] [--color <when>] [--mouse] [--present] [--autoplay] [--no-motion] [--names <paper|etcd>]"
+  static let usage = "usage: fastraft [<file>] <options>"
 
   /// Runs the program in a minimal environment, so that the developer's configuration has no effect.
   static func run(
