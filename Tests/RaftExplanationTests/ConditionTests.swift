@@ -40,7 +40,8 @@ import Testing
       "S3 is missing entry 2, because the append that carried it was lost in event 15"),
     Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new` and"),
     Case(
-      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut", "Run `reconnect 2>1`, `propose 2 x` and"),
+      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut",
+      "Run `reconnect 2>1`, `propose 2 x` and"),
     Case(
       "nodes=3 fast", "remove 3; settle; propose 3 x; play 300", "not commit 4",
       "‘x’ is waiting at S3, which proposed it for index 3. S3 is not a member of S1's configuration."),
