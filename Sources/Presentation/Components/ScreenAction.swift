@@ -20,6 +20,8 @@ enum ScreenAction: Sendable {
   case remember(String)
   /// Replace the current run.
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
+  /// Replace the current run with a new one. The note is added to the notice.
+  case start(ClusterSettings, note: String)
   /// Go to an event on this branch.
   case seek(Int)
   /// Go to an event on another branch, or in another run of a trace.
@@ -31,6 +33,8 @@ enum ScreenAction: Sendable {
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)
+  /// Offer the actions of the selected node, if the source has any.
+  case openNodeMenu
   /// Select a message and focus the messages pane.
   case selectMessage(MessageNumber)
   /// Focus a pane.

@@ -1,3 +1,5 @@
+import Raft
+
 /// Finds where a new cluster begins from the events themselves, because many test frameworks print nothing between two tests.
 ///
 /// A new cluster shows as nodes that are back at the start. It must not be confused with nodes that lose their state in a restart, or that
@@ -101,7 +103,7 @@ struct ClusterSplitter {
       return lines.contains { $0 != .heading } || (bootsWithRestart && (!lines.isEmpty || (wasAllDown && ahead.fresh.count > 1)))
     }
     if !lines.isEmpty || wasAllDown { return true }
-    return ahead.continuing.isEmpty && (ahead.fresh.count > 1 || (nodes.count == 1 && ahead.hasElection))
+    return ahead.continuing.isEmpty && (ahead.fresh.count > 1 || (nodes.count == 1 && ahead.hasElection && first.canBeginCluster))
   }
 
   /// Whether a node that was in the known state is back at the start.
