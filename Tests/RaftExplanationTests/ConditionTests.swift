@@ -50,6 +50,10 @@ import Testing
       "nodes=3 fast", "joint add 4 remove 3 explicit; settle; propose 2 x", "",
       "Votes go straight to the leader. The fast track is closed at S1: the configuration is joint."),
     Case("nodes=3 fast", "propose 2 x", "", "If all messages were delivered in order, ‘x’ commits at index 2 on the fast track."),
+    Case(
+      "nodes=4 seed=92 fast votes-by-id prevote",
+      "crash 3; propose 1 a; step 9; propose 2 b; step 2; propose 2 c; propose 4 d; step 7; propose 2 e; remove 2; step 28", "not commit",
+      "‘e’ has lost its index to another value, and is waiting at S2 for another attempt. S2 is not a member of S1's configuration. ‘d’"),
     Case("nodes=3 fast", "read 1 k; drop all", "not read", "Read index rule"),
     Case("nodes=5 classic", "campaign 2; deliver 2>3; duplicate 3>2; deliver 3>2; deliver 3>2", "", "has already counted S3's vote: 2 for"),
     Case(

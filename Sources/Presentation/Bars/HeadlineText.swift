@@ -53,6 +53,7 @@ extension HeadlineText {
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       return "Press \(keys.name(of: .forward)) to deliver the next message."
     }
+    if run.cluster.node(context.ui.selectedNode)?.isAlive == false { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
     if view.leader == nil { return "Press \(keys.name(of: .campaign)) to start an election at \(selected)." }
     if !view.network.sides.isEmpty {
       return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."

@@ -20,6 +20,8 @@ struct PendingProposal: Hashable, Sendable {
   var place: Place
 
   var value: EntryValue { EntryValue(entry) }
+  /// False for a forwarded value, and for a fast proposal between two attempts.
+  var hasIndex: Bool { entry.index > 0 }
 
   func holds(in cluster: Cluster) -> Bool {
     guard let holder = cluster.node(node), cluster.commits[entry.index]?.entry.data != entry.data else { return false }

@@ -99,6 +99,7 @@ struct Wording {
     case .timeoutNowLost(_, let node):
       (node, "has not campaigned, and no \(MessageKind.timeoutNow) is on its way to it")
 
+    case .committed(let index, let value, _, _, 0): (nil, "index \(index) is committed: the run starts with \(value.phrase) there")
     case .committed(let index, let value, let track, let node, let event):
       (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
     case .unaware(let leader, let first, let last):
@@ -255,9 +256,10 @@ extension Wording {
     return switch proposal.place {
     case .leaderLog: "is at index \(index) in the leader's log"
     case .message: "has been forwarded by \(node)"
+    case .proposer where !proposal.hasIndex: "has lost its index to another value, and is waiting at \(node) for another attempt"
     case .proposer: "is waiting at \(node), which proposed it for index \(index)"
     case .log: "is at index \(index) in \(node)'s log"
-    case .slot: "is self-approved at index \(index) on \(node), but no node is proposing it any more"
+    case .slot: "is self-approved at index \(index) on \(node), but no node is proposing it"
     }
   }
 

@@ -80,11 +80,12 @@ struct CommitQuestion: Question {
     }
     let links: [Fault] =
       cluster.faults(on: Link(from: node, to: leader), [.fastProposal]) + cluster.faults(on: Link(from: leader, to: node), [.append])
+    let reach: [Claim] = down + facts(.notMember(node: node, viewer: leader)) + claims(links)
+    guard proposal.hasIndex else { return start + reach }
     let atLeader: Claim =
       replica.log.entry(at: index).map { .holds(node: leader, index: index, value: EntryValue($0)) }
       ?? .nothingAt(leader: leader, index: index)
-    return start + down + facts(.notMember(node: node, viewer: leader)) + claims(links)
-      + (winner.isEmpty ? [atLeader] + transfer(at: leader) : winner)
+    return start + reach + (winner.isEmpty ? [atLeader] + transfer(at: leader) : winner)
   }
 
   /// The entry that is expected to commit, normally the leader's entry at the index. If there is no leader, this is the entry that the
@@ -199,10 +200,10 @@ struct CommitQuestion: Question {
           [.fastProposal, .fastVote].contains($0.message.kind) && $0.message.carries(index: index)
         })
     else { return false }
-    findings.rule = .r5
     // Omit the vote count if the leader has appended a value but has not tallied any votes yet. In that state, the leader's own vote would
     // be missing from the count.
     if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
+      findings.rule = .r5
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }
     findings.needs += facts(.fastQuorumLost(leader: leader, index: index))

@@ -12,7 +12,7 @@ struct FastTrackQuestion: Question {
       return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)], rule: .r3))
     }
     let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
-    var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule ?? .r3)
+    var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
     guard let closure else {
       findings.status = .happened
       addMissingFastQuorum(at: leader, raft.replica, to: &findings)

@@ -25,7 +25,9 @@ extension WhyNot.Advice {
   /// Turns the best result of a search into commands. Nil if the search found no way to reach the goal.
   init?(_ search: SearchResult, goal: Goal, in run: Run) {
     var plan: RecordingCluster = RecordingCluster(run.cluster)
-    if let way = search.ways.first {
+    // A reply that is already in flight takes one command, whereas an older request takes two.
+    let direct: WhyNot.Solution? = search.ways.first { $0.steps.count == 1 && $0.steps[0].answerTo == nil }
+    if let way = direct ?? search.ways.first {
       for input in search.opening { plan.take(input) }
       var inOrder: RecordingCluster = plan
       for step in way.steps { plan.complete(step) }
