@@ -40,7 +40,8 @@ import Testing
       "S3 is missing entry 2, because the append that carried it was lost in event 15"),
     Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new` and"),
     Case(
-      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut", "Run `reconnect 2>1`, `propose 2 x` and"),
+      "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut",
+      "Run `reconnect 2>1`, `propose 2 x` and"),
     Case(
       "nodes=3 fast", "remove 3; settle; propose 3 x; play 300", "not commit 4",
       "‘x’ is waiting at S3, which proposed it for index 3. S3 is not a member of S1's configuration."),
@@ -49,6 +50,10 @@ import Testing
       "nodes=3 fast", "joint add 4 remove 3 explicit; settle; propose 2 x", "",
       "Votes go straight to the leader. The fast track is closed at S1: the configuration is joint."),
     Case("nodes=3 fast", "propose 2 x", "", "If all messages were delivered in order, ‘x’ commits at index 2 on the fast track."),
+    Case(
+      "nodes=4 seed=92 fast votes-by-id prevote",
+      "crash 3; propose 1 a; step 9; propose 2 b; step 2; propose 2 c; propose 4 d; step 7; propose 2 e; remove 2; step 28", "not commit",
+      "‘e’ has lost its index to another value, and is waiting at S2 for another attempt. S2 is not a member of S1's configuration. ‘d’"),
     Case("nodes=3 fast", "read 1 k; drop all", "not read", "Read index rule"),
     Case("nodes=5 classic", "campaign 2; deliver 2>3; duplicate 3>2; deliver 3>2; deliver 3>2", "", "has already counted S3's vote: 2 for"),
     Case(
