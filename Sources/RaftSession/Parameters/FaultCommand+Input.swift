@@ -28,7 +28,7 @@ extension FaultCommand {
   /// The command as the screen shows it. Nodes are sent `description`, which says `mend` for `reconnect`.
   package var shownText: String {
     guard case .links(_, .cut(false)) = self else { return description }
-    return Command.reconnect.name + description.drop { $0 != " " }
+    return "reconnect" + description.drop { $0 != " " }
   }
 
   /// The event that represents this fault command in a run's journal.
