@@ -2,8 +2,8 @@ import RaftSimulation
 
 /// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.
 ///
-/// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and `= BRANCH NAME`
-/// names one. Every other line is an input, encoded as in a share token.
+/// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and
+/// `= BRANCH NAME` names one. Every other line is an input, encoded as in a share token.
 package struct WorkLog {
   private struct Written {
     var eventCount: Int
@@ -67,7 +67,7 @@ package struct WorkLog {
     let lines: [ArraySlice<UInt8>] = Array(text.utf8).split(separator: UInt8(ascii: "\n"))
     let headerCount: Int = 1 + lines.dropFirst().prefix { $0.starts(with: "given ".utf8) }.count
     let header: String = lines.prefix(headerCount).map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\n")
-    guard let settings = ClusterSettings(header: header) else { return nil }
+    guard !lines.isEmpty, let settings = ClusterSettings(header: header) else { return nil }
     var run: Run = lesson ?? Run(settings: settings)
     for line in lines.dropFirst(headerCount) {
       guard replay(line.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }, on: &run) else { return nil }
