@@ -38,7 +38,7 @@ import Testing
     Case(
       "nodes=3 classic", "propose 1 a; drop 1>3; propose 1 b; deliver 1>3; drop 3>1; propose 1 c", "not commit 3",
       "S3 is missing entry 2, because the append that carried it was lost in event 15"),
-    Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new` and"),
+    Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new`,"),
     Case(
       "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut",
       "Run `reconnect 2>1`, `propose 2 x` and"),

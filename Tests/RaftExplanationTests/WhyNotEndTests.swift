@@ -79,7 +79,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
       present: ["S2 has moved on from term 1 to term 2"]),
-    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, absent: ["Waiting is enough"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, present: ["from S2 to S1 is cut"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
     // Delivering one message can trigger another that helps to reach the goal.
     Case(

@@ -105,7 +105,7 @@ private struct Respeller {
   }
 
   @Test func aQuotedLessonIsRead() throws {
-    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | Text.", file: "l")
+    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | {S1|leader} leads.", file: "l")
     #expect(lesson.title == "T" && lesson.pages.map(\.title) == ["P"] && lesson.pages[0].items.count == 2)
   }
 

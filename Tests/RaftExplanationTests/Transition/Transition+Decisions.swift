@@ -96,7 +96,8 @@ extension Transition {
     case .decided(let index, let content, let votesForContent, let count, _, _, let cause):
       let known: [NodeID: ContentID] = votes(at: index, of: id, by: decision)
       return was(id) { $0.log.lastIndex < index && decides($0, cause, votes: count) } && isLogged(index, content)
-        && known.count == count && known.values.count { $0 == content } == votesForContent
+        && known.values.count { $0 == content } == votesForContent
+        && (known.count == count || was(id) { known.count - Self.votesWithoutValue(at: index, $0) == count })
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return isLogged(index, content) && byMajority == (2 * reports.count { $0.content == content } > grants.count)
         && reports.allSatisfy { report in
@@ -218,5 +219,12 @@ extension Transition {
     case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false
     case .fastTrackClosed: ever(leader.id) { $0.fastTrackClosedReason != nil }
     }
+  }
+}
+
+extension Transition {
+  /// A decision leaves out the votes for which the leader has only a content ID.
+  fileprivate static func votesWithoutValue(at index: LogIndex, _ leader: Replica) -> Int {
+    leader.fastTallies.filter { $0.index == index }.flatMap(\.candidates).filter { $0.entry == nil }.flatMap(\.voters).count
   }
 }

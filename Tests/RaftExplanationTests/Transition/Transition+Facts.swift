@@ -17,6 +17,7 @@ extension Transition {
     case .readAsked(let read): return input == .read(node: read.node, key: read.key) && read.number == after.readCount
     case .delivered(let item): return input == .deliver(item.number) && isGone(item)
     case .dropped(let item): return input == .drop(item.number) && isGone(item)
+    case .lost(let item, .receiverDown) where input == .restart(item.message.to): return isGone(item) && after.settings.dropsWhenDown
     case .lost(let item, let status): return isGone(item) && old.status(of: item) == status && status != .inFlight
     case .duplicated(let item): return new.message(item.number) == item && old.messages.contains { $0.message == item.message }
     case .held(let item): return new.message(item.number)?.isHeld == true
