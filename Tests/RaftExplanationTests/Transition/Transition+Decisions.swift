@@ -225,6 +225,6 @@ extension Transition {
 extension Transition {
   /// A decision leaves out the votes for which the leader has only a content ID.
   fileprivate static func votesWithoutValue(at index: LogIndex, _ leader: Replica) -> Int {
-    leader.fastTallies.filter { $0.index == index }.flatMap(\.candidates).filter { $0.entry == nil }.flatMap(\.voters).count
+    leader.fastTallies.filter { $0.index == index }.flatMap(\.candidates).filter { $0.entry.lacksPayload }.flatMap(\.voters).count
   }
 }
