@@ -72,7 +72,7 @@ struct Subcommands: ParsableCommand {
     let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.course.map(\.name))
     if subcommands.contains(word) || scenarios.contains(word) { return arguments }
     let isFile: Bool = TextFile.exists(word)
-    if isFile ? isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
+    if isFile ? LessonSource.isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
       return ["lesson"] + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
     if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
@@ -90,12 +90,5 @@ struct Subcommands: ParsableCommand {
       !TextFile.exists(argument)
     else { return argument }
     return "--\(name.lowercased())\(value ?? "")"
-  }
-
-  /// Whether the file is a lesson. `.lesson.txt` is accepted because Notepad appends `.txt`. A file that parses as a scenario is not a
-  /// lesson, whatever its name.
-  static func isLesson(file name: String) -> Bool {
-    guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
-    return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
   }
 }

@@ -67,7 +67,7 @@ extension ClusterSettings {
   /// Parses a ``header``. Returns nil if it is malformed, or if its state cannot occur.
   init?(header: String) {
     let lines: [String] = header.unicodeScalars.split(separator: "\n").map { String($0) }
-    guard var settings: ClusterSettings = try? ScenarioSettings.parse(lines.first ?? "") else { return nil }
+    guard let first: String = lines.first, var settings: ClusterSettings = try? ScenarioSettings.parse(first) else { return nil }
     for line in lines.dropFirst() {
       var scanner: ScalarScanner = ScalarScanner(line)
       guard scanner.take("given "), (try? settings.given.edit(scanner.rest)) != nil else { return nil }

@@ -35,10 +35,17 @@ enum LessonSource {
     return (lesson, name)
   }
 
+  /// Whether the file is a lesson. `.lesson.txt` is accepted because Notepad appends `.txt`. A file that parses as a scenario is not a
+  /// lesson, whatever its name.
+  static func isLesson(file name: String) -> Bool {
+    guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
+    return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
+  }
+
   /// Runs a lesson. Returns nil unless `name` is that of a built-in lesson or a `.lesson` file.
   static func playback(ifLesson name: String) throws -> LessonPlayback? {
     let isBuiltIn: Bool = !TextFile.exists(name) && Keyword.match(name, in: BuiltInLesson.course.map(\.name)) != nil
-    guard isBuiltIn || Subcommands.isLesson(file: name) else { return nil }
+    guard isBuiltIn || isLesson(file: name) else { return nil }
     let lesson: Lesson = try load(name).lesson
     do { return try LessonPlayback(lesson, file: name) } catch { throw Failure.failed(error.description) }
   }
