@@ -54,10 +54,21 @@ extension Trait where Self == ConditionTrait {
   }
 
   @Test("A broadcast names all its receivers until its row scrolls away", arguments: [3, 5]) func wholeRows(nodeCount: Int) throws {
-    let commands = (1...8).flatMap { ["propose 1 v\($0)", "settle", "propose 2 w\($0)", "settle"] }
-    let parts = try data(of: WebPageExport.text(of: elected(then: commands, nodeCount: nodeCount)))["parts"] as? [Any] ?? []
-    let rows = parts.compactMap { $0 as? [String: Any] }.filter { $0["reply"] as? Bool == false }
-    #expect(Set(rows.compactMap { $0["route"] as? String }) == ["S1→all", "S2→all"])
+    let commands = (1...3).flatMap { ["propose 1 v\($0)", "settle", "propose 2 w\($0)", "settle"] }
+    var run = try elected(then: commands, nodeCount: nodeCount)
+    let parts = try data(of: WebPageExport.text(of: run))["parts"] as? [Any] ?? []
+    let shown = parts.compactMap { $0 as? [String: Any] }.filter { $0["reply"] as? Bool == false }
+      .map { row in ["route", "text", "detail"].compactMap { row[$0] as? String } }
+    // A row grows while its messages are being sent, so compare with every row that the whole history ever has.
+    var (history, whole) = (MessageHistory(), Set<[String]>())
+    run.seek(to: 0)
+    while !run.isAtHead {
+      run.stepForward()
+      history.extend(from: run.cursor, in: run)
+      let view = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
+      whole.formUnion(view.sequence.compactMap(\.group).map { [$0.route(in: view), $0.content.summary, $0.content.detail] })
+    }
+    #expect(shown.count > 12 && Set(shown).subtracting(whole) == [])
   }
 
   /// Checks the log history stored in the web page against complete logs rebuilt from the run at every event.
