@@ -17,17 +17,18 @@ public enum JSONLinesExport {
     var replay: RunReplay = RunReplay(run)
     var body: String = ""
     names.render { while let event = replay.next() { body += line(of: event) + "\n" } }
-    let header: String = JSONText.object([
+    var header: [(String, String)] = [
       ("format", JSONText.string("fastraft-run")), ("version", "1"), ("cluster", JSONText.string(run.settings.line)),
       ("events", "\(run.eventCount)"), ("digest", JSONText.string(String(replay.run.stateDigest(), radix: 16))),
-    ])
-    return header + "\n" + body
+    ]
+    if !run.settings.given.isEmpty { header.append(("given", JSONText.array(run.settings.given.lines.map { JSONText.string($0) }))) }
+    return JSONText.object(header) + "\n" + body
   }
 
   private static func line(of event: RunReplay.Event) -> String {
     let record: EventRecord = event.record
     var members: [(String, String)] = [
-      ("event", "\(record.number)"), ("time", "\(record.time)"), ("command", JSONText.string("\(Command(for: record.input))")),
+      ("event", "\(record.number)"), ("time", "\(record.time)"), ("command", JSONText.string(Command(for: record.input).exportedText)),
       ("lines", JSONText.array(event.lines.map(object(of:)))),
       ("milestones", JSONText.array(record.milestones.map { JSONText.string($0.identifier) })),
     ]

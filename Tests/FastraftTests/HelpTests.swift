@@ -23,6 +23,35 @@ struct HelpTests {
     }
   }
 
+  @Test("--help groups the subcommands by what a user wants to do") func groups() throws {
+    let sections = try Fastraft.run(["--help"]).output.components(separatedBy: "\n\n").filter { $0.contains("SUBCOMMANDS:\n") }
+    let names = sections.map { $0.matches(of: /\n  ([a-z]+)/).map { String($0.output.1) } }
+    #expect(sections.map { $0.prefix { $0 != " " } } == ["LEARNING", "DEBUGGING", "VERIFICATION", "REAL", "SETUP"])
+    #expect(names.map(\.first) == ["lesson", "run", "verify", "serve", "config"] && names.last == ["config", "manual"])
+  }
+
+  @Test(
+    "The earlier name of a subcommand or option means the same as the new one",
+    arguments: [
+      (["traces"], ["validate"], "validate: expected files"), (["help", "traces"], ["help", "validate"], "fastraft validate <file>"),
+      (["--classic", "Traces", "x"], ["validate", "--classic", "x"], "require --seeds"),
+      (["attach", "x", "--orders", "y"], ["attach", "x", "--faults", "y"], "expected --faults and --token-file together"),
+    ])
+  func earlierNames(old: [String], new: [String], message: String) throws {
+    let (before, now) = (try Fastraft.run(old), try Fastraft.run(new))
+    #expect(before.status == now.status && before.output == now.output && before.errors == now.errors)
+    #expect((now.output + now.errors).contains(message), "\(now)")
+  }
+
+  @Test("Text says reconnect, and JSON keeps mend", arguments: ["reconnect", "mend"]) func reconnecting(verb: String) throws {
+    let files = try TemporaryFiles()
+    try files.write("cluster nodes=2 classic\ncut 1 2\n\(verb) 1 2\ncut 1>2\ncampaign 1\nsettle\n", to: "cut.fastraft")
+    let path = files.file("cut.fastraft").path
+    #expect(try Fastraft.run(["why", path, "--not", "elect 1"]).output.contains("`reconnect 1>2`"))
+    #expect(try Fastraft.run(["why", path, "--not", "elect 1", "--json"]).output.contains(#""fix":"`mend 1>2`""#))
+    #expect(try Fastraft.run(["export", path, "--format", "jsonl"]).output.contains(#""command":"mend 1 2""#))
+  }
+
   @Test("--version prints the changelog's newest version and the build details")
   func version() throws {
     let result = try Fastraft.run(["--version"])

@@ -188,7 +188,7 @@ private struct Pointer {
   func lists() throws {
     let pointer = try pointer("T")
     pointer.click("│ light", offset: 2)
-    #expect(pointer.driver.effects() == [.theme("light")])
+    #expect(pointer.driver.effects() == [.theme("light")] && pointer.picture().contains("╭─ Theme"))
     pointer.click("│ light", offset: 2)
     #expect(!pointer.picture().contains("╭─ Theme"))
     pointer.driver.type("M")
@@ -215,7 +215,7 @@ private struct Pointer {
     pointer.click("Esc close")
     pointer.driver.type("GP3lW")
     pointer.click(" fast track ", offset: 1)
-    #expect(!pointer.picture().contains("╭─ Why, event"))
+    #expect(!pointer.picture().contains("Why, event"))
     pointer.driver.press(.escape)
     pointer.driver.type(":de")
     pointer.click("deliver")

@@ -163,10 +163,6 @@ extension EventContextTests {
       present: ["pre-vote request"], absent: ["'s vote request"]),
   ]
 
-  /// Lines that must not appear in the event log.
-  static let absentLines = [
-    Case(lines: "campaign 1; settle; remove 3; add 3; settle", line: "already has that configuration"),
-    Case(lines: "campaign 1; settle; joint add 2 explicit; settle", line: "already has that configuration"),
-    Case(lines: "campaign 1; settle; learner 3; add 3; settle", line: "already has that configuration"),
-  ]
+  /// Changes of membership that end with the configuration that they began with.
+  static let roundTrips = ["remove 3; add 3", "joint add 2 explicit", "learner 3; add 3"]
 }

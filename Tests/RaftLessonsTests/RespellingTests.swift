@@ -56,7 +56,7 @@ private struct Respeller {
         words.append(word == "|" ? word : one(of: ["", "S"]) + word + one(of: ["", ","]))
       } else if ["delay", "latency"].contains(verb) && position == tokens.count - 1 {
         words.append(word + one(of: ["", "ms", " ms"]))
-      } else if ["cut", "mend"].contains(verb) {
+      } else if ["cut", "reconnect"].contains(verb) {
         words.append(word.replacing("-", with: one(of: ["-", "–", "↔"])))
       } else {
         // Don't change the case of the arguments of `expect`, `play` and `contend`, because they may be values.

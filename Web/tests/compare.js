@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { encodeFields, instantiate } from "../src/module.js";
-import { LARGE_NUMBER_COMMANDS, largeNumberFiles, RandomInputs } from "./inputs.js";
+import { LARGE_NUMBER_COMMANDS, largeNumberFiles, OVERSIZED_TRACES, RandomInputs } from "./inputs.js";
 
 const [modulePath, nativePath, inputCount = 20000, firstSeed = 1] = process.argv.slice(2);
 if (!nativePath) {
@@ -64,6 +64,24 @@ class Pair {
     }
   }
 
+  /** Steps through a lesson until it ends or leads on to the next one. In an exercise, it asks for a hint and watches the solution. */
+  async readLesson() {
+    const position = () => String([this.frame.place[4], this.frame.place[5]]);
+    const [, name] = this.frame.place;
+    for (const seen = new Set(); this.frame.place[1] === name && !seen.has(position());) {
+      seen.add(position());
+      assert.ok(seen.size < 2000, "the lesson does not end");
+      if (!this.frame.controls.some(([, label]) => label === "Begin again")) {
+        await this.send("key", "l");
+        continue;
+      }
+      await this.send("key", "z");
+      let { wake } = await this.send("key", "!");
+      for (let count = 0; wake !== null && count < 2000; count++) ({ wake } = await this.send("wait", wake));
+      await this.send("key", "Enter");
+    }
+  }
+
   async look(keys) {
     for (const key of keys) for (const name of [key, "Escape"]) await this.send("key", name);
   }
@@ -104,7 +122,7 @@ async function compareBuiltIn() {
   for (const [number, name] of lessons.entries()) {
     await compare(name, SIZES[number % SIZES.length], async (pair) => {
       await pair.open("link", `lesson/${name}`);
-      await pair.repeat("l", 10000);
+      await pair.readLesson();
     });
   }
 }
@@ -142,6 +160,10 @@ async function compareLargeNumbers() {
       await pair.send("key", "Q");
       await pair.send("open", ...file);
       await pair.look("Gw");
+    }
+    for (const text of OVERSIZED_TRACES) {
+      const [[, problem]] = JSON.parse(pair.respond(["open", 0, "a.log", text])).effects.filter(([name]) => name === "problem");
+      assert.match(problem, /^a\.log:1: "\w+" must be a whole number below 2\^29$/);
     }
   });
 }

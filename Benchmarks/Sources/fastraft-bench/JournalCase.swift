@@ -43,14 +43,14 @@ struct JournalCase {
     try run.perform(line: "campaign 1")
     while run.cursor < eventCount || logLength < entryCount {
       let meter = Meter()
-      act()
+      applyNextInput()
       clock += Double(meter.nanoseconds) / 1000
       if randomness.happens(.target, ordinal: UInt64(run.cursor), permille: permille) { digests.append((run.cursor, run.stateDigest())) }
     }
     forwardMicroseconds = clock / Double(run.eventCount)
   }
 
-  private mutating func act() {
+  private mutating func applyNextInput() {
     if run.cursor / 1000 > thousand {
       thousand = run.cursor / 1000
       if thousand % 20 == 9 { run.apply(.crash(3, .now)) }

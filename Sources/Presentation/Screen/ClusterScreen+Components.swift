@@ -26,10 +26,10 @@ extension ClusterScreen {
       context.ui.liveLines = live.lines
       context.ui.trackChoices = live.trackChoices(in: run, startingWith: focus.node)
     }
-    context.ui.isAutoplayOn = playback.autoplay.isOn
+    context.ui.isPlaying = playback.play.isPlaying || playback.autoplay.isOn
     context.ui.isLessonPlaying = lesson.playhead != nil
     context.ui.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(source.bookmark) == true
-    if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
+    if let stop = lesson.pane?.stop, run.branch == 0 || stop.exercise != nil, run.cursor == stop.event, playback.motion == nil {
       context.ui.highlights = stop.highlights
     }
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
@@ -100,14 +100,16 @@ extension ClusterScreen {
     case .perform(let command, let closest): if !self.sendFaults({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
+    case .start(let settings, let note): start(settings, note: note)
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
     case .seek(let event): seek(to: event)
     case .go(let bookmark): go(to: bookmark)
     case .compare(let branch): compare(branch: branch)
-    case .applySolution(let way, let opening): applySolution(way, opening: opening)
+    case .followAdvice(let advice): follow(advice)
     case .follow(let found): follow(found)
     case .select(let node): focus.node = node
+    case .openNodeMenu: if !isReadOnly { open(NodeMenuOverlay(focus.node, in: run)) }
     case .selectMessage(let number):
       panes.messages.select(number)
       focus.pane = .messages

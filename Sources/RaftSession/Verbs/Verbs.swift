@@ -11,7 +11,7 @@ package enum Verbs {
   /// The alternative names accepted for each verb, keyed by the verb's canonical name.
   package static let synonyms: [String: [String]] = [
     "propose": ["submit"], "put": ["set"], "read": ["get"], "drop": ["lose", "discard"], "duplicate": ["dup"], "crash": ["kill", "stop"],
-    "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
+    "restart": ["start", "revive", "recover", "reboot"], "cut": ["disconnect"], "reconnect": ["connect", "mend", "uncut", "repair"],
     "partition": ["split", "partitioned"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
   ]
 
@@ -42,4 +42,7 @@ package enum Verbs {
 extension Input {
   /// Whether this input occurs only as a user action. False for inputs that can also occur automatically, such as ticks and deliveries.
   package var isIntervention: Bool { !Verbs.find { $1.produces(self) ? $1.isSpontaneous : nil } }
+
+  /// The name of the verb that produces exactly this input.
+  package var verbName: String { Verbs.find { $1.produces(self) ? $0.name : nil } }
 }

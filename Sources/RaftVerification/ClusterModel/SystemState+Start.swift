@@ -67,19 +67,19 @@ extension SystemState {
 
   /// Makes the first node campaign and delivers all the resulting messages.
   private static func elect(_ nodes: inout [RawNode<MemoryStorage>]) {
-    for position in nodes.indices { _ = settle(&nodes[position]) }
+    for position in nodes.indices { _ = drainReadys(of: &nodes[position]) }
     nodes[0].replica.proposer.sequence = Content.sequence(term: 1, lastIndex: 0)
     try? nodes[0].campaign()
-    var inFlight = settle(&nodes[0])
+    var inFlight = drainReadys(of: &nodes[0])
     while !inFlight.isEmpty {
       let message = inFlight.removeFirst()
       let receiver = Int(message.to) - 1
       try? nodes[receiver].step(message)
-      inFlight += settle(&nodes[receiver])
+      inFlight += drainReadys(of: &nodes[receiver])
     }
   }
 
-  private static func settle(_ node: inout RawNode<MemoryStorage>) -> [Message] {
+  private static func drainReadys(of node: inout RawNode<MemoryStorage>) -> [Message] {
     var sent: [Message] = []
     while node.hasReady() {
       let ready = node.ready()

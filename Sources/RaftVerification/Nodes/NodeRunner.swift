@@ -48,7 +48,7 @@ struct NodeRunner {
       guard let change = table.change?.request(to: raft.replica, nodeCount: nodeCount).change else { return }
       setNextContentID()
       _ = try? raft.proposeConfChange(change)
-      settle()
+      drainReadys()
     }
   }
 
@@ -80,7 +80,7 @@ struct NodeRunner {
     while raft.replica.term < term {
       let before = raft.replica.term
       try? raft.campaign()
-      settle()
+      drainReadys()
       if raft.replica.term == before { return }
     }
   }
@@ -98,7 +98,7 @@ struct NodeRunner {
   private mutating func step(_ message: Message) {
     setNextContentID()
     try? raft.step(message)
-    settle()
+    drainReadys()
   }
 
   /// Resets the proposer's sequence number, so that the ID of the node's next entry depends only on its term and last log index.
@@ -107,7 +107,7 @@ struct NodeRunner {
   }
 
   /// Persists, sends and applies until the node has no `Ready` left.
-  mutating func settle() {
+  mutating func drainReadys() {
     while raft.hasReady() {
       let ready = raft.ready()
       if raft.replica.config.asyncStorageWrites {
@@ -152,7 +152,7 @@ struct NodeRunner {
     for _ in 0...raft.replica.config.fastDecisionTicks where raft.replica.log.lastIndex == last {
       setNextContentID()
       raft.tick()
-      settle()
+      drainReadys()
     }
   }
 
@@ -177,7 +177,7 @@ struct NodeRunner {
     do { raft = try RawNode(config: config, storage: raft.storage, broken: table.broken) } catch {
       preconditionFailure("the node cannot start from its disk: \(error)")
     }
-    settle()
+    drainReadys()
   }
 
   private mutating func compact() {

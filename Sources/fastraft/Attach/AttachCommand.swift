@@ -8,14 +8,14 @@ struct AttachCommand: ParsableCommand {
     commandName: "attach",
     abstract: "Watch running nodes, step back through their events, and see why each happened.",
     usage:
-      "fastraft attach <host:port> ... [--plain] [--orders <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
+      "fastraft attach <host:port> ... [--plain] [--faults <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
     discussion: """
       Each address is a node's observer port. fastraft serve --nodes 3 opens one for each node and prints this command. The screen shows \
       the cluster live, and you can step back through recent events while it runs. Any action, such as crashing a node, starts a \
       simulation from that point and does not affect the real cluster. To reach a node on another machine, use a certificate or a tunnel \
       such as ssh -L 7201:127.0.0.1:7201 HOST.
 
-      With --orders, your key presses act on the real nodes as long as you are viewing the latest event. The nodes must have been started \
+      With --faults, your key presses act on the real nodes as long as you are viewing the latest event. The nodes must have been started \
       with --allow-faults.
       """)
 
@@ -31,7 +31,10 @@ struct AttachCommand: ParsableCommand {
     help: ArgumentHelp(
       "Send fault commands, such as crashes and partitions, to the real nodes at this address. The option may be repeated.",
       valueName: "host:port"))
-  var orders: [String] = []
+  var faults: [String] = []
+
+  /// The earlier name of `--faults`.
+  @Option(help: .hidden) var orders: [String] = []
 
   @Option(help: ArgumentHelp("The file that contains the secret token for fault commands.", valueName: "path"), completion: .file())
   var tokenFile: String?
@@ -42,9 +45,11 @@ struct AttachCommand: ParsableCommand {
 
   @OptionGroup var audience: PresentationOptions
 
+  private var faultAddresses: [String] { faults + orders }
+
   func validate() throws {
-    if orders.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --orders and --token-file together") }
-    if plain && !orders.isEmpty { throw ValidationError("attach: --orders cannot be used with --plain") }
+    if faultAddresses.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --faults and --token-file together") }
+    if plain && !faultAddresses.isEmpty { throw ValidationError("attach: --faults cannot be used with --plain") }
     if plain && audience.isGiven { throw ValidationError("attach: --present and --autoplay cannot be used with --plain") }
   }
 
@@ -52,7 +57,7 @@ struct AttachCommand: ParsableCommand {
     let feed = try LiveFeed(addresses: addresses, certificates: certificates.arguments)
     let setting = try ScreenSetting(look)
     if plain { return try PlainObserver(names: audience.naming.with(setting.configuration) ?? .etcd).watch(feed) }
-    let sender = try tokenFile.map { try FaultSender(addresses: orders, tokenFile: $0) }
+    let sender = try tokenFile.map { try FaultSender(addresses: faultAddresses, tokenFile: $0) }
     try feed.show(title: addresses.joined(separator: " "), setting, audience, faultSender: sender)
   }
 }
