@@ -17,7 +17,9 @@ enum TestSections {
         let section: Segment = sections[current]
         // A reset at the start of a test adds nothing. Any crashes before it are those of the previous test's nodes.
         guard title == nil, section.title != nil, section.nodes.isEmpty, section.order.allSatisfy({ isNoteOrCrash($0, source) }) else {
-          begin(title)
+          // If only late lines of the previous cluster came before the reset, the test's name belongs to what follows.
+          let hasOwnCluster: Bool = section.order.count > 50 || section.order.contains { source.events[Int($0)].canBeginCluster }
+          begin(title ?? (hasOwnCluster ? nil : section.title))
           continue
         }
         sections[current] = section.replacing(order: section.order.filter { source.events[Int($0)].node == nil }, source)
