@@ -125,9 +125,9 @@ private struct TraceGenerator {
 
   private mutating func commit(_ index: Int, at node: Int) {
     guard index > applied[node] else { return }
-    applied[node] = index
     add(node, "state", #""commit": \#(index)"#)
-    add(node, "apply", #""index": \#(index), "value": "command \#(index)""#)
+    for next in applied[node] + 1...index { add(node, "apply", #""index": \#(next), "value": "command \#(next)""#) }
+    applied[node] = index
   }
 
   private mutating func elect() {
