@@ -286,7 +286,7 @@ import UserFiles
     #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓" && driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { driver.command("propose leader another-long-value") }
     driver.command("settle")
-    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.block(1, 9) == "another…✓")
+    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.shows("index ←1-8 "))
   }
 
   @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {
