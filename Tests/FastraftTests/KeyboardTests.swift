@@ -168,8 +168,9 @@ struct KeyboardTests {
     #expect(try terminal.exitStatus() == 147)
     // The shell inherits the program's terminal modes, in which Return does not end a line.
     try terminal.send("stty sane; clear\n")
-    try terminal.type("echo sane")
-    try terminal.wait(for: "\nsane\n")
+    // The output may follow the prompt if this is typed before the screen is cleared, so it has to differ from the command.
+    try terminal.type("echo modes''-restored")
+    try terminal.wait(for: "modes-restored")
     try terminal.resume()
     try terminal.wait(for: " event ")
     try terminal.press("?")
