@@ -12,7 +12,7 @@ extension Elections {
         grants.insert([key[0], key[1], term])
       }
     }
-    let first: TraceEvent? = replay.events.first { $0.term != nil }
+    let first: ParsedEvent? = replay.events.first { $0.term != nil }
     for election in all {
       let history: NodeHistory = replay[election.node]
       let hasUnknownMessage: Bool = (1..<max(election.line, 1)).reversed().lazy.prefix {

@@ -23,7 +23,7 @@ struct ClientCalls: Sendable {
       skipReason = "needs call, return"
       return
     }
-    let moments: [TraceEvent] = calls.flatMap { [$0.start, $0.end ?? $0.start] }.map { replay.events[$0] }
+    let moments: [ParsedEvent] = calls.flatMap { [$0.start, $0.end ?? $0.start] }.map { replay.events[$0] }
     let isOneFile: Bool = moments.allSatisfy { $0.line.file == moments[0].line.file }
     if !isWhole {
       skipReason = "a call is missing, or its line is damaged"

@@ -16,11 +16,11 @@ struct EtcdDecoder: Sendable {
     return record[.nid] != nil && record[.name] != nil ? record : nil
   }
 
-  mutating func events(_ record: Fields, _ symbols: inout SymbolTable) throws(LineError) -> [TraceEvent] {
+  mutating func events(_ record: Fields, _ symbols: inout SymbolTable) throws(LineError) -> [ParsedEvent] {
     let node: Symbol = try record.require(.nid, symbols.intern(.nid, of: record))
     let name: String = record.scanner.string(try record.require(.name, record[.name]))
     let hard: Fields = try record.require(.state, record.object(.state))
-    var bodies: [TraceEvent.Body] = []
+    var bodies: [ParsedEvent.Body] = []
     if name == "InitState" && nodes[node] != nil {
       nodes[node] = Known(isLoading: true)
       bodies.append(.restart)
@@ -49,7 +49,7 @@ struct EtcdDecoder: Sendable {
       if name.hasPrefix("Send") { bodies.append(.send(send)) }
       if name.hasPrefix("Receive"), let id = send.id { bodies.append(.receive(id: id)) }
     }
-    return bodies.map { TraceEvent(body: $0, node: node) }
+    return bodies.map { ParsedEvent(body: $0, node: node) }
   }
 
   /// Decodes a message. etcd/raft's messages have no IDs, so this builds an ID from the contents to match each receive to its send.

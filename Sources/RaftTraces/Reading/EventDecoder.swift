@@ -43,7 +43,7 @@ enum EventDecoder {
     }
 
     /// The information that is lost if an event of this kind is damaged.
-    var loss: TraceEvent.Loss? {
+    var loss: ParsedEvent.Loss? {
       switch self {
       case .note: nil
       case .send, .receive, .apply: .message
@@ -62,13 +62,13 @@ enum EventDecoder {
 
   static func name(in fields: Fields) -> Name? { fields[.event].flatMap { names[$0, in: fields.scanner] } }
 
-  static func event(_ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> TraceEvent {
+  static func event(_ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> ParsedEvent {
     if let error = fields.error { throw error }
     guard let name = name(in: fields) else {
       let word: String = fields.scanner.string(try fields.require(.event, fields[.event]))
       throw LineError("unknown event \(SourceText.excerpt(word)); did you mean \"\(Name.similar(to: word)?.word ?? "note")\"?")
     }
-    var event: TraceEvent = TraceEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
+    var event: ParsedEvent = ParsedEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
     event.time = microseconds(fields, .time, unit: 1000)
     // An incarnation identifies one lifetime of a node, from start to crash. If the trace gives it as text, use the text's symbol number.
@@ -86,7 +86,7 @@ enum EventDecoder {
     return Int64(time * unit)
   }
 
-  private static func body(_ name: Name, _ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> TraceEvent.Body {
+  private static func body(_ name: Name, _ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> ParsedEvent.Body {
     switch name {
     case .state:
       if let span = roleSpan(fields), roles[span, in: fields.scanner] == nil,

@@ -31,7 +31,7 @@ struct PrintingMistakes: Sendable {
     counts[kind].firstProblem = counts[kind].firstProblem ?? problem
   }
 
-  mutating func inspect(_ event: TraceEvent, _ name: EventDecoder.Name, _ fields: Fields, place: () -> String) {
+  mutating func inspect(_ event: ParsedEvent, _ name: EventDecoder.Name, _ fields: Fields, place: () -> String) {
     counts[name.rawValue].valid += 1
     // Only the first value gives the numbering away. A later -1 is the traced program's own bug.
     func checkFirst(_ field: Field, _ isSeen: inout Bool) -> String? {

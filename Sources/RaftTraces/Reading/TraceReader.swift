@@ -17,7 +17,7 @@ public struct TraceReader: Sendable {
   public private(set) var unknownEvents: [String] = []
   /// For each unknown kind of event, the known one that it resembles.
   private var similarNames: [Symbol: EventDecoder.Name?] = [:]
-  private(set) var source: TraceSource
+  private(set) var source: ParsedTrace
   private var splitters: [LineSplitter]
   private var records: [OutputRecords]
   private(set) var mistakes: PrintingMistakes = PrintingMistakes()
@@ -29,7 +29,7 @@ public struct TraceReader: Sendable {
 
   /// Creates a reader for files with the given names, which are only used in messages.
   public init(files: [String]) {
-    source = TraceSource(files: files)
+    source = ParsedTrace(files: files)
     splitters = files.map { _ in LineSplitter() }
     records = files.map { _ in OutputRecords() }
   }
@@ -87,10 +87,10 @@ public struct TraceReader: Sendable {
     let isPlainPrefix: Bool = marked.map { !scanner.slice(0, $0).contains(UInt8(ascii: "=")) } ?? false
     let test: TestLine? = isPlainPrefix ? nil : TestLine(scanner, &source.symbols)
     if let test, test.kind == .start {
-      add(TraceEvent(body: .reset(test.name)))
+      add(ParsedEvent(body: .reset(test.name)))
     } else if marked == nil && !takeStrayMarker(scanner) {
       source.testLines[Int32(source.events.count)] = test
-      add(TraceEvent(body: .note(nil)))
+      add(ParsedEvent(body: .note(nil)))
     }
     if let marked { takeMarkedEvents(scanner, at: marked) }
   }
@@ -198,18 +198,18 @@ public struct TraceReader: Sendable {
   private mutating func decode(_ fields: Fields) {
     if isOwnEvent(fields) {
       let node: Symbol? = source.symbols.intern(.node, of: fields)
-      return add(TraceEvent(body: .note(nil), node: node))
+      return add(ParsedEvent(body: .note(nil), node: node))
     }
     do throws(LineError) {
-      let event: TraceEvent = try EventDecoder.event(fields, &source.symbols)
+      let event: ParsedEvent = try EventDecoder.event(fields, &source.symbols)
       let (files, line): ([String], SourceLine) = (source.files, line)
       mistakes.inspect(event, EventDecoder.name(in: fields) ?? .note, fields) { "\(files[Int(line.file)]):\(line.number)" }
       add(event)
     } catch { report(error, fields) }
   }
 
-  private mutating func add(_ event: TraceEvent) {
-    var event: TraceEvent = event
+  private mutating func add(_ event: ParsedEvent) {
+    var event: ParsedEvent = event
     event.line = line
     switch event.body {
     case .note, .reset, .gap: break
@@ -230,9 +230,9 @@ public struct TraceReader: Sendable {
       if let fields { mistakes.addDamaged(EventDecoder.name(in: fields), error, at: place) }
       if problems.count < Self.problemCountMax { problems.append("\(place): \(error.cause)") }
     }
-    guard let fields else { return add(TraceEvent(body: .note(nil))) }
+    guard let fields else { return add(ParsedEvent(body: .note(nil))) }
     var node: Symbol? = source.symbols.intern(.node, of: fields)
-    var loss: TraceEvent.Loss? = .anything
+    var loss: ParsedEvent.Loss? = .anything
     if let name = EventDecoder.name(in: fields) { loss = name.loss }
     if isCutOff {
       // A truncated last line cannot affect later events. At worst, the trace is missing part of the last step of the node that
@@ -240,6 +240,6 @@ public struct TraceReader: Sendable {
       node = node ?? source.events.last?.node
       loss = loss == .anything ? .nodeState : loss
     }
-    add(TraceEvent(body: loss.map(TraceEvent.Body.gap) ?? .note(nil), node: node))
+    add(ParsedEvent(body: loss.map(ParsedEvent.Body.gap) ?? .note(nil), node: node))
   }
 }

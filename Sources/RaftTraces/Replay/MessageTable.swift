@@ -43,7 +43,7 @@ struct MessageTable: Sendable {
     var latest: [Int64: (number: Int32, count: Int32)] = [:]
     var early: [(position: Int, key: Int64)] = []
     for position in events.indices {
-      let event: TraceEvent = events[position]
+      let event: ParsedEvent = events[position]
       guard let node = event.node.flatMap({ nodes[$0] }) else { continue }
       switch event.body {
       case .send(let send):

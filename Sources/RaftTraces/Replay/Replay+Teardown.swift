@@ -16,7 +16,7 @@ extension Replay {
     }
     var (gap, crashed): (Int, Set<Symbol>) = (0, [])
     for position in (0..<end).reversed() {
-      let event: TraceEvent = events[position]
+      let event: ParsedEvent = events[position]
       guard let node = event.node else { continue }
       switch event.body {
       case .note: continue

@@ -42,7 +42,7 @@ struct Replay: Sendable {
     }
     var incarnations: [Incarnation] = nodes.map { _ in Incarnation() }
     for position in events.indices {
-      let event: TraceEvent = events[position]
+      let event: ParsedEvent = events[position]
       switch event.body {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
@@ -65,7 +65,7 @@ struct Replay: Sendable {
     end = endOfTest
   }
 
-  func node(of event: TraceEvent) -> Node? { event.node.flatMap { numbers[$0] } }
+  func node(of event: ParsedEvent) -> Node? { event.node.flatMap { numbers[$0] } }
 
   subscript(node: Node) -> NodeHistory { nodes[Int(node)] }
 
@@ -79,7 +79,7 @@ struct Replay: Sendable {
   }
 
   /// Whether the event belongs to the node's current incarnation. Starts a new incarnation if the event implies a restart.
-  private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
+  private mutating func admit(_ event: ParsedEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
     if let new = event.incarnation, let current = incarnation.number, new < current { return false }
     let isDown: Bool = nodes[node].lines[nodes[node].lines.count - 1].state.isDown
     let isNewer: Bool = event.incarnation.map { $0 > incarnation.number ?? .max } ?? false
@@ -108,7 +108,7 @@ struct Replay: Sendable {
     }
   }
 
-  private mutating func apply(_ body: TraceEvent.Body, at position: Int, node: Int) {
+  private mutating func apply(_ body: ParsedEvent.Body, at position: Int, node: Int) {
     var line: NodeLine = NodeLine(state: nodes[node].lines[nodes[node].lines.count - 1].state, position: Int32(position), kind: .other)
     switch body {
     case .state(let report):
@@ -154,7 +154,7 @@ struct Replay: Sendable {
     return from == index
   }
 
-  private mutating func addGap(_ loss: TraceEvent.Loss, at position: Int, node: Node?) {
+  private mutating func addGap(_ loss: ParsedEvent.Loss, at position: Int, node: Node?) {
     guard loss != .clientOperation else { return }
     reported.insert(.gap)
     for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {

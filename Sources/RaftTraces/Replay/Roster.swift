@@ -22,7 +22,7 @@ struct Roster {
     var surveys: [Symbol: Survey] = [:]
     var (named, votes): (Set<Symbol>, Set<Symbol>) = ([], [])
     for position in events.indices {
-      let event: TraceEvent = events[position]
+      let event: ParsedEvent = events[position]
       guard let node = event.node else { continue }
       switch event.body {
       case .note, .reset, .gap, .call, .return: continue
@@ -66,7 +66,7 @@ struct Roster {
     ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int64(text) ?? 0) < 0
   }
 
-  private static func reported(by event: TraceEvent) -> Reported {
+  private static func reported(by event: ParsedEvent) -> Reported {
     var reported: Reported = event.incarnation == nil ? [] : .restart
     switch event.body {
     case .state(let report):

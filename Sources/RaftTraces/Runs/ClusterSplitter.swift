@@ -20,7 +20,7 @@ struct ClusterSplitter {
   /// How many events to examine on either side of a possible boundary.
   private static let reach: Int = 200
 
-  private let source: TraceSource
+  private let source: ParsedTrace
   private let order: [Int32]
   private var nodes: [Symbol: Known] = [:]
   private var highestTerm: Int = 0
@@ -29,9 +29,9 @@ struct ClusterSplitter {
   private var bootsWithRestart: Bool = false
   private var wasAllDown: Bool = false
 
-  private init(_ order: [Int32], _ source: TraceSource) { (self.order, self.source) = (order, source) }
+  private init(_ order: [Int32], _ source: ParsedTrace) { (self.order, self.source) = (order, source) }
 
-  static func split(_ section: Segment, _ source: TraceSource) -> [Segment] {
+  static func split(_ section: Segment, _ source: ParsedTrace) -> [Segment] {
     var splitter: ClusterSplitter = ClusterSplitter(section.order, source)
     var starts: [Int] = [0]
     for position in section.order.indices {
@@ -52,9 +52,9 @@ struct ClusterSplitter {
     }
   }
 
-  private func event(_ position: Int) -> TraceEvent { source.events[Int(order[position])] }
+  private func event(_ position: Int) -> ParsedEvent { source.events[Int(order[position])] }
 
-  private mutating func record(_ event: TraceEvent) {
+  private mutating func record(_ event: ParsedEvent) {
     guard let node = event.node else { return }
     switch event.body {
     case .state, .apply, .crash, .restart: break
@@ -87,7 +87,7 @@ struct ClusterSplitter {
   }
 
   private func beginsCluster(at position: Int, after start: Int) -> Bool {
-    let first: TraceEvent = event(position)
+    let first: ParsedEvent = event(position)
     guard let node = first.node else { return false }
     if case .apply(let index, _) = first.body {
       return highestTerm == 0 && index == 1 && nodes[node]?.applied ?? 0 > 0 && !testLines(before: position, after: start).isEmpty
@@ -125,7 +125,7 @@ struct ClusterSplitter {
     var survey: Survey = Survey()
     var (seen, restarted): (Set<Symbol>, Set<Symbol>) = ([], [])
     for position in first..<min(first + Self.reach, order.count) {
-      let event: TraceEvent = event(position)
+      let event: ParsedEvent = event(position)
       guard let node = event.node else { continue }
       if case .restart = event.body { restarted.insert(node) }
       if case .receive = event.body, survey.fresh.contains(node), nodes.count == 1 { survey.hasElection = true }
@@ -158,7 +158,7 @@ struct ClusterSplitter {
   private func start(before first: Int, after previous: Int) -> Int {
     var start: Int = first
     for position in (max(first - Self.reach, previous + 1)..<first).reversed() {
-      let event: TraceEvent = event(position)
+      let event: ParsedEvent = event(position)
       switch event.body {
       case .note:
         guard let line = source.testLines[order[position]] else { continue }

@@ -3,7 +3,7 @@ import Raft
 /// Undoes two things that happen to a program's output: rotation into several files, and grouping by node into one.
 enum FileLayout {
   /// Returns the events of each file, with the parts of a rotated file joined from oldest to newest.
-  static func files(in source: TraceSource) -> [[Int32]] {
+  static func files(in source: ParsedTrace) -> [[Int32]] {
     var files: [[Int32]] = source.files.map { _ in [] }
     for index in source.events.indices { files[Int(source.events[index].line.file)].append(Int32(index)) }
     guard files.count > 1 else { return files }
@@ -30,13 +30,13 @@ enum FileLayout {
     /// Values that grow as a cluster runs, from the beginning of the file. They are compared in this order.
     let age: [Int64]
 
-    init(_ segment: Segment, name: String, _ source: TraceSource) {
+    init(_ segment: Segment, name: String, _ source: ParsedTrace) {
       let bytes: [UInt8] = Array(name.utf8)
       let number: Int = bytes.reversed().prefix { $0 &- 0x30 < 10 }.count
       (self.segment, stem, digits) = (segment, bytes.filter { $0 >= 0x41 && $0 != 0x5F }, bytes.filter { $0 &- 0x30 < 10 })
       hasSuffix = number > 0 && number < bytes.count && ".-_".utf8.contains(bytes[bytes.count - number - 1])
-      let head: [TraceEvent] = segment.order.prefix(1000).map { source.events[Int($0)] }
-      let first: TraceEvent? = head.first { $0.term != nil }
+      let head: [ParsedEvent] = segment.order.prefix(1000).map { source.events[Int($0)] }
+      let first: ParsedEvent? = head.first { $0.term != nil }
       beginsCluster = first?.canBeginCluster ?? false
       let commit: Int? = head.lazy.compactMap { if case .state(let report) = $0.body { report.commit } else { nil } }.first
       age = [beginsCluster ? 0 : 1, head.lazy.compactMap { $0.time }.first ?? 0, Int64(first?.term ?? 0), Int64(commit ?? 0)]
@@ -63,10 +63,10 @@ enum FileLayout {
 
   /// If all of one node's events come before all of the next node's, although they cannot have happened in that order, returns the events
   /// of each node.
-  static func blocksByNode(_ order: [Int32], _ source: TraceSource) -> [[Int32]]? {
+  static func blocksByNode(_ order: [Int32], _ source: ParsedTrace) -> [[Int32]]? {
     var (starts, nodes): ([Int], [Symbol]) = ([], [])
     for position in order.indices {
-      let event: TraceEvent = source.events[Int(order[position])]
+      let event: ParsedEvent = source.events[Int(order[position])]
       if case .note = event.body { continue }
       guard let node = event.node, node != nodes.last else { continue }
       if nodes.contains(node) || nodes.count == TraceLimits.nodes { return nil }
@@ -83,10 +83,10 @@ enum FileLayout {
     return isOutOfOrder(blocks, source) ? blocks : nil
   }
 
-  private static func isOutOfOrder(_ blocks: [[Int32]], _ source: TraceSource) -> Bool {
+  private static func isOutOfOrder(_ blocks: [[Int32]], _ source: ParsedTrace) -> Bool {
     var (received, time, hasCommit): (Set<[Symbol]>, Int64, Bool) = ([], .min, false)
     for block in blocks {
-      let events: LazyMapSequence<[Int32], TraceEvent> = block.lazy.map { source.events[Int($0)] }
+      let events: LazyMapSequence<[Int32], ParsedEvent> = block.lazy.map { source.events[Int($0)] }
       if let first = events.compactMap({ $0.time }).first, first < time { return true }
       // A node begins in term 0 after another has committed, and still takes part.
       if hasCommit && events.first(where: { $0.term != nil })?.term == 0 && events.contains(where: { $0.term ?? 0 > 0 }) { return true }

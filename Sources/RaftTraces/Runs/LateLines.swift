@@ -8,7 +8,7 @@ struct LateLines {
   private var applied: [Symbol: Int] = [:]
 
   /// Leaves such lines out. They come too late to show anything about the old cluster.
-  static func remove(from segments: inout [Segment], _ source: TraceSource) {
+  static func remove(from segments: inout [Segment], _ source: ParsedTrace) {
     var previous: Int?
     for current in segments.indices where segments[current].hasEvents {
       defer { previous = current }
@@ -20,21 +20,21 @@ struct LateLines {
     }
   }
 
-  private init(after segment: Segment, _ source: TraceSource) {
+  private init(after segment: Segment, _ source: ParsedTrace) {
     for index in segment.order {
-      let event: TraceEvent = source.events[Int(index)]
+      let event: ParsedEvent = source.events[Int(index)]
       guard let node = event.node else { continue }
       if let term = event.term { terms[node] = term }
       if case .apply(let index, _) = event.body { applied[node] = index }
     }
   }
 
-  private func lines(in segment: Segment, _ source: TraceSource) -> Set<Int32> {
+  private func lines(in segment: Segment, _ source: ParsedTrace) -> Set<Int32> {
     let head: ArraySlice<Int32> = segment.order.prefix(Self.reach)
     guard head.contains(where: { source.events[Int($0)].term == 0 }) else { return [] }
     var (late, highestTerm, highestIndex, applied): (Set<Int32>, Int, Int, [Symbol: Int]) = ([], 0, 0, applied)
     for index in head {
-      let event: TraceEvent = source.events[Int(index)]
+      let event: ParsedEvent = source.events[Int(index)]
       guard let node = event.node else { continue }
       var isLeading: Bool = false
       switch event.body {

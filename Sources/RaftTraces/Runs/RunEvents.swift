@@ -2,7 +2,7 @@ import Raft
 
 /// The events of one run, in the order in which they are shown and checked.
 struct RunEvents: RandomAccessCollection, Sendable {
-  let source: TraceSource
+  let source: ParsedTrace
   /// The run's events, as indexes into `source.events`.
   let order: [Int32]
   /// The name of the test, if the file has one.
@@ -18,13 +18,13 @@ struct RunEvents: RandomAccessCollection, Sendable {
 
   var startIndex: Int { 0 }
   var endIndex: Int { order.count }
-  subscript(position: Int) -> TraceEvent { source.events[Int(order[position])] }
+  subscript(position: Int) -> ParsedEvent { source.events[Int(order[position])] }
 }
 
 extension RunEvents {
   /// Splits the files into runs. Files that cover different nodes are merged into one run. If each file covers the whole cluster, the files
   /// are treated as separate runs.
-  static func runs(in source: TraceSource) -> [RunEvents] {
+  static func runs(in source: ParsedTrace) -> [RunEvents] {
     let streams: [[Int32]] = FileLayout.files(in: source).flatMap { FileLayout.blocksByNode($0, source) ?? [$0] }
     var files: [[Segment]] = segments(in: streams, source).filter { $0.contains { $0.hasEvents } }
     let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
@@ -43,7 +43,7 @@ extension RunEvents {
     }
   }
 
-  private static func segments(in streams: [[Int32]], _ source: TraceSource) -> [[Segment]] {
+  private static func segments(in streams: [[Int32]], _ source: ParsedTrace) -> [[Segment]] {
     let sections: [[Segment]] = streams.map { TestSections.split($0, source) }
     var clusters: [[Segment]] = sections.map { $0.flatMap { ClusterSplitter.split($0, source) } }
     // With a file for each node, a new cluster shows in most of the files. A single node that starts over has lost its state.
@@ -60,7 +60,7 @@ extension RunEvents {
     return clusters
   }
 
-  private init(_ parts: [Segment], _ source: TraceSource) {
+  private init(_ parts: [Segment], _ source: ParsedTrace) {
     func file(_ index: Int32?) -> Int { Int(source.events[Int(index ?? 0)].line.file) }
     var notes: [String] = []
     if Set(parts.map { file($0.order.first) }).count < parts.count {
@@ -85,7 +85,7 @@ extension RunEvents {
 
   /// Merges the events of several files, preserving each file's order and placing every receive after its send. Within those constraints,
   /// events are ordered by timestamp or, if there are no timestamps, by their relative position in their file.
-  private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
+  private static func merge(_ segments: [Segment], _ source: ParsedTrace) -> [Int32] {
     // If a node appears in several files, assume that it restarted between them, and concatenate the files in the order given.
     var parts: [Segment] = []
     for segment in segments {
@@ -104,7 +104,7 @@ extension RunEvents {
     while true {
       var best: (rank: (isBlocked: Int, time: Int64, progress: Int64), part: Int)?
       for part in parts.indices where next[part] < parts[part].order.count {
-        let event: TraceEvent = source.events[Int(parts[part].order[next[part]])]
+        let event: ParsedEvent = source.events[Int(parts[part].order[next[part]])]
         times[part] = event.time ?? times[part]
         var isBlocked: Bool = false
         if case .receive(let id) = event.body, let node = event.node { isBlocked = unsent.contains(key(id, node)) }

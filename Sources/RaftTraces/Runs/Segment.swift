@@ -3,7 +3,7 @@ import Raft
 /// Events that come from one file and, once the file has been split, belong to one cluster.
 struct Segment {
   var title: Symbol?
-  /// The events, as indexes into `TraceSource.events`.
+  /// The events, as indexes into `ParsedTrace.events`.
   private(set) var order: [Int32] = []
   /// The nodes that report their own state or messages. Crashes and client calls do not count, because a test harness may report those for
   /// any node.
@@ -17,14 +17,14 @@ struct Segment {
 
   init(title: Symbol? = nil) { self.title = title }
 
-  init(_ indexes: some Sequence<Int32>, title: Symbol? = nil, _ source: TraceSource) {
+  init(_ indexes: some Sequence<Int32>, title: Symbol? = nil, _ source: ParsedTrace) {
     self.title = title
     for index in indexes { append(index, source) }
   }
 
-  mutating func append(_ index: Int32, _ source: TraceSource) {
+  mutating func append(_ index: Int32, _ source: ParsedTrace) {
     order.append(index)
-    let event: TraceEvent = source.events[Int(index)]
+    let event: ParsedEvent = source.events[Int(index)]
     switch event.body {
     case .note, .gap, .reset: break
     case .call, .return, .crash, .restart: hasEvents = true
@@ -35,7 +35,7 @@ struct Segment {
   }
 
   /// Returns a segment of the same test with other events.
-  func replacing(order indexes: some Sequence<Int32>, _ source: TraceSource) -> Segment {
+  func replacing(order indexes: some Sequence<Int32>, _ source: ParsedTrace) -> Segment {
     var segment: Segment = Segment(indexes, title: title, source)
     (segment.result, segment.isParallel, segment.lateLines) = (result, isParallel, lateLines)
     return segment
@@ -44,13 +44,13 @@ struct Segment {
 
 enum TestResult: Hashable, Sendable {
   case unknown, passed
-  /// Holds the line that best explains the failure, as an index into `TraceSource.events`.
+  /// Holds the line that best explains the failure, as an index into `ParsedTrace.events`.
   case failed(Int32)
 
   var failure: Int32? { if case .failed(let index) = self { index } else { nil } }
 }
 
-extension TraceEvent {
+extension ParsedEvent {
   /// The term that a `state` or `send` event reports.
   var term: Int? {
     switch body {

@@ -3,7 +3,7 @@ import Raft
 /// Divides a program's output among its tests, by the lines that the test framework printed.
 enum TestSections {
   /// Splits the events at each `reset` and each top-level test. The output of parallel tests goes to the test that Go names.
-  static func split(_ stream: [Int32], _ source: TraceSource) -> [Segment] {
+  static func split(_ stream: [Int32], _ source: ParsedTrace) -> [Segment] {
     var (sections, current): ([Segment], Int) = ([Segment()], 0)
     var (byName, running): ([Symbol: Int], [Int]) = ([:], [])
     func begin(_ title: Symbol?) {
@@ -47,7 +47,7 @@ enum TestSections {
     return sections
   }
 
-  private static func isNoteOrCrash(_ index: Int32, _ source: TraceSource) -> Bool {
+  private static func isNoteOrCrash(_ index: Int32, _ source: ParsedTrace) -> Bool {
     switch source.events[Int(index)].body {
     case .note, .crash: true
     default: false
@@ -55,14 +55,14 @@ enum TestSections {
   }
 
   /// Without `-v`, Go prints a failed test's `t.Log` lines after its verdict, and indents them.
-  private static func precedesBufferedEvents(_ index: Int32, _ source: TraceSource) -> Bool {
+  private static func precedesBufferedEvents(_ index: Int32, _ source: ParsedTrace) -> Bool {
     guard Int(index) + 1 < source.events.count else { return false }
-    let next: TraceEvent = source.events[Int(index) + 1]
+    let next: ParsedEvent = source.events[Int(index) + 1]
     return next.node != nil && source.text(of: next.line).starts(with: "    ".utf8)
   }
 
   /// Gives each segment the result of its test, and the test's name if it has none yet.
-  static func assignResults(_ segments: inout [Segment], _ source: TraceSource) {
+  static func assignResults(_ segments: inout [Segment], _ source: ParsedTrace) {
     var (hasFailure, byName): (Bool, [Symbol: Int]) = (false, [:])
     let clusters: [Int] = segments.indices.filter { segments[$0].hasEvents }
     let reasons: [(error: Int32?, message: Int32?)] = segments.map { Self.reasons(in: $0, source) }
@@ -99,11 +99,11 @@ enum TestSections {
     }
   }
 
-  private static func lines(in segment: Segment, _ source: TraceSource) -> [(index: Int32, line: TestLine)] {
+  private static func lines(in segment: Segment, _ source: ParsedTrace) -> [(index: Int32, line: TestLine)] {
     source.testLines.isEmpty ? [] : segment.order.compactMap { index in source.testLines[index].map { (index, $0) } }
   }
 
-  private static func reasons(in segment: Segment, _ source: TraceSource) -> (error: Int32?, message: Int32?) {
+  private static func reasons(in segment: Segment, _ source: ParsedTrace) -> (error: Int32?, message: Int32?) {
     let lines: [(index: Int32, line: TestLine)] = Self.lines(in: segment, source)
     return (lines.first { $0.line.kind == .error }?.index, lines.last { $0.line.kind == .message }?.index)
   }

@@ -168,7 +168,7 @@ struct ReplicationHints {
     let start: Int32 = history.lines[waiting.first ?? active].position
     // The lab's emitter prints a note about a lock that is never released.
     let note: Symbol? = (max(history.lines[active].position, 0)..<replay.end).lazy.compactMap { (position: Int32) -> Symbol? in
-      let event: TraceEvent = replay.events[Int(position)]
+      let event: ParsedEvent = replay.events[Int(position)]
       guard replay.node(of: event) == node, case .note(let text?) = event.body else { return nil }
       return replay.events.source.symbols.bytes(of: text).includes("held the lock") ? text : nil
     }.first

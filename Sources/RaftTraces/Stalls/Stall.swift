@@ -60,7 +60,7 @@ struct Stall {
   /// Whether the line that explains the failure has one of these lowercase words. Spaces don't count.
   func failure(mentions words: String...) -> Bool {
     guard let index = replay.events.result.failure else { return false }
-    let source: TraceSource = replay.events.source
+    let source: ParsedTrace = replay.events.source
     return words.contains(where: Array(source.text(of: source.events[Int(index)].line)).letters.includes)
   }
 

@@ -31,7 +31,7 @@ extension TraceRun {
   }
 
   public func line(of step: Int) -> TraceEventLine {
-    let event: TraceEvent = replay.events[step - 1]
+    let event: ParsedEvent = replay.events[step - 1]
     var (text, tone): (String, Headline.Tone) = words(for: event, step: step)
     switch event.body {
     case .note, .reset, .gap, .call, .return: break
@@ -44,7 +44,7 @@ extension TraceRun {
   /// Returns the traced program's own name for the message's type.
   func name(of send: SendReport) -> String { send.type.map { TraceReport.oneLine(Replay.shortened(replay.text($0), to: 32)) } ?? "message" }
 
-  private func words(for event: TraceEvent, step: Int) -> (String, Headline.Tone) {
+  private func words(for event: ParsedEvent, step: Int) -> (String, Headline.Tone) {
     let position: Int32 = Int32(step - 1)
     switch event.body {
     case .state(let report): return words(for: report, step: step)

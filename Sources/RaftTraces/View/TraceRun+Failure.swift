@@ -7,7 +7,7 @@ extension TraceRun {
   /// The line that says why the test failed.
   public var failure: (file: String, line: Int, text: String)? {
     guard let index = replay.events.result.failure else { return nil }
-    let source: TraceSource = replay.events.source
+    let source: ParsedTrace = replay.events.source
     let line: SourceLine = source.events[Int(index)].line
     let bytes: ArraySlice<UInt8> = source.text(of: line).drop { $0 == 0x20 || $0 == 0x09 }.prefix(1000)
     let text: String = Replay.shortened(String(decoding: bytes, as: UTF8.self), to: 200) + (panicLocation.map { " (at \($0))" } ?? "")
@@ -16,7 +16,7 @@ extension TraceRun {
 
   /// The innermost frame of the traced program in the stack trace of a Go panic, such as `raft.go:343`.
   var panicLocation: String? {
-    let source: TraceSource = replay.events.source
+    let source: ParsedTrace = replay.events.source
     guard let index = replay.events.result.failure.map({ Int($0) }), source.text(of: source.events[index].line).includes("panic: "),
       !source.text(of: source.events[index].line).includes("timed out")
     else { return nil }

@@ -1,5 +1,5 @@
 /// One event, as read from a trace file.
-struct TraceEvent: Sendable {
+struct ParsedEvent: Sendable {
   enum Body: Sendable {
     indirect case state(StateReport)
     case log(from: Int, [TraceEntry])
@@ -41,7 +41,7 @@ struct TraceEvent: Sendable {
   init(body: Body, node: Symbol? = nil) { (self.body, self.node) = (body, node) }
 }
 
-/// The file and line number of a trace line, and the location of its text in ``TraceSource``.
+/// The file and line number of a trace line, and the location of its text in ``ParsedTrace``.
 struct SourceLine: Sendable {
   var file: Int32 = 0
   var number: Int32 = 0

@@ -1,11 +1,11 @@
 import Raft
 
 /// Everything that has been read: the events in order of arrival, and their text.
-struct TraceSource: Sendable {
+struct ParsedTrace: Sendable {
   private static let chunkBytes: Int = 1 << 20
 
   let files: [String]
-  var events: PagedArray<TraceEvent> = PagedArray()
+  var events: PagedArray<ParsedEvent> = PagedArray()
   var symbols: SymbolTable = SymbolTable()
   /// The notes that a test framework printed, by their index in `events`.
   var testLines: [Int32: TestLine] = [:]
