@@ -46,6 +46,17 @@ struct ClientTests {
     #expect((10...90).contains(percent))
   }
 
+  @Test("More than 64 operations may be pending at once", arguments: [true, false])
+  func crowded(isStale: Bool) {
+    func operation(_ kind: KeyOperation.Kind, _ value: String, _ start: Int, _ end: Int) -> KeyOperation {
+      KeyOperation(number: start, kind: kind, value: Array(value.utf8)[...], start: start, end: end)
+    }
+    let slow = (2..<72).map { operation(.get, $0 % 2 == 0 ? "a" : "b", $0, 100 + $0) }
+    let operations = [operation(.put, "a", 0, 1)] + slow + [operation(.put, "b", 80, 81), operation(.get, isStale ? "a" : "b", 82, 83)]
+    var budget = 100_000
+    #expect(KeySearch.sweep(operations, budget: &budget).verdict == (isStale ? .violated : .linearizable))
+  }
+
   private func history(_ operations: [(op: String, value: String)]) -> String {
     operations.enumerated().map { id, step -> String in
       let (argument, result) = step.op == "get" ? ("", step.value) : (step.value, "")

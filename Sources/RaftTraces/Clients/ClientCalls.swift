@@ -23,11 +23,14 @@ struct ClientCalls: Sendable {
       skipReason = "needs call, return"
       return
     }
-    let moments: [ParsedEvent] = calls.flatMap { [$0.start, $0.end ?? $0.start] }.map { replay.events[$0] }
-    let isOneFile: Bool = moments.allSatisfy { $0.line.file == moments[0].line.file }
+    func allEvents(_ condition: (ParsedEvent) -> Bool) -> Bool {
+      calls.allSatisfy { condition(replay.events[$0.start]) && condition(replay.events[$0.end ?? $0.start]) }
+    }
+    let file: Int32 = replay.events[calls[0].start].line.file
+    let isOneFile: Bool = !replay.events.spansFiles || allEvents { $0.line.file == file }
     if !isWhole {
       skipReason = "a call is missing, or its line is damaged"
-    } else if !isOneFile && moments.contains(where: { $0.time == nil }) {
+    } else if !isOneFile && !allEvents({ $0.time != nil }) {
       skipReason = "needs the calls and returns of all clients in one file, or a timestamp on each of them"
     } else {
       // If the calls come from several files, report a non-linearizable history only as a warning, because the processes' clocks may
@@ -73,9 +76,11 @@ struct ClientCalls: Sendable {
   private mutating func check(_ replay: Replay, certainty: Finding.Certainty, _ findings: inout Findings) {
     let symbols: SymbolTable = replay.events.source.symbols
     var (histories, unknown): ([Int32: [KeyOperation]], Set<Int32>) = ([:], [])
+    var kinds: [Symbol?: KeyOperation.Kind] = [:]
     for (number, call) in calls.enumerated() {
       let key: Int32 = call.report.key?.number ?? -1
-      let kind: KeyOperation.Kind? = Self.kind(of: call, symbols)
+      if kinds[call.report.operation] == nil { kinds[call.report.operation] = Self.kind(of: call, symbols) }
+      let kind: KeyOperation.Kind? = kinds[call.report.operation]
       guard let kind, let value = kind == .get ? call.result : call.report.value, kind != .get || call.end != nil else {
         // A get without a result can be ignored. A write of an unknown value could explain any result of a get, so the key that was written
         // cannot be checked for linearizability.

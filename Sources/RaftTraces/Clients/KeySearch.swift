@@ -16,8 +16,37 @@ struct KeySearch {
 
   private struct State: Hashable {
     var value: Value
-    /// The pending operations that have already taken effect, in ascending order.
-    var done: [Int] = []
+    /// The slots of the pending operations that have already taken effect.
+    var done: SlotSet = SlotSet()
+  }
+
+  /// An operation that has been called, and may not have taken effect yet.
+  private struct Pending {
+    let number: Int
+    /// A small number that no other pending operation has.
+    let slot: Int
+    let kind: KeyOperation.Kind
+    let neverReturns: Bool
+    /// The value that a put writes or a get returns.
+    let value: Value
+  }
+
+  /// Most sets of states are so small that searching a list is faster than hashing.
+  private struct States {
+    private static let listedMax: Int = 24
+
+    private(set) var all: [State] = []
+    private var overflow: Set<State> = []
+
+    mutating func insert(_ state: State) {
+      for number in 0..<min(all.count, Self.listedMax) where all[number] == state { return }
+      if all.count < Self.listedMax || overflow.insert(state).inserted { all.append(state) }
+    }
+
+    mutating func removeAll() {
+      all.removeAll(keepingCapacity: true)
+      if !overflow.isEmpty { overflow = [] }
+    }
   }
 
   private static let shortCount: Int = 2000
@@ -25,7 +54,11 @@ struct KeySearch {
 
   private let operations: [KeyOperation]
   private var results: [ArraySlice<UInt8>] = []
-  private var pending: [Int] = []
+  private var pending: [Pending] = []
+  private var usedSlots: SlotSet = SlotSet()
+  private var states: States = States()
+  /// The states in which the operation that is returning has taken effect.
+  private var completed: [State] = []
 
   static func verdict(of operations: [KeyOperation], budget: inout Int) -> LinearizabilityVerdict {
     check(operations, budget: &budget).verdict
@@ -59,17 +92,23 @@ struct KeySearch {
 
   private init(_ operations: [KeyOperation]) {
     self.operations = operations
-    for result in operations.filter({ $0.kind == .get }).map({ $0.value }).sorted(by: { $0.lexicographicallyPrecedes($1) })
-    where result != results.last { results.append(result) }
+    var sorted: [ArraySlice<UInt8>] = []
+    for operation in operations where operation.kind == .get && operation.value != sorted.last { sorted.append(operation.value) }
+    sorted.sort { Self.compare($0, from: 0, with: $1) < 0 }
+    for result in sorted where result != results.last { results.append(result) }
   }
 
   private mutating func run(budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
-    var moments: [(time: Int, operation: Int, isEnd: Bool)] = []
-    let longest: [KeyOperation] = results.indices.filter { $0 + 1 == results.count || !results[$0 + 1].starts(with: results[$0]) }
+    var moments: [(time: Int, operation: Int32, isEnd: Bool)] = []
+    moments.reserveCapacity(2 * operations.count)
+    let hasOpenAppends: Bool = operations.contains { $0.kind == .append && $0.end == nil }
+    let longest: [KeyOperation] = (hasOpenAppends ? results.indices : 0..<0)
+      .filter { $0 + 1 == results.count || !results[$0 + 1].starts(with: results[$0]) }
       .map { KeyOperation(number: 0, kind: .get, value: results[$0], start: 0, end: nil) }
     for (position, operation) in operations.enumerated() {
       if let end = operation.end {
-        moments += [(operation.start, position, false), (end, position, true)]
+        moments.append((operation.start, Int32(position), false))
+        moments.append((end, Int32(position), true))
         continue
       }
       // A write that never returned can be ignored if no get observed it.
@@ -77,68 +116,96 @@ struct KeySearch {
       if budget < 0 { return (.undecided, nil) }
       let isSeen: Bool =
         operation.kind == .put ? !applying(operation, to: Value()).results.isEmpty : longest.contains(where: operation.isVisible)
-      if isSeen { moments.append((operation.start, position, false)) }
+      if isSeen { moments.append((operation.start, Int32(position), false)) }
     }
     moments.sort { ($0.time, $0.isEnd ? 1 : 0, $0.operation) < ($1.time, $1.isEnd ? 1 : 0, $1.operation) }
 
-    var states: Set<State> = [State(value: Value(results: results.indices))]
+    states.insert(State(value: Value(results: results.indices)))
     for moment in moments {
       guard moment.isEnd else {
-        pending.append(moment.operation)
+        begin(Int(moment.operation))
         continue
       }
-      guard let next = complete(moment.operation, from: states, budget: &budget) else { return (.undecided, nil) }
-      if next.isEmpty { return (.violated, moment.time) }
-      // Stop tracking the operation that just returned, and any operation that never returns but has taken effect in every possible state.
-      let settled: [Int] = pending.filter { number in
-        number == moment.operation || (operations[number].end == nil && next.allSatisfy { $0.done.contains(number) })
-      }
-      pending.removeAll(where: settled.contains)
-      states = Set(next.map { State(value: $0.value, done: $0.done.filter { !settled.contains($0) }) })
+      guard let target = pending.first(where: { $0.number == moment.operation }) else { continue }
+      guard complete(target.slot, budget: &budget) else { return (.undecided, nil) }
+      if completed.isEmpty { return (.violated, moment.time) }
+      dropFinished(after: target.slot)
     }
     return (.linearizable, nil)
   }
 
-  /// Returns the states that result from applying any sequence of the other pending operations, followed by the operation `target`. Returns
-  /// nil if there are too many states.
-  private func complete(_ target: Int, from states: Set<State>, budget: inout Int) -> [State]? {
-    var (seen, stack, complete): (Set<State>, [State], [State]) = (states, Array(states), [])
-    var cost: Int = 0
-    while var state = stack.popLast() {
-      cost += 1 + pending.count / 4
-      if cost > budget || seen.count > Self.stateCountMax {
-        // Deduct a fixed cost from the budget. The actual cost depends on the iteration order of a `Set`, so deducting the actual cost
-        // would make the result nondeterministic.
+  private mutating func begin(_ number: Int) {
+    let operation: KeyOperation = operations[number]
+    var slot: Int = 0
+    while usedSlots.contains(slot) { slot += 1 }
+    usedSlots.insert(slot)
+    let value: Value = operation.kind == .append ? Value() : applying(operation, to: Value())
+    pending.append(Pending(number: number, slot: slot, kind: operation.kind, neverReturns: operation.end == nil, value: value))
+  }
+
+  /// Stops tracking the operation that just returned, and any operation that never returns but has taken effect in every possible state.
+  private mutating func dropFinished(after target: Int) {
+    for position in pending.indices.reversed() {
+      let slot: Int = pending[position].slot
+      guard slot == target || (pending[position].neverReturns && completed.allSatisfy { $0.done.contains(slot) }) else { continue }
+      for number in completed.indices { completed[number].done.remove(slot) }
+      usedSlots.remove(slot)
+      pending.remove(at: position)
+    }
+    states.removeAll()
+    for state in completed { states.insert(state) }
+  }
+
+  /// Finds the states that result from applying any sequence of the other pending operations, followed by the one in the slot `target`.
+  /// Returns false if there are too many states.
+  private mutating func complete(_ target: Int, budget: inout Int) -> Bool {
+    completed.removeAll(keepingCapacity: true)
+    var (visited, cost): (Int, Int) = (0, 0)
+    while visited < states.all.count {
+      var state: State = states.all[visited]
+      (visited, cost) = (visited + 1, cost + 1 + pending.count / 4)
+      if cost > budget || states.all.count > Self.stateCountMax {
+        // A fixed cost leaves some of the budget for the other keys.
         budget -= Self.stateCountMax
-        return nil
+        return false
       }
       // Linearize every pending get whose result matches the current value. Doing so as early as possible never rules out a valid order.
-      state.done += pending.filter { !state.done.contains($0) && isResult(operations[$0], of: state.value) }
-      state.done.sort()
+      for get in pending where get.kind == .get && get.value == state.value { state.done.insert(get.slot) }
       if state.done.contains(target) {
-        complete.append(state)
+        completed.append(state)
         continue
       }
-      for write in pending where operations[write].kind != .get && !state.done.contains(write) {
-        let next: State = State(value: applying(operations[write], to: state.value), done: (state.done + [write]).sorted())
+      for write in pending where write.kind != .get && !state.done.contains(write.slot) {
+        var next: State = state
+        next.value = write.kind == .put ? write.value : applying(operations[write.number], to: state.value)
+        next.done.insert(write.slot)
         // Linearize a write that never returned only if some get can observe it.
-        if operations[write].end == nil && next.value.results.isEmpty { continue }
-        if seen.insert(next).inserted { stack.append(next) }
+        if !write.neverReturns || !next.value.results.isEmpty { states.insert(next) }
       }
     }
     budget -= cost
-    return complete
+    return true
   }
 
-  private func isResult(_ get: KeyOperation, of value: Value) -> Bool {
-    get.kind == .get && !value.results.isEmpty && get.value.count == value.length && get.value == results[value.results.lowerBound]
+  /// The value after an append, or else the value that the operation writes or returns.
+  private func applying(_ operation: KeyOperation, to old: Value) -> Value {
+    let base: Value = operation.kind == .append ? old : Value(results: results.indices)
+    let text: ArraySlice<UInt8> = operation.value
+    let first: Int = base.results.partitionPoint { Self.compare(results[$0], from: base.length, with: text) >= 0 }
+    func differs(_ result: Int) -> Bool { Self.compare(results[result], from: base.length, count: text.count, with: text) != 0 }
+    // Few results share a prefix, so the end of the range is usually near.
+    var reach: Int = 1
+    while first + reach < base.results.upperBound && !differs(first + reach) { reach *= 2 }
+    let end: Int = (first..<min(first + reach, base.results.upperBound)).partitionPoint(where: differs)
+    return first == end ? Value() : Value(results: first..<end, length: base.length + text.count)
   }
 
-  private func applying(_ write: KeyOperation, to old: Value) -> Value {
-    let base: Value = write.kind == .put ? Value(results: results.indices) : old
-    func part(_ result: ArraySlice<UInt8>) -> ArraySlice<UInt8> { result.dropFirst(base.length).prefix(write.value.count) }
-    let first: Int = results[base.results].partitionPoint { !part($0).lexicographicallyPrecedes(write.value) }
-    let end: Int = results[first..<base.results.upperBound].partitionPoint { part($0) != write.value }
-    return first == end ? Value() : Value(results: first..<end, length: base.length + write.value.count)
+  /// Compares part of a text with another in lexicographic order. The result is negative if the part comes first, and 0 if they are equal.
+  private static func compare(_ text: ArraySlice<UInt8>, from offset: Int, count: Int = .max, with other: ArraySlice<UInt8>) -> Int {
+    let (start, length): (Int, Int) = (text.startIndex + offset, min(text.count - offset, count))
+    for position in 0..<min(length, other.count) where text[start + position] != other[other.startIndex + position] {
+      return Int(text[start + position]) - Int(other[other.startIndex + position])
+    }
+    return length - other.count
   }
 }

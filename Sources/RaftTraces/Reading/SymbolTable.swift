@@ -31,9 +31,10 @@ struct SymbolTable: Sendable {
 
   /// The slot that holds the text, or the free slot where it belongs.
   private func slot(for text: UnsafeRawBufferPointer) -> Int {
-    var hasher: Hasher = Hasher()
-    hasher.combine(bytes: text)
-    var slot: Int = hasher.finalize() & (slots.count - 1)
+    // FNV-1a is several times faster than `Hasher` on texts this short. Its low bits are weak, so the high ones are folded in.
+    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+    for offset in 0..<text.count { hash = (hash ^ UInt64(text[offset])) &* 0x100_0000_01B3 }
+    var slot: Int = Int(truncatingIfNeeded: ((hash ^ hash >> 29) &* 0x9E37_79B9_7F4A_7C15) >> 32) & (slots.count - 1)
     while slots[slot] >= 0 && !matches(Int(slots[slot]), text) { slot = (slot + 1) & (slots.count - 1) }
     return slot
   }

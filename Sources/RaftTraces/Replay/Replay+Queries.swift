@@ -4,8 +4,8 @@ extension Replay {
   /// Visits the lines of all nodes in the order of the run.
   func forEachLine(_ visit: (Node, Int) -> Void) {
     var next: [Int] = nodes.map { _ in 1 }
-    for position in events.indices {
-      guard let node = node(of: events[position]).map({ Int($0) }) else { continue }
+    for position in nodeAtPosition.indices where nodeAtPosition[position] >= 0 {
+      let node: Int = Int(nodeAtPosition[position])
       while next[node] < nodes[node].lines.count && nodes[node].lines[next[node]].position <= position {
         visit(Node(node), next[node])
         next[node] += 1

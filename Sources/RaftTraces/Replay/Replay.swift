@@ -6,6 +6,8 @@ struct Replay: Sendable {
   private(set) var messages: MessageTable
   private let numbers: [Symbol: Node]
   private(set) var nodes: [NodeHistory]
+  /// For each position, the node whose event is there, or -1. Every check walks the run, and this saves it a lookup per event.
+  let nodeAtPosition: [Node]
   private(set) var logs: LogTree = LogTree()
   private(set) var memberships: [Membership<Node>] = []
   /// The event kinds and fields that appear in the trace of at least one node.
@@ -31,6 +33,7 @@ struct Replay: Sendable {
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let roster: Roster = try Roster(events)
     (self.events, self.isComplete, numbers) = (events, isComplete, roster.numbers)
+    nodeAtPosition = events.map { $0.node.flatMap { roster.numbers[$0] } ?? -1 }
     messages = MessageTable(events: events, nodes: roster.numbers)
     reported = roster.reported.reduce([]) { $0.union($1) }
     nodes = roster.names.indices.map { (node: Int) -> NodeHistory in
@@ -47,7 +50,8 @@ struct Replay: Sendable {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
       default:
-        guard let node = node(of: event).map({ Int($0) }) else { continue }
+        let node: Int = Int(nodeAtPosition[position])
+        guard node >= 0 else { continue }
         guard admit(event, at: position, node: node, &incarnations[node]) else {
           if case .log = event.body { nodes[node].changesLogWhenDown = true }
           continue
