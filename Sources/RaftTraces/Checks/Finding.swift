@@ -61,6 +61,8 @@ struct Findings {
 
   var hasViolation: Bool { earliest.contains { $0.certainty == .violation } }
 
+  func has(_ rule: TraceRule) -> Bool { earliest.contains { $0.rule == rule } }
+
   var hasHint: Bool { earliest.contains { $0.certainty == .hint } }
 
   /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.

@@ -1,3 +1,5 @@
+import Raft
+
 /// Looks for a mistake in the printing that would explain a violation. The protocol is not blamed then.
 struct Misreadings {
   let replay: Replay
@@ -12,6 +14,9 @@ struct Misreadings {
     if let node = violation.node, omitsSnapshot(node, at: Int32(violation.step - 1)) {
       return "\(place): the log seems to have been compacted; print a snapshot event, and keep the indexes of the remaining entries"
     }
+    if let position = replay.allNodes.compactMap(firstRelativeCommit).min(), position < violation.step {
+      return "\(self.place(position)): the commit index seems to count from the snapshot; print the index in the whole log"
+    }
     var first: (position: Int32, cause: String)?
     for node in replay.allNodes {
       for line in replay[node].lines.indices where replay[node].lines[line].kind == .log {
@@ -21,6 +26,32 @@ struct Misreadings {
       }
     }
     return first.map { "\(self.place($0.position)): \($0.cause)" }
+  }
+
+  /// Finds nodes that print under one name and are addressed by another, which makes the cluster look twice as large.
+  var mismatchedNames: String? {
+    func isSilent(_ node: Node) -> Bool { replay[node].lines.count == 1 }
+    func problem(_ field: String, _ other: Node, at position: Int32) -> String {
+      "\(place(position)): \"\(field)\" is \"\(Replay.shortened(replay[other].name))\", but no node prints under that name; name each node "
+        + "the same way in \"node\", \"to\" and \"vote\""
+    }
+    guard replay.allNodes.contains(where: isSilent) else { return nil }
+    let messages: PagedArray<TraceMessage> = replay.messages.messages
+    if replay.allNodes.count(where: { !isSilent($0) }) > 1, replay.messages.unmatchedCount > 0, messages.allSatisfy({ isSilent($0.to) }),
+      let request = messages.first(where: { $0.kind == .vote || $0.kind == .append })
+    {
+      return problem("to", request.to, at: request.position)
+    }
+    // A candidate votes for itself.
+    var first: (vote: Node, position: Int32)?
+    for node in replay.allNodes {
+      for line in replay[node].lines where line.state.role == .candidate || line.state.role == .leader {
+        guard case .node(let vote)? = line.state.vote else { continue }
+        guard isSilent(vote) else { return nil }
+        if line.state.role == .leader && line.position < first?.position ?? .max { first = (vote, line.position) }
+      }
+    }
+    return first.map { problem("vote", $0.vote, at: $0.position) }
   }
 
   private func place(_ position: Int32) -> String { replay.events.source.place(of: replay.events[Int(position)].line) }
@@ -55,8 +86,26 @@ struct Misreadings {
       replay.logs.log(history[line].log, lacks: before), let apply = history.nearest(.apply, from: line, direction: 1),
       let index = history[apply].applied
     else { return false }
-    return replay.logs.log(history[apply].log, lacks: index)
+    // A follower that cuts its log at the end of an append has truncated it.
+    let last: Int? = replay.logs.lastIndex(of: history[line].log)
+    let isTruncated: Bool = (max(line - 32, 0)..<line).contains {
+      history.lines[$0].kind == .receive && replay.message(node, at: $0)?.details.endIndex == last
+    }
+    return !isTruncated && replay.logs.log(history[apply].log, lacks: index)
       && replay.nodes.allSatisfy { $0.lines.allSatisfy { $0.state.log.snapshotIndex == 0 } }
+  }
+
+  /// Where the node's commit index first drops by exactly the number of entries that a new snapshot removes.
+  private func firstRelativeCommit(of node: Node) -> Int32? {
+    let history: NodeHistory = replay[node]
+    for line in history.lines.indices.dropFirst(2) where history.lines[line].kind == .snapshot {
+      let removed: Int = history[line].log.snapshotIndex - history[line - 1].log.snapshotIndex
+      guard removed > 0, let before = history[line - 2].commit else { continue }
+      for near in line..<min(line + 3, history.lines.count) where history[near].commit == before - removed {
+        if history[near].incarnation == history[line - 2].incarnation { return history.lines[line].position }
+      }
+    }
+    return nil
   }
 
   private func cause(_ node: Node, _ line: Int) -> String? {

@@ -19,6 +19,7 @@ struct ReplyCheck {
         guard let exchange = Exchange(answeredAt: line, by: node, replay) else { continue }
         checkOldTerm(exchange, &findings)
         checkReplyTerm(exchange, &findings)
+        checkStepsDown(exchange, &findings)
         if ignoresTerm(exchange) {
           ignoredTerms.insert(exchange.term)
           if exchange.request.isFromLeader || !mayGuardLease(exchange, heard: heard, ignoredTerms: ignoredTerms.count) {
@@ -66,6 +67,22 @@ struct ReplyCheck {
     findings.add(.replyTerm, .warning, at: exchange.reply.position, node: exchange.node) {
       "\(replay.subject(exchange.node)) answered \(name(exchange.request)) in term \(exchange.term) with the older term \(stated). It seems to "
         + "fill in the reply before it adopts the new term. This is harmless, unless the sender discards replies with an old term."
+    }
+  }
+
+  private func checkStepsDown(_ exchange: Exchange, _ findings: inout Findings) {
+    let history: NodeHistory = replay[exchange.node]
+    let before: NodeState = history[exchange.lines.lowerBound]
+    guard before.term ?? .max < exchange.term, let role = before.role, role == .candidate || role == .leader,
+      let settled = exchange.settled,
+      exchange.lines.allSatisfy({ history[$0].role == role }),
+      (exchange.lines.upperBound...settled).allSatisfy({
+        // A vote for itself means that it has started an election of its own in that term.
+        history[$0].term == exchange.term && history[$0].role == role && history[$0].vote ?? .node(exchange.node) != .node(exchange.node)
+      })
+    else { return }
+    findings.add(.adoptTerm, .warning, at: exchange.reply.position, node: exchange.node) {
+      "\(replay.subject(exchange.node)) adopted term \(exchange.term) from \(name(exchange.request)), but stayed a \(role.name)."
     }
   }
 

@@ -44,6 +44,11 @@ public enum TraceRule: String, CaseIterable, Sendable {
   case keepApplying = "keep-applying"
   case answerRequests = "answer-requests"
   case indexRange = "index-range"
+  case lateMessages = "late-messages"
+  case appendCommands = "append-commands"
+  case applyIndex = "apply-index"
+  case compactLog = "compact-log"
+  case pause
 
   /// Whether breaking the rule can be a violation. The others give only warnings or hints.
   var isChecked: Bool {
@@ -207,6 +212,27 @@ public enum TraceRule: String, CaseIterable, Sendable {
       )
     case .keepApplying:
       ("A node applies entries until lastApplied reaches commitIndex.", "Figure 2, Rules for All Servers", "replication-and-commit")
+    case .lateMessages:
+      (
+        "A request or a reply may arrive after its term has ended. A node rejects such a request, and drops such a reply.",
+        "section 5.1", "partitions-and-stale-leaders"
+      )
+    case .appendCommands:
+      (
+        "The leader, and no other node, appends each command from a client to its log.", "Figure 2, Rules for Leaders",
+        "replication-and-commit"
+      )
+    case .applyIndex:
+      (
+        "A node applies each command with the index that it has in the log, and the first index is 1.",
+        "Figure 2, State; Rules for All Servers", "replication-and-commit"
+      )
+    case .compactLog: ("Once a node has a snapshot, it discards the entries that the snapshot covers.", "section 7", "snapshots")
+    case .pause:
+      (
+        "A leader stays in office only while its heartbeats arrive well within the election timeout. Run fewer tests at once, or "
+          + "print less.", "section 5.6", "delays-and-time"
+      )
     case .answerRequests:
       (
         "A node answers every request, so it must not hold its lock while it waits for a reply or for the state machine.",

@@ -62,6 +62,8 @@ struct Fields {
   ])
 
   let scanner: JSONScanner
+  /// The byte offset of the object's opening brace.
+  let start: Int
   /// The byte offset just after the object's closing brace.
   private(set) var end: Int = 0
   /// The syntax error, if there is one. The members before it are still available.
@@ -70,7 +72,7 @@ struct Fields {
   private var spans: [UInt64] = Array(repeating: 0, count: Fields.count)
 
   init(_ scanner: JSONScanner, at start: Int) {
-    self.scanner = scanner
+    (self.scanner, self.start) = (scanner, start)
     do throws(LineError) {
       end = try scanner.scan(at: start) { key, value in
         guard let key, let (field, isSynonym) = Field.table[key, in: scanner] else { return }

@@ -130,10 +130,15 @@ public struct TraceReader: Sendable {
     let isBroken: Bool = fields.error != nil && (name != nil || fields[.node] != nil || fields[.ts] != nil)
     guard isBroken || (name != nil && (fields[.node] != nil || needsNoNode)) else { return false }
     decode(fields)
-    // Two threads printing at once can put a second event on the same line.
-    let next: Int = scanner.skippingSpace(fields.end)
-    if fields.error == nil && next < scanner.bytes.count { takeEvents(scanner, startingAt: scanner[next] == 0x7B ? next : nil) }
+    if fields.error == nil { takeEvents(scanner, startingAt: Self.adjacentObject(in: scanner, after: fields.end)) }
     return true
+  }
+
+  /// The offset of an object that directly follows another, as in a JSON array or when two threads print at once.
+  private static func adjacentObject(in scanner: JSONScanner, after end: Int) -> Int? {
+    var next: Int = scanner.skippingSpace(end)
+    if scanner[next] == UInt8(ascii: ",") { next = scanner.skippingSpace(next + 1) }
+    return scanner[next] == UInt8(ascii: "{") ? next : nil
   }
 
   private mutating func takeMarkedEvents(_ scanner: JSONScanner, at start: Int) {
@@ -154,9 +159,9 @@ public struct TraceReader: Sendable {
       let fields: Fields = Fields(scanner, at: start)
       decode(fields)
       if fields.error != nil { errorCount += 1 }
-      let end: Int = scanner.skippingSpace(max(fields.end, start + 1))
-      let isAdjacent: Bool = fields.error == nil && scanner[end] == 0x7B && EventDecoder.name(in: Fields(scanner, at: end)) != nil
-      next = isAdjacent ? end : Self.eventStart(in: scanner, from: end)
+      let end: Int = max(fields.end, start + 1)
+      let adjacent: Int? = fields.error == nil ? Self.adjacentObject(in: scanner, after: end) : nil
+      next = adjacent.flatMap { Fields(scanner, at: $0)[.event] == nil ? nil : $0 } ?? Self.eventStart(in: scanner, from: end)
     }
   }
 

@@ -10,8 +10,10 @@ extension Replay {
   /// A node's name at the start of a sentence: `Node 2`. Names that are not numbers keep their case.
   func subject(_ node: Node) -> String { Int64(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
 
-  func text(_ symbol: Symbol) -> String {
-    Self.shortened(String(decoding: events.source.symbols.bytes(of: symbol).prefix(4 * Self.valueLength + 4), as: UTF8.self))
+  func text(_ symbol: Symbol) -> String { text(symbol, length: Self.valueLength) }
+
+  func text(_ symbol: Symbol, length: Int) -> String {
+    Self.shortened(String(decoding: events.source.symbols.bytes(of: symbol).prefix(4 * length + 4), as: UTF8.self), to: length)
   }
 
   func quoted(_ symbol: Symbol) -> String { "‘\(text(symbol))’" }

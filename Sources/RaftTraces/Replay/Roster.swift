@@ -4,7 +4,8 @@ struct Roster {
   private(set) var names: [String] = []
   private(set) var reported: [Reported] = []
   private(set) var eventCounts: [Int] = []
-  /// For each node, whether its first `log` event starts at index 1, which implies that its log was empty until then.
+  /// For each node, whether its first `log` event starts at index 1, which implies that its log was empty until then. That does
+  /// not follow if the node has restarted first, or if the beginning of the run is missing.
   private(set) var startsEmpty: [Bool] = []
   /// The trace positions of the crashes that are followed by a `restart` event.
   private(set) var crashesWithRestart: Set<Int> = []
@@ -13,6 +14,7 @@ struct Roster {
     var reported: Reported = []
     var eventCount: Int = 0
     var startsEmpty: Bool = false
+    var hasRestarted: Bool = false
     var crashes: [Int] = []
   }
 
@@ -30,11 +32,13 @@ struct Roster {
       case .send(let send): named.insert(send.to)
       case .config(let membership): named.formUnion(membership.voters + membership.outgoing)
       case .log(let from, _):
-        if surveys[node]?.reported.contains(.log) != true { surveys[node, default: Survey()].startsEmpty = from == 1 }
+        let hasRestarted: Bool = surveys[node]?.hasRestarted ?? false
+        if surveys[node]?.reported.contains(.log) != true { surveys[node, default: Survey()].startsEmpty = from == 1 && !hasRestarted }
       case .crash: surveys[node, default: Survey()].crashes.append(position)
       case .restart:
         crashesWithRestart.formUnion(surveys[node]?.crashes ?? [])
         surveys[node]?.crashes = []
+        surveys[node]?.hasRestarted = true
       default: break
       }
       surveys[node, default: Survey()].eventCount += 1
@@ -51,14 +55,28 @@ struct Roster {
       let (first, second): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (symbols.bytes(of: left), symbols.bytes(of: right))
       return first.count != second.count ? first.count < second.count : first.lexicographicallyPrecedes(second)
     }
+    let lacksBeginning: Bool = Self.lacksBeginning(events)
     for symbol in sorted {
       let survey: Survey = surveys[symbol] ?? Survey()
       numbers[symbol] = Node(names.count)
       names.append(symbols[symbol])
       reported.append(survey.reported)
       eventCounts.append(survey.eventCount)
-      startsEmpty.append(survey.startsEmpty)
+      startsEmpty.append(survey.startsEmpty && !lacksBeginning)
     }
+  }
+
+  /// Whether the first events speak of entries that no `log` event has shown, as in the last lines of a longer file.
+  private static func lacksBeginning(_ events: RunEvents) -> Bool {
+    for event in events {
+      switch event.body {
+      case .log(let from, _): return from > 1
+      case .state(let report): if let commit = report.commit { return commit > 0 }
+      case .send(let send): if let index = send.details.prevIndex ?? send.details.lastIndex { return index > 0 }
+      default: break
+      }
+    }
+    return false
   }
 
   /// Whether the text stands for "no vote". Call it only if the text is not the name of a node.

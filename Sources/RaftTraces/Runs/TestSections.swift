@@ -75,6 +75,18 @@ enum TestSections {
           if line.kind == .report && !segments[target].hasEvents && clusters.count == 1 && segments[clusters[0]].title == nil {
             target = clusters[0]
           }
+          // A test may start several clusters, one after the other. It fails in the last.
+          if line.kind != .report, target < own, segments[own].hasEvents, segments[target].result == .unknown,
+            (target + 1...own).allSatisfy({ segments[$0].title == nil })
+          {
+            for later in target + 1...own { segments[later].title = segments[target].title }
+            target = own
+          }
+          if line.kind == .passed, let name = line.name {
+            for earlier in (0..<target).reversed().prefix(while: { segments[$0].title == name && segments[$0].result == .unknown }) {
+              segments[earlier].result = .passed
+            }
+          }
           if let name = line.name, segments[target].title != name, segments[target].title != line.test {
             // The verdict may be that of a later test, which printed no events.
             guard segments[target].title == nil, segments[target].result != .passed else { continue }

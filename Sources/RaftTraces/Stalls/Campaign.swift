@@ -4,6 +4,8 @@ import Raft
 struct Campaign {
   enum Answer: Hashable {
     case unknown, notAsked, down, requestLost, unanswered, grantLost
+    /// The request was sent only after the candidate had given up.
+    case askedLate
     /// The grant arrived after the candidate had given up.
     case grantLate
     case granted
@@ -19,8 +21,8 @@ struct Campaign {
 
   var isWon: Bool { winner == node }
 
-  func hasMajority(_ replay: Replay) -> Bool {
-    replay.membership(of: replay.state(of: node, before: position + 1))?.value.hasQuorum { answers[Int($0)] == .granted } ?? false
+  func hasMajority(counting counted: [Answer] = [.granted], _ replay: Replay) -> Bool {
+    replay.membership(of: replay.state(of: node, before: position + 1))?.value.hasQuorum { counted.contains(answers[Int($0)]) } ?? false
   }
 
   /// Returns the campaigns that begin between two positions, in order.
@@ -38,7 +40,8 @@ struct Campaign {
       guard positions.contains(current.position) else { return }
       let (state, before): (NodeState, NodeState) = (current.state, replay[node][line - 1])
       if current.kind == .state, let term = state.term {
-        if state.role == .candidate && (before.role != .candidate || before.term != term) && state.vote ?? .node(node) == .node(node) {
+        let isNew: Bool = before.role != .candidate || before.term != term || before.vote != state.vote
+        if state.role == .candidate && isNew && state.vote ?? .node(node) == .node(node) {
           // The role may be printed before the new term.
           if replay.window(of: node, from: line).lines.contains(where: { replay[node][$0].term == term }) {
             begin(node, term: term, at: current.position)
@@ -53,12 +56,13 @@ struct Campaign {
         guard let number = numbers[[Int(node), term]],
           [.notAsked, .down, .requestLost].contains(campaigns[number].answers[Int(message.to)])
         else { return }
-        campaigns[number].answers[Int(message.to)] = fate(of: message, replay)
+        let isLate: Bool = campaigns[number].answers[Int(message.to)] == .notAsked && state.term ?? term > term && !campaigns[number].isWon
+        campaigns[number].answers[Int(message.to)] = isLate ? .askedLate : fate(of: message, replay)
       } else if message.kind == .voteResponse {
         let request: TraceMessage? = replay.messages.request(of: message)
         let term: Int? = request?.details.term ?? message.details.term
         guard let number = term.flatMap({ numbers[[Int(message.to), $0]] }) ?? (request == nil ? latest[Int(message.to)] : nil),
-          campaigns[number].answers[Int(node)] != .granted
+          ![.granted, .askedLate].contains(campaigns[number].answers[Int(node)])
         else { return }
         campaigns[number].answers[Int(node)] = campaigns[number].answer(message, state, replay)
       }
@@ -73,7 +77,9 @@ struct Campaign {
   }
 
   private func answer(_ reply: TraceMessage, _ voter: NodeState, _ replay: Replay) -> Answer {
-    guard let isGranted = reply.details.granted else { return .unknown }
+    // A reply may give its answer in a field of the program's own, but the voter's state shows it too.
+    let shown: Bool? = voter.vote.map { $0 == .node(node) && voter.term == term }
+    guard let isGranted = reply.details.granted ?? shown else { return .unknown }
     if isGranted {
       guard replay[node].reported.contains(.receive), reply.report.id != nil, !reply.isAmbiguous else { return .granted }
       guard let received = reply.receivedAt, received < replay.end else { return .grantLost }
@@ -96,6 +102,7 @@ struct Campaign {
         switch answers[Int(voter)] {
         case .granted, .unknown: nil
         case .notAsked: "was not asked"
+        case .askedLate: "was asked only after the election was over"
         case .down: "was down"
         case .requestLost: "never received the request"
         case .unanswered: "did not answer"

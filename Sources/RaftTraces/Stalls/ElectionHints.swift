@@ -1,6 +1,7 @@
 import Raft
 
-/// Suggests why a cluster has no leader, or keeps replacing it. Any of these patterns can occur once by chance, so each must repeat.
+/// Suggests why a cluster has no leader, or keeps replacing it. Any of these patterns can occur once by chance, so each must repeat,
+/// unless a test failed just after it.
 struct ElectionHints {
   private let stall: Stall
   private let replay: Replay
@@ -17,9 +18,13 @@ struct ElectionHints {
     findSplitVotes(&findings)
     findWaitingVoter(&findings)
     findUncountedVotes(&findings)
-    findUnseatedLeaders(&findings)
-    guard stall.hasFailed else { return }
-    findIdleNode(&findings)
+    if stall.hasFailed {
+      findIdleNode(&findings)
+      findImpatientCandidates(&findings)
+      if !findings.has(.answerRequests) { findSilentLeader(&findings) }
+    }
+    // A deadlocked node causes elections, whatever the timers do.
+    if !findings.has(.answerRequests) { findUnseatedLeaders(&findings) }
   }
 
   private func findSplitVotes(_ findings: inout Findings) {
@@ -37,7 +42,7 @@ struct ElectionHints {
     // On a slow network, candidates that start far apart split the vote too.
     guard 2 * gaps.count(where: { $0 > 50 }) <= gaps.count || Set(gaps).count == 1 else { return }
     findings.add(.randomTimeouts, .hint, at: splits[0][1].position, node: splits[0][1].node) {
-      let timing: String = gaps.max().map { ", starting within \(max($0, 1)) ms of each other" } ?? ""
+      let timing: String = gaps.isEmpty ? "" : ", typically starting within \(max(gaps.sorted()[(gaps.count - 1) / 2], 1)) ms of each other"
       return "\(replay.subject(splits[0][0].node)) and \(replay.name(splits[0][1].node)) split the vote in term \(splits[0][0].term). "
         + "Candidates did so in \(splits.count) terms\(timing). Their election timeouts seem to be equal, or not drawn anew for each election."
     }
@@ -68,15 +73,31 @@ struct ElectionHints {
           + "It may count them wrongly, or wait for the other replies."
       }
     }
-    let partial: [Campaign] = lost.dropLast().filter { $0.answers.contains(.notAsked) && !$0.answers.contains(.laterTerm) }
+    let partial: [Campaign] = lost.dropLast().filter {
+      $0.answers.contains(.askedLate) || $0.answers.contains(.notAsked) && !$0.answers.contains(.laterTerm)
+    }
     guard stall.hasFailed, let first = partial.first, partial.count >= max(2, lost.count / 2),
-      let voter = first.answers.firstIndex(of: .notAsked)
+      let voter = first.answers.firstIndex(where: { $0 == .notAsked || $0 == .askedLate })
     else {
       return
     }
     findings.add(.countVotes, .hint, at: first.position, node: first.node) {
-      "\(replay.subject(first.node)) did not ask \(replay.name(Node(voter))) for its vote in term \(first.term)\(Self.times(partial.count)). "
+      "\(replay.subject(first.node)) did not ask \(replay.name(Node(voter))) for its vote during term \(first.term)\(Self.times(partial.count)). "
         + "It may wait for one reply before it sends the next request."
+    }
+  }
+
+  /// Finds candidates that would have won, had they waited for the replies.
+  private func findImpatientCandidates(_ findings: inout Findings) {
+    let lost: [Campaign] = Array(lost.suffix(200))
+    let hasty: [Campaign] = lost.filter { (campaign: Campaign) -> Bool in
+      !campaign.hasMajority(replay) && campaign.hasMajority(counting: [.granted, .grantLate], replay)
+        && lost.contains { $0.node == campaign.node && $0.term == campaign.term + 1 }
+    }
+    guard let first = hasty.first, hasty.count >= max(3, lost.count / 3) else { return }
+    findings.add(.electionTimer, .hint, at: first.position, node: first.node) {
+      "\(replay.subject(first.node)) gave up in term \(first.term) before the votes of a majority arrived\(Self.times(hasty.count)). The "
+        + "election timeout may be too short for this network."
     }
   }
 
@@ -85,21 +106,26 @@ struct ElectionHints {
   /// Finds elections that began although a leader was running and no message was lost, or just after the candidate had given its vote away.
   private func findUnseatedLeaders(_ findings: inout Findings) {
     var found: [TraceRule: [(campaign: Campaign, text: String)]] = [:]
-    // A cluster that keeps replacing its leader may commit now and then, and still fail its test.
-    let isChurning: Bool = stall.hasFailed && !stall.campaigns.isEmpty
-    let campaigns: [Campaign] =
-      isChurning ? Campaign.all(in: max(replay.end - 20_000, 0)..<replay.end, replay, stall.elections) : stall.campaigns
-    for campaign in campaigns.suffix(200) {
+    let campaigns: [Campaign] = Array(stall.recentCampaigns.suffix(200))
+    for campaign in campaigns {
       if let (rule, text) = reasonToWait(campaign) { found[rule, default: []].append((campaign, text)) }
     }
+    let isTimed: Bool = stall.milliseconds(since: campaigns.last?.position ?? -1) != nil
+    let isUnexplained: Bool = stall.needsStableLeader && !findings.hasHint
     for rule in [TraceRule.electionTimer, .heartbeats] {
-      let isTimed: Bool = stall.milliseconds(since: stall.campaigns.last?.position ?? -1) != nil
-      guard let cases = found[rule], cases.count >= max(stall.hasFailed ? 2 : isTimed ? 3 : 5, min(campaigns.count, 200) / 5) else {
-        continue
+      guard var cases = found[rule] else { continue }
+      let isFrequent: Bool = cases.count >= max(stall.hasFailed ? 2 : isTimed ? 3 : 5, campaigns.count / 5)
+      if !isFrequent || stall.campaigns.isEmpty {
+        let last: [(campaign: Campaign, text: String)] = cases.filter { stall.milliseconds(since: $0.campaign.position) ?? .max < 10_000 }
+        guard isUnexplained, last.contains(where: { stall.milliseconds(since: $0.campaign.position) ?? .max < 3000 }) || last.count > 1
+        else {
+          continue
+        }
+        cases = last
       }
       findings.add(rule, .hint, at: cases[0].campaign.position, node: cases[0].campaign.node) {
-        "\(replay.subject(cases[0].campaign.node)) started an election in term \(cases[0].campaign.term) \(cases[0].text) "
-          + "\(cases.count) elections began like this."
+        "\(replay.subject(cases[0].campaign.node)) started an election in term \(cases[0].campaign.term) \(cases[0].text)"
+          + (cases.count > 1 ? " \(cases.count) elections began like this." : "")
       }
     }
   }
@@ -124,14 +150,29 @@ struct ElectionHints {
     else { return nil }
     let state: NodeState = replay.state(of: election.node, before: campaign.position)
     guard !state.isDown, state.term ?? term == term, state.role ?? .leader == .leader else { return nil }
+    // The paper's shortest timeout is 150 ms.
+    let gaps: [Int] = zip(heard, heard.dropFirst() + [campaign.position]).compactMap { replay.milliseconds(from: $0, to: $1) }
+    if gaps.count > 2, let longest = gaps.max(), longest < 150, gaps.reduce(0, +) > 150 {
+      let text: String = "although the leader's appends had reached it at least every \(longest) ms."
+      return (.electionTimer, text + " They seem not to reset its timer, or its timeout is too short.")
+    }
     let (leader, last): (NodeHistory, Int) = (replay[election.node], replay[election.node].line(at: Int(campaign.position)))
-    let sent: TraceMessage? = (election.line...max(last, election.line)).reversed().lazy.prefix(2000).compactMap {
-      (line: Int) -> TraceMessage? in
-      leader.lines[line].kind == .send ? replay.message(election.node, at: line) : nil
-    }.first { $0.to == node && $0.isFromLeader }
+    var appends: [TraceMessage] = []
+    for line in (election.line...max(last, election.line)).suffix(2000).reversed()
+    where appends.count < 2 && leader.lines[line].kind == .send {
+      if let message = replay.message(election.node, at: line), message.to == node, message.isFromLeader { appends.append(message) }
+    }
+    let sent: TraceMessage? = appends.first
     let silence: Int? = replay.milliseconds(from: sent?.position ?? election.position, to: campaign.position)
     let name: String = replay.name(election.node)
-    if silence ?? 0 < 400, let sent, sent.receivedAt ?? .max > campaign.position { return nil }
+    if silence ?? 0 < 400, let sent, sent.receivedAt ?? .max > campaign.position {
+      guard stall.hasFailed, let previous = appends.dropFirst().first, previous.receivedAt ?? .max < campaign.position,
+        let interval = replay.milliseconds(from: previous.position, to: sent.position), interval > 100
+      else { return nil }
+      return (
+        .heartbeats, "after missing a single append. The leader, \(name), sends only every \(interval) ms, too rarely for that timeout."
+      )
+    }
     guard sent != nil else {
       return silence ?? .max < 20 ? nil : (.heartbeats, "because the leader, \(name), had sent it nothing since it was elected.")
     }
@@ -141,11 +182,25 @@ struct ElectionHints {
     }
     let interval: Int? = zip(heard, heard.dropFirst()).compactMap { replay.milliseconds(from: $0, to: $1) }.max()
     // A timer that has already run out cannot be reset.
-    if silence < 50 && heard.count < 2 { return nil }
-    if silence <= interval ?? 50 {
+    if silence < 50 && (heard.count < 2 || gaps.dropLast().last ?? 0 > 200) { return nil }
+    if silence <= min(interval ?? 50, 150) {
       return (.electionTimer, "only \(silence) ms after the leader, \(name), had sent it an append. Appends seem not to reset its timer.")
     }
     return (.heartbeats, "because the leader, \(name), had sent it nothing for \(silence) ms.")
+  }
+
+  private func findSilentLeader(_ findings: inout Findings) {
+    for node in replay.allNodes where replay[node].reported.contains(.send) {
+      let state: NodeState = stall.state(of: node)
+      guard state.role == .leader, !state.isDown, let election = stall.elections[state.term], election.node == node else { continue }
+      let last: NodeLine? = replay[node].lines[...stall.lastLine(of: node)].last { $0.kind == .send && !$0.isReply }
+      let position: Int32 = max(last?.position ?? 0, election.position)
+      guard let silence = stall.milliseconds(since: position), silence > 1000 else { continue }
+      findings.add(.heartbeats, .hint, at: position, node: node) {
+        "\(replay.subject(node)) stayed the leader of term \(election.term), but sent nothing for the last \(silence) ms. It may be waiting "
+          + "for a reply that never comes."
+      }
+    }
   }
 
   /// Finds a node that has heard from no leader for a long time, and has not started an election.
@@ -168,7 +223,9 @@ struct ElectionHints {
       let missed: Int = replay.messages.messages.reversed().prefix { $0.position > position }.count { $0.to == node && $0.isFromLeader }
       let isIdle: Bool = (isSilent || replay.reported.contains(.receive)) && (idle.map { $0 > 2500 } ?? (missed > 30))
       guard
-        isIdle || (isSilent && idle ?? 0 < 100 && stall.campaigns.count <= 3 && stall.failure(mentions: "gotnone", "noleader", "agreement"))
+        isIdle
+          || (isSilent && !stall.hasEndTime && idle ?? 0 < 100 && stall.campaigns.count <= 3
+            && stall.failure(mentions: "gotnone", "noleader", "agreement"))
       else { continue }
       findings.add(.electionTimer, .hint, at: position, node: node) {
         let duration: String = idle.flatMap { $0 > 2500 ? " for \($0) ms" : nil } ?? ""

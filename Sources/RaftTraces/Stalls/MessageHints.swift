@@ -10,7 +10,6 @@ struct MessageHints {
   func run(_ findings: inout Findings) {
     guard stall.hasFailed else { return }
     findWrongRequest(&findings)
-    if stall.failure(mentions: "outofrange", "outofbound") { findIndexOutOfRange(&findings) }
     if stall.failure(mentions: "toomanyrpc") { findFlood(&findings) }
   }
 
@@ -33,44 +32,6 @@ struct MessageHints {
         let own: String = replay.logs.entry(at: index, in: state.log)?.term.map { "that entry is from term \($0)" } ?? "its log \(end.text)"
         return "\(replay.subject(message.from)) sent an append with prevIndex \(index) and prevTerm \(details.prevTerm ?? 0), but \(own)."
       }
-    }
-  }
-
-  /// Lists the indexes that lie outside a node's log at the moment of a panic.
-  private func findIndexOutOfRange(_ findings: inout Findings) {
-    var facts: [(position: Int32, node: Node, text: String)] = []
-    for node in replay.allNodes where !stall.state(of: node).isDown {
-      let (history, state, last): (NodeHistory, NodeState, Int) = (replay[node], stall.state(of: node), stall.lastLine(of: node))
-      let (first, name): (Int, String) = (state.log.snapshotIndex, replay.name(node))
-      guard let end = replay.logs.lastIndex(of: state.log) else { continue }
-      let range: String =
-        "the log of \(name) "
-        + (end > first ? "holds \(Replay.entries(first + 1, end))" : first > 0 ? "is compacted up to its end at \(end)" : "is empty")
-      for line in (0...last).reversed().prefix(while: { !history.lines[$0].isReply }).prefix(8) where history.lines[line].kind == .receive {
-        guard let request = replay.message(node, at: line), request.isFromLeader,
-          let index = request.kind == .snapshot ? request.details.lastIndex : request.details.prevIndex,
-          index > end || (index <= first && first > 0)
-        else { continue }
-        facts.append((history.lines[line].position, node, "\(range), and it is handling a request for index \(index)"))
-        break
-      }
-      let position: Int32 = history.lines[last].position
-      if state.commit ?? 0 > end { facts.append((position, node, "\(range), but its commit index is \(state.commit ?? 0)")) }
-      if let applied = state.applied, applied < first {
-        facts.append((position, node, "\(range), but its next entry to apply is \(applied + 1)"))
-      }
-      if state.applied == nil && first > 0 { facts.append((position, node, "\(range), and it has applied nothing since its restart")) }
-      guard state.role == .leader,
-        let behind = replay.allNodes.first(where: { replay.logs.log(stall.state(of: $0).log, lacks: first) })
-      else { continue }
-      let next: Int = (replay.logs.lastIndex(of: stall.state(of: behind).log) ?? 0) + 1
-      facts.append((position, node, "\(range), but as leader it must send \(replay.name(behind)) the entries from \(next) on"))
-    }
-    facts.sort { $0.position > $1.position }
-    guard let latest = facts.first, latest.position >= 0 else { return }
-    findings.add(.indexRange, .hint, at: latest.position, node: latest.node) {
-      "The program stopped on an index that is out of range. At that moment, " + facts.prefix(3).map { $0.text }.joined(separator: "; ")
-        + "."
     }
   }
 

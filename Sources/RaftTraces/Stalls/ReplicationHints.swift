@@ -38,6 +38,7 @@ struct ReplicationHints {
     findUncommitted(leader, term: term, rounds, &findings)
     for node in replay.allNodes where node != leader && !stall.state(of: node).isDown {
       findLaggingLog(of: node, leader, rounds[Int(node)], &findings)
+      if stall.hasFailed { findSlowCatchUp(of: node, leader, rounds[Int(node)], &findings) }
       findLaggingCommit(of: node, leader, rounds[Int(node)], &findings)
     }
   }
@@ -93,7 +94,7 @@ struct ReplicationHints {
       guard stall.hasFailed else { return }
       text =
         "It rejects the leader's appends, whose prevIndex went from \(first.request.details.prevIndex ?? 0) to \(last.request.details.prevIndex ?? 0)."
-    } else if idle.allSatisfy({ $0.request.details.entryCount ?? 0 == 0 }) {
+    } else if idle.allSatisfy({ $0.request.kind == .heartbeat || $0.request.details.entryCount == 0 }) {
       text = "The leader sends it only empty appends, so its nextIndex may be too high."
     } else {
       text = "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
@@ -101,6 +102,20 @@ struct ReplicationHints {
     findings.add(.catchUp, .hint, at: first.request.position, node: leader, index: missing) {
       "\(replay.subject(node)) answered the leader \(idle.count) more times without catching up: its log \(ownEnd.text), and the leader's "
         + "\(fullEnd.text). \(text)"
+    }
+  }
+
+  /// Finds a follower that makes progress, but gets so few entries per append that it is still far behind at the end.
+  private func findSlowCatchUp(of node: Node, _ leader: Node, _ rounds: [Round], _ findings: inout Findings) {
+    let accepted: [Round] = rounds.filter { $0.reply.details.success == true && $0.request.details.entryCount ?? 0 > 0 }
+    guard accepted.count >= 5, let first = accepted.first, let most = accepted.compactMap({ $0.request.details.entryCount }).max(),
+      let own = replay.logs.lastIndex(of: stall.state(of: node).log), own > first.request.details.endIndex ?? .max,
+      let full = replay.logs.lastIndex(of: replay.state(of: leader, before: accepted[accepted.count - 1].request.position).log),
+      full - own > 10 * most
+    else { return }
+    findings.add(.catchUp, .hint, at: first.request.position, node: leader, index: own + 1) {
+      "\(replay.subject(leader)) sends \(replay.name(node)) at most \(most) \(most == 1 ? "entry" : "entries") per append, so that it is "
+        + "still \(full - own) entries behind at the end. That may be too slow for the test."
     }
   }
 
@@ -126,7 +141,7 @@ struct ReplicationHints {
   private func findUnapplied(_ node: Node, _ findings: inout Findings) {
     let (history, state): (NodeHistory, NodeState) = (replay[node], stall.state(of: node))
     let highest: Int? = replay.nodes.compactMap { $0.lines.last { $0.kind == .apply }?.state.applied }.max()
-    let done: Int = state.applied ?? (state.incarnation == 0 ? 0 : state.log.snapshotIndex)
+    let done: Int = lastAppliedEntry(of: node) ?? (state.incarnation == 0 ? 0 : state.log.snapshotIndex)
     let applied: Int =
       highest == nil || history.lines.contains(where: { $0.kind == .apply && isSnapshot($0) }) ? done : max(done, state.log.snapshotIndex)
     // After a restart, a durable state machine needs no entry again.
@@ -148,6 +163,16 @@ struct ReplicationHints {
       "\(replay.subject(node)) has committed index \(commit), but never applies entry \(index)."
         + (highest == nil ? " The trace has no apply event at all." : "")
     }
+  }
+
+  /// The log index of what the node last applied. A program that leaves no-ops out of its numbering prints a lower one.
+  private func lastAppliedEntry(of node: Node) -> Int? {
+    let state: NodeState = stall.state(of: node)
+    guard let applied = state.applied, let line = replay[node].lines[...stall.lastLine(of: node)].last(where: { $0.kind == .apply }),
+      case .apply(_, let value?) = replay.events[Int(line.position)].body
+    else { return state.applied }
+    let cells: [LogTree.Cell] = replay.logs.cells(from: applied, to: state.commit ?? applied, in: state.log)
+    return cells.first { replay.logs.entry(of: $0).value == value }.map(replay.logs.index) ?? applied
   }
 
   private func isSnapshot(_ line: NodeLine) -> Bool {
@@ -176,7 +201,7 @@ struct ReplicationHints {
     guard start >= 0, isLong || (note != nil && stall.hasFailed) else { return }
     findings.add(.answerRequests, .hint, at: start, node: node) {
       let silence: String = waiting.isEmpty ? "did nothing after this" : "answered none of the \(waiting.count) requests from here on"
-      return "\(replay.subject(node)) \(silence), so it may be deadlocked." + (note.map { " It \(replay.text($0))." } ?? "")
+      return "\(replay.subject(node)) \(silence), so it may be deadlocked." + (note.map { " It \(replay.text($0, length: 120))." } ?? "")
     }
   }
 

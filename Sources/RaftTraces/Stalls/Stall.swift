@@ -9,6 +9,8 @@ struct Stall {
   /// The last rise of the highest commit index in the cluster.
   let lastCommit: (index: Int, node: Node, position: Int32)?
   let campaigns: [Campaign]
+  /// For a failed test, also the campaigns shortly before the last commit. A cluster that keeps replacing its leader commits now and then.
+  let recentCampaigns: [Campaign]
   /// The running node that leads the latest term that has a leader.
   let leader: Node?
   /// The last position that has a time. The first crash of the shutdown counts, because a stalled cluster may print nothing before it.
@@ -20,9 +22,13 @@ struct Stall {
     guard hasFailed || (replay.events.result == .unknown && replay.isComplete), replay.reported.contains(.term) else { return [] }
     let stall: Stall = Stall(replay, elections)
     if hasFailed || !findings.hasViolation {
-      ElectionHints(stall).run(&findings)
       ReplicationHints(stall).run(&findings)
       MessageHints(stall).run(&findings)
+      CommandHints(stall).run(&findings)
+      PanicHints(stall).run(&findings)
+      PauseHint(stall).run(&findings)
+      // These come last, because they settle for less evidence if nothing else explains the failure.
+      ElectionHints(stall).run(&findings)
     }
     return hasFailed || findings.hasHint ? stall.summary : []
   }
@@ -40,6 +46,8 @@ struct Stall {
     let timed: [Int32] = near.filter { replay.events[Int($0)].time != nil }
     lastTimed = timed.first { $0 >= replay.end } ?? timed.last
     campaigns = Campaign.all(in: (last?.position ?? 0)..<replay.end, replay, elections)
+    recentCampaigns =
+      replay.events.result.failure == nil ? campaigns : Campaign.all(in: max(replay.end - 20_000, 0)..<replay.end, replay, elections)
     let latest: Elections.Election? = elections.all.filter { $0.position < replay.end }.max { $0.term < $1.term }
     leader = latest.flatMap { (election: Elections.Election) -> Node? in
       let state: NodeState = replay.state(of: election.node, before: replay.end)
@@ -48,6 +56,12 @@ struct Stall {
   }
 
   var hasFailed: Bool { replay.events.result.failure != nil }
+
+  /// Whether the test failed in a way that one needless election can cause.
+  var needsStableLeader: Bool { failure(mentions: "agreement", "disagree", "leader", "longerthan", "termchanged") }
+
+  /// Whether the trace shows when the test ended, and not just when a node last did something.
+  var hasEndTime: Bool { lastTimed ?? -1 >= replay.end }
 
   func state(of node: Node) -> NodeState { replay.state(of: node, before: replay.end) }
 

@@ -15,21 +15,7 @@ extension TraceRun {
   }
 
   /// The innermost frame of the traced program in the stack trace of a Go panic, such as `raft.go:343`.
-  var panicLocation: String? {
-    let source: ParsedTrace = replay.events.source
-    guard let index = replay.events.result.failure.map({ Int($0) }), source.text(of: source.events[index].line).includes("panic: "),
-      !source.text(of: source.events[index].line).includes("timed out")
-    else { return nil }
-    for later in index..<min(index + 40, source.events.count) {
-      let text: ArraySlice<UInt8> = source.text(of: source.events[later].line)
-      guard text.first == 0x09, text.includes(".go:"), !["runtime/", "testing/", "reflect/"].contains(where: text.includes) else {
-        continue
-      }
-      let frame: ArraySlice<UInt8> = text.dropFirst().prefix { $0 != 0x20 }
-      return Replay.shortened(String(decoding: frame.split(separator: UInt8(ascii: "/")).last ?? [], as: UTF8.self))
-    }
-    return nil
-  }
+  var panicLocation: String? { GoStacks(replay.events)?.panicPlace }
 
   var firstHint: Finding? { findings.first { $0.certainty == .hint } }
 

@@ -13,7 +13,7 @@ public struct TraceRun: Sendable {
   public let milestones: [SequenceNote]
   /// What happened after the last commit, as sentences. Empty unless the test failed or the run has a hint.
   public let stallSummary: [String]
-  /// A mistake in the printing that explains the first violation, as `file:line: cause`.
+  /// A mistake in the printing that makes the verdict worthless, as `file:line: cause`.
   let misreading: String?
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
@@ -44,7 +44,8 @@ public struct TraceRun: Sendable {
     stallSummary = Stall.explain(replay, elections, &found)
     (self.replay, self.elections, self.commits, findings) = (replay, elections, commits, found.sorted)
     milestones = Self.milestones(replay, elections, findings)
-    misreading = findings.first { $0.certainty == .violation }.flatMap(Misreadings(replay: replay).explanation)
+    let misreadings: Misreadings = Misreadings(replay: replay)
+    misreading = misreadings.mismatchedNames ?? findings.first { $0.certainty == .violation }.flatMap(misreadings.explanation)
   }
 
   /// The name of the test, if the file has one.
