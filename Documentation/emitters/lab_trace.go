@@ -425,6 +425,9 @@ func (n *traceNode) printSend(event traceFields, message interface{}) {
 		switch {
 		case field.Kind() == reflect.Bool:
 			event[name] = field.Bool()
+		case field.Kind() == reflect.Slice && field.Type().Elem().Kind() == reflect.Uint8:
+			// The length of encoded entries is not their number.
+			event[name+"Bytes"] = field.Len()
 		case field.Kind() == reflect.Slice:
 			event[name] = field.Len()
 		case field.Kind() >= reflect.Int && field.Kind() <= reflect.Uint64:

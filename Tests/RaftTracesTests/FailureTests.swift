@@ -95,6 +95,7 @@ struct FailureTests {
       "count-votes",
       "received the votes of a majority in term 1"
     ),
+    ("\(leading(entries: 1)); !0/1 A term:1 prevIndex:0 entries:2; panic: x", "describe-log", "sent 2 entries after index 0"),
   ].map { (Script(stringLiteral: $0), $1, $2) }
 
   @Test("A hint says what went wrong", arguments: hints)
@@ -138,6 +139,21 @@ struct FailureTests {
   @Test("A candidate that votes for itself in a later step is in the summary") func lateVote() throws {
     let script: Script = "start; 0 is candidate 1 -1; 0 is candidate 1 0; \(Self.noAgreement)"
     #expect(try script.runs().first?.stallSummary.contains("Term 1 (line 8): node 0 got 1 of 3 votes.") == true)
+  }
+
+  @Test("A candidate that never records its own vote is in the summary") func noVote() throws {
+    let script: Script = "start; 0 is candidate 1 -1; 0/1 V term:1; \(Self.noAgreement)"
+    #expect(try script.runs().first?.stallSummary.contains { $0.hasPrefix("Term 1 (line 8): node 0 got 1 of 3 votes") } == true)
+  }
+
+  @Test("Only a leader sends heartbeats, even those that have nothing but a term") func bareHeartbeat() throws {
+    try Script("\(leading()); !1>2 A term:1; 2>1 AR term:1 success:true").expect(["only-leader-appends"])
+  }
+
+  @Test("A follower that stays in an old term does not make its leader look incomplete") func staleFollower() throws {
+    let script: Script =
+      "0 is leader 2 0 0; 0 log from:1 entries:[]; 0 log from:1 entries:[{term:2}]; 1 log from:1 entries:[{term:2}]; 1 is follower 1 -1 1"
+    try script.expect([])
   }
 
   @Test("A candidate that adopts a term must become a follower") func staysCandidate() throws {

@@ -30,6 +30,8 @@ struct MisreadingTests {
 
   private static let correct: [Script] = [
     healthy, "0 state term:1 lastLogTerm:0 lastCommitTime:5",
+    // The entry of term 0 cannot be a placeholder, since another node prints none.
+    "0 log from:1 entries:[{term:1}]; 1 log from:1 entries:[{term:0}]",
     // Only one node's file.
     "0 is follower 1 1; 0 receive id:7; 0/1 VR term:1 granted:true; 0 is candidate 2 0; 0/1 V term:2; 0/2 V term:2",
     // The beginning of the run is cut off.
@@ -38,7 +40,7 @@ struct MisreadingTests {
     "0 is leader 3 0 0; 0 state commit:1; 0 apply index:1; 0 crash; 0 restart; 0 log from:1 entries:[{term:3}]",
   ]
 
-  @Test("A partial trace of a correct run is accepted", arguments: correct)
+  @Test("A partial trace is not refused or accused", arguments: correct)
   func accepted(script: Script) throws { try script.expect([]) }
 
   @Test("Every event of a JSON array is read") func array() throws {

@@ -53,6 +53,8 @@ struct Commits: Sendable {
     let term: Int? = isFirst ? state.term : window.isCutShort ? nil : history[window.lines.upperBound].term
     for cell in logs.cells(from: checked + 1, to: top, in: state.log) where logs.entry(of: cell) != TraceEntry() {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
+      // A node that fails to adopt its leader's term may commit an entry of a later term than its own.
+      let term: Int? = replay.isFast ? term : term.map { max($0, entry.term ?? 0) }
       guard var known = byIndex[index] else {
         byIndex[index] = Commit(entry: entry, term: term, position: history.lines[line].position, node: node)
         continue

@@ -58,7 +58,7 @@ struct Elections: Sendable {
     if history.lines[line].kind == .send {
       // Sending an append shows that the node is the leader, even if the traced program has not printed the node's new role yet.
       guard let message = replay.message(node, at: line), message.isAppend, message.isNamed,
-        message.details.prevIndex != nil || message.details.commit != nil
+        message.details.prevIndex != nil || message.details.commit != nil || (message.kind == .append && replay.messages.namesAppendReplies)
       else { return nil }
       return message.details.term
     }

@@ -18,6 +18,8 @@ struct PrintingMistakes: Sendable {
   private var counts: [Count] = Array(repeating: Count(), count: EventDecoder.Name.allCases.count + 1)
   private var hasSeen: (commit: Bool, prevIndex: Bool, stateField: Bool, result: Bool) = (false, false, false, false)
   private var hasSeenEmptyLog: Bool = false
+  /// Whether a real entry has been printed at index 1. One of term 0 is then the traced program's own bug.
+  private var hasSeenFirstEntry: Bool = false
   /// Mistakes that a later line can disprove.
   private var emptyState: String?
   private var failedReturn: (problem: String, count: Int)?
@@ -60,6 +62,8 @@ struct PrintingMistakes: Sendable {
       add(problem)
     case .log(let from, let entries):
       if from == 1 && entries.isEmpty { hasSeenEmptyLog = true }
+      if from == 1 && entries.first?.term ?? 0 > 0 { hasSeenFirstEntry = true }
+      guard !hasSeenFirstEntry else { return }
       // A node that appends a command before any election really has an entry of term 0.
       guard from == 1, let first = entries.first, first.term == 0, !hasSeenEmptyLog || first.value == nil else { return }
       add("\(place()): entry 1 has term 0, so it seems to be a placeholder; leave it out, and print the first real entry at index 1")

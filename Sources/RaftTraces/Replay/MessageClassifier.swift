@@ -22,7 +22,7 @@ struct MessageClassifier {
 
   private var names: [Symbol: Name] = [:]
   /// The request kinds whose replies have their own type name. For other kinds, replies are recognized by their fields.
-  private var namedReplies: Set<MessageKind> = []
+  private(set) var namedReplies: Set<MessageKind> = []
 
   mutating func learn(_ type: Symbol?, _ symbols: SymbolTable) {
     guard let type, names[type] == nil else { return }

@@ -31,6 +31,8 @@ struct MessageTable: Sendable {
   private(set) var ambiguousReceives: [Int32: Int] = [:]
   private(set) var unmatchedCount: Int = 0
   private(set) var kinds: Set<MessageKind> = []
+  /// Whether replies to appends have a type of their own, so that an append is a request whatever its fields.
+  private(set) var namesAppendReplies: Bool = false
   /// For each trace position, the index in `messages` of the message sent or received there, or -1 if there is none.
   private var numbers: [Int32] = []
 
@@ -39,6 +41,7 @@ struct MessageTable: Sendable {
   init(events: RunEvents, nodes: [Symbol: Node]) {
     var classifier: MessageClassifier = MessageClassifier()
     for event in events { if case .send(let send) = event.body { classifier.learn(send.type, events.source.symbols) } }
+    namesAppendReplies = classifier.namedReplies.contains(.append)
     numbers = Array(repeating: -1, count: events.count)
     var latest: [Int64: (number: Int32, count: Int32)] = [:]
     var early: [(position: Int, key: Int64)] = []

@@ -52,7 +52,9 @@ struct Campaign {
       }
       guard current.kind == .send, let message = replay.message(node, at: line) else { return }
       if message.kind == .vote, let term = message.details.term ?? state.term {
-        if !replay[node].reported.contains(.role) { begin(node, term: term, at: current.position) }
+        if !replay[node].reported.contains(.role) || (state.role == .candidate && state.term == term) {
+          begin(node, term: term, at: current.position)
+        }
         guard let number = numbers[[Int(node), term]],
           [.notAsked, .down, .requestLost].contains(campaigns[number].answers[Int(message.to)])
         else { return }

@@ -25,6 +25,13 @@ struct MessageHints {
           "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
         }
       }
+      if message.kind == .append, state.role == .leader, replay.isInOrder, let index = details.prevIndex, let count = details.entryCount,
+        index <= end.index, index + count > end.index
+      {
+        return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
+          "\(replay.subject(message.from)) sent \(count) \(count == 1 ? "entry" : "entries") after index \(index), but its log \(end.text)."
+        }
+      }
       guard message.kind == .append, state.role == .leader, replay.log(state.log, matches: message) == false, let index = details.prevIndex,
         replay.isInOrder || index <= end.index
       else { continue }

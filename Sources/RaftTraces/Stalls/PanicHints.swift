@@ -21,6 +21,9 @@ struct PanicHints {
 
   private func findBlockedTest(_ findings: inout Findings) {
     guard let call = GoStacks(replay.events)?.blockedCall, replay.end > 0 else { return }
+    // A test that is merely slow may be waiting for a lock just then. Go shows how long only from a minute on.
+    let idle: Int? = stall.lastCommit.flatMap { stall.milliseconds(since: $0.position) }
+    guard Array(call.state.utf8).includes("minute") || (idle ?? .max > 5000 && stall.milliseconds(since: 0) ?? 0 < 90_000) else { return }
     findings.add(.answerRequests, .hint, at: replay.end - 1, node: nil) {
       "The test called \(call.function), which never returned. It is waiting at \(call.place) (\(call.state))."
     }
