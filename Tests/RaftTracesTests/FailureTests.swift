@@ -96,6 +96,12 @@ struct FailureTests {
       "received the votes of a majority in term 1"
     ),
     ("\(leading(entries: 1)); !0/1 A term:1 prevIndex:0 entries:2; panic: x", "describe-log", "sent 2 entries after index 0"),
+    ("\(leading(entries: 1)); !0/1 A term:1 prevIndex:-1 entries:2; panic: x", "describe-log", "sent 2 entries after index 0"),
+    ("start; !0 is candidate 1 0; panic: index out of range [-1]", "index-range", "the log of node 0 is empty"),
+    (
+      "\(leading(entries: 2)); \(replicate(1, to: 1)); 0>1 A term:1 prevIndex:1 entries:1; panic: index out of range [1]", "index-range",
+      "holds entry 1, and it is handling a request for index 1"
+    ),
   ].map { (Script(stringLiteral: $0), $1, $2) }
 
   @Test("A hint says what went wrong", arguments: hints)
@@ -128,6 +134,11 @@ struct FailureTests {
     let runs = try script.runs()
     #expect(runs.map(\.title) == ["TestA", "TestA"] && runs.map(\.hasFailed) == [false, hasFailed])
     #expect(runs[0].findings.map(\.certainty) == [hasFailed ? .violation : .warning])
+  }
+
+  @Test("A test that passes with one cluster may fail with the next") func repeated() throws {
+    let script: Script = "=== RUN   TestA; start;   ... Passed; 0 reset; start; \(Self.noAgreement)"
+    #expect(try script.runs().map { $0.failure?.text } == [nil, "config.go:9: one(1) failed to reach agreement"])
   }
 
   @Test("A panic is located in the program, not in a library") func panic() throws {

@@ -17,6 +17,7 @@ struct PrintingMistakes: Sendable {
   /// The lines of each kind of event. The last element counts damaged lines of unknown kind.
   private var counts: [Count] = Array(repeating: Count(), count: EventDecoder.Name.allCases.count + 1)
   private var hasSeen: (commit: Bool, prevIndex: Bool, stateField: Bool, result: Bool) = (false, false, false, false)
+  private var longestLog: Int = 0
   private var hasSeenEmptyLog: Bool = false
   /// Whether a real entry has been printed at index 1. One of term 0 is then the traced program's own bug.
   private var hasSeenFirstEntry: Bool = false
@@ -59,8 +60,10 @@ struct PrintingMistakes: Sendable {
       if !hasSeen.stateField && emptyState == nil { emptyState = "\(place()): no state event has a role, term, vote or commit" }
     case .send(let send):
       guard send.details.entryCount ?? 0 > 0, let problem = checkFirst(.prevIndex, &hasSeen.prevIndex) else { return }
-      add(problem)
+      // A leader that sends more entries than any log has is sending its placeholder, which is its own bug.
+      if longestLog == 0 || send.details.entryCount ?? 0 <= longestLog { add(problem) }
     case .log(let from, let entries):
+      longestLog = max(longestLog, from + entries.count - 1)
       if from == 1 && entries.isEmpty { hasSeenEmptyLog = true }
       if from == 1 && entries.first?.term ?? 0 > 0 { hasSeenFirstEntry = true }
       guard !hasSeenFirstEntry else { return }

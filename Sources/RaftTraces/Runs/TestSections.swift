@@ -76,7 +76,7 @@ enum TestSections {
             target = clusters[0]
           }
           // A test may start several clusters, one after the other. It fails in the last.
-          if line.kind != .report, target < own, segments[own].hasEvents, segments[target].result == .unknown,
+          if line.kind != .report, target < own, segments[own].hasEvents, segments[target].result.failure == nil,
             (target + 1...own).allSatisfy({ segments[$0].title == nil })
           {
             for later in target + 1...own { segments[later].title = segments[target].title }

@@ -15,6 +15,7 @@ struct MessageHints {
 
   /// Finds a request whose index and term are not those of the sender's log.
   private func findWrongRequest(_ findings: inout Findings) {
+    let longestLog: Int = replay.nodes.map { $0.lines.reduce(0) { max($0, replay.logs.lastIndex(of: $1.state.log) ?? 0) } }.max() ?? 0
     for message in replay.messages.messages where message.position < replay.end && (message.kind == .vote || message.kind == .append) {
       let (state, details): (NodeState, SendReport.Details) = (replay.state(of: message.from, before: message.position), message.details)
       guard state.term == details.term, let end = replay.end(of: state.log) else { continue }
@@ -25,8 +26,10 @@ struct MessageHints {
           "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
         }
       }
-      if message.kind == .append, state.role == .leader, replay.isInOrder, let index = details.prevIndex, let count = details.entryCount,
-        index <= end.index, index + count > end.index
+      if message.kind == .append, state.role == .leader, let index = details.prevIndex, let count = details.entryCount,
+        index <= end.index, index + count > end.index,
+        // The leader may print its entries only after it has sent them.
+        replay.isInOrder || index + count > longestLog
       {
         return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
           "\(replay.subject(message.from)) sent \(count) \(count == 1 ? "entry" : "entries") after index \(index), but its log \(end.text)."

@@ -45,7 +45,8 @@ struct PanicHints {
 
   /// Lists the indexes that lie outside a node's log at the moment of a panic.
   private func findIndexOutOfRange(_ findings: inout Findings) {
-    let facts: [Fact] = replay.allNodes.filter { !stall.state(of: $0).isDown }.flatMap(facts).sorted { $0.position > $1.position }
+    var facts: [Fact] = replay.allNodes.filter { !stall.state(of: $0).isDown }.flatMap(self.facts).sorted { $0.position > $1.position }
+    if facts.isEmpty, let fact = lastActivity { facts = [fact] }
     guard let latest = facts.first, latest.position >= 0 else { return }
     findings.add(.indexRange, .hint, at: latest.position, node: latest.node) {
       "The program stopped on an index that is out of range. At that moment, " + facts.prefix(3).map { $0.text }.joined(separator: "; ")
@@ -57,9 +58,7 @@ struct PanicHints {
     let (history, state, last): (NodeHistory, NodeState, Int) = (replay[node], stall.state(of: node), stall.lastLine(of: node))
     let (first, name, position): (Int, String, Int32) = (state.log.snapshotIndex, replay.name(node), history.lines[last].position)
     guard let end = replay.logs.lastIndex(of: state.log) else { return [] }
-    let range: String =
-      "the log of \(name) "
-      + (end > first ? "holds \(Replay.entries(first + 1, end))" : first > 0 ? "is compacted up to its end at \(end)" : "is empty")
+    let range: String = self.range(of: node, end: end)
     var facts: [Fact] = []
     for (received, request) in unansweredRequests(of: node) {
       guard let index = request.kind == .snapshot ? request.details.lastIndex : request.details.prevIndex else { continue }
@@ -91,6 +90,28 @@ struct PanicHints {
       facts.append((position, node, "\(range), and it is lowering nextIndex after a rejection from \(replay.name(reply.from))"))
     }
     return facts
+  }
+
+  private func range(of node: Node, end: Int) -> String {
+    let first: Int = stall.state(of: node).log.snapshotIndex
+    return "the log of \(replay.name(node)) "
+      + (end > first ? "holds \(Replay.entries(first + 1, end))" : first > 0 ? "is compacted up to its end at \(end)" : "is empty")
+  }
+
+  /// The log of the node that acted last, if it is empty or the node is handling a request for its last entry. An index that is off by one
+  /// shows at just those places.
+  private var lastActivity: Fact? {
+    guard
+      let node = replay.allNodes.max(by: {
+        replay[$0].lines[stall.lastLine(of: $0)].position < replay[$1].lines[stall.lastLine(of: $1)].position
+      }),
+      let end = replay.logs.lastIndex(of: stall.state(of: node).log)
+    else { return nil }
+    let position: Int32 = replay[node].lines[stall.lastLine(of: node)].position
+    if let (received, request) = unansweredRequests(of: node).first, received == position, request.details.prevIndex == end {
+      return (position, node, "\(range(of: node, end: end)), and it is handling a request for index \(end)")
+    }
+    return end == 0 ? (position, node, range(of: node, end: end)) : nil
   }
 
   /// The last few appends and snapshots that the node received but did not answer, with the latest first.
