@@ -47,13 +47,13 @@ VARIABLES
   term, vote,    \* As in Raft.
   log,           \* Raft's log, which holds only entries that a leader appended: a sequence of [term, value].
   slots,         \* Proposed values that the server stored above its log without the leader's approval, at most one per index.
-  commit,        \* The classic commit index, or classic frontier. Entries up to it are committed, and their terms are final.
+  commit,        \* The classic commit index. Entries up to it are committed, and their terms are final.
   compacted,     \* The log up to this index has been replaced by a snapshot.
   voters,        \* The voters in the applied configuration.
   applied,       \* The last index applied to the state machine.
   (* Volatile state. *)
   role,          \* Follower, candidate (with its grants) or leader (with its match indexes).
-  fast,          \* The fast commit index, or fast frontier. Values up to it are committed, but their terms may still change (R15).
+  fast,          \* The fast commit index. Values up to it are committed, but their terms may still change (R15).
   stale,         \* E5. The indexes of the slots whose proposals the server has not received in its current term.
   votes,         \* votes[l][n][k]: the value that leader l has received as n's vote at index k.
   barrier,       \* A leader's fast track is closed until this index is committed (R14).
@@ -356,7 +356,7 @@ Accept(n, t, previous, last) ==
 -----------------------------------------------------------------------------
 (* Steps: snapshots and crashes *)
 
-\* R12. Compaction stops at the classic frontier, because a fast-committed entry above it may still be needed as a hint.
+\* R12. Compaction stops at the classic commit index, because a fast-committed entry above it may still be needed as a hint.
 Compact(n) ==
   /\ "compact" \in Event
   /\ compacted' = [compacted EXCEPT ![n] = IF Without("M16") THEN applied[n] ELSE commit[n]]
@@ -381,7 +381,7 @@ Install(n, l) ==
   /\ Age({})
   /\ Follow([commit EXCEPT ![n] = Max(@, last)], [fast EXCEPT ![n] = Max(@, last)])
 
-\* A crash loses all volatile state, including the fast frontier (R15).
+\* A crash loses all volatile state, including the fast commit index (R15).
 Restart(n) ==
   LET stored == IF Without("M22") \/ Without("M22b-stored") THEN fast[n] ELSE commit[n] IN
   /\ "restart" \in Event

@@ -39,7 +39,7 @@ ServerSymmetry == Permutations(Server)
 
 \* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.
 OneStart(n, last) == {Min(commit[n], last)}
-\* Also try one that starts below the fast frontier, which some mutants wrongly acknowledge without a check (R15).
+\* Also try one that starts below the fast commit index, which some mutants wrongly acknowledge without a check (R15).
 TwoStarts(n, last) == {Min(commit[n], last), Min(Max(fast[n] - 1, 0), last)}
 
 -----------------------------------------------------------------------------

@@ -104,7 +104,7 @@ Shows(state, s, whose) ==
 \* Moves the server of the current trace line to the given state, and checks that the line matches it.
 Becomes(state) == \E s \in {state} :
   /\ Shows(e.state, s, "by the rules the server")
-  /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast frontier")
+  /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast commit index")
   /\ Demand(<<Range(e.conf[1]), Range(e.conf[2])>> = s.conf, "by the rules the server has other voters")
   /\ Demand((e.role = "StateLeader") = (s.role.is = "leader") /\ (e.role = "StateCandidate" => s.role.is = "candidate"),
             "by the rules the server has another role")

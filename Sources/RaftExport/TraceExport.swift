@@ -144,7 +144,7 @@ public struct TraceExport {
       }
     let state: [(String, String)] = [
       ("role", role.json), ("term", "\(raft.term)"), ("vote", raft.basicStatus.hardState.vote.jsonOrNull { nodeName($0).json }),
-      ("commit", "\(raft.frontier)"),
+      ("commit", "\(raft.knownCommit)"),
     ]
     if nodes[node]?.state != JSONText.object(state) { write(node, "state", state) }
     nodes[node]?.state = JSONText.object(state)

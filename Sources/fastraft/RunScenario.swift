@@ -84,7 +84,9 @@ struct RunScenario: ParsableCommand {
   private func writeTrace(of run: Run, _ scenario: Scenario, file: String, to path: String) throws {
     let text: String
     let form = traceForm ?? (StateTrace.obstacle(in: run.settings) == nil ? .etcd : .full)
-    do throws(StateTraceProblem) { text = try form == .full ? FullTrace(of: run).text : traceText(of: run, scenario, file: file) } catch {
+    do throws(StateTraceProblem) {
+      text = try form == .full ? FullStateTrace(of: run).text : traceText(of: run, scenario, file: file)
+    } catch {
       throw Failure.unusable("\(file): \(error)")
     }
     for word in form == .etcd ? StateTrace.unmodeledFeatures(in: run) : [] {

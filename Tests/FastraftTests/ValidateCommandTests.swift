@@ -53,7 +53,7 @@ struct ValidateCommandTests {
     ("SendAppendEntriesRequest", #""frontier":1,"reject""#, #""frontier":0,"reject""#, "only committed indexes"),
     ("SendRequestVoteResponse", #"\}\],"part":1"#, #"}],"part":2"#, "numbered"),
     ("Accept", "", nil, "what is acknowledged"),
-    ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast frontier"),
+    ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast commit index"),
     ("Ready", #""sequence":1"#, #""sequence":7"#, "is in the log"),
     ("Read", #""index":\d+"#, #""index":1"#, "R16"),
     ("ReceiveAppendEntriesResponse", #""round":1"#, nil, "confirmed the leader"),

@@ -5,13 +5,13 @@ import Testing
 @Suite("Pasted text never acts as keys, and runs only after confirmation") struct PasteTests {
   @Test("outside a prompt, a paste only shows a notice")
   func noKeys() throws {
-    for opener in ["", "c", "W", "F", "m", "5"] {
+    for openingKey in ["", "c", "W", "F", "m", "5"] {
       let driver = try ScreenDriver()
-      driver.type(opener)
+      driver.type(openingKey)
       let event = driver.application.run.cursor
       driver.press(.paste("The Quick brown fox\nKills Q"))
-      #expect(driver.effects().isEmpty && driver.application.run.cursor == event, "\(opener)")
-      if opener.isEmpty { #expect(driver.shows("Pasted text was ignored. Press : first to paste a command.")) }
+      #expect(driver.effects().isEmpty && driver.application.run.cursor == event, "\(openingKey)")
+      if openingKey.isEmpty { #expect(driver.shows("Pasted text was ignored. Press : first to paste a command.")) }
     }
   }
 

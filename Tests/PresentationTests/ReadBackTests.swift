@@ -83,7 +83,7 @@ import Testing
     guard let entry = node.approved(at: index) ?? slot else { return ("empty", [""]) }
     let value = entry.data.isEmpty ? "no-op" : EntryValue(entry).tag
     let isApproved = node.approved(at: index) != nil
-    if isApproved && index <= max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex) {
+    if isApproved && index <= max(node.raft?.knownCommit ?? node.disk.hardState.commit, node.application.appliedIndex) {
       return ("committed", ["\(value)t\(entry.term)✓", "\(value)✓"])
     }
     let differs = reference.map { $0.data != entry.data || (entry.content == .none ? $0.term != entry.term : $0.content != entry.content) }

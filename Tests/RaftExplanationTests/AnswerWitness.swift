@@ -171,7 +171,7 @@ struct AnswerWitness {
       if node == leader.id { return true }
       let known = leader.raft?.replica.tracker.progress[node]?.match ?? 0
       return min(follower.disk.lastIndex(), known) >= leader.disk.lastIndex()
-        && follower.isAlive && follower.application.appliedIndex >= leader.raft?.frontier ?? 0
+        && follower.isAlive && follower.application.appliedIndex >= leader.raft?.knownCommit ?? 0
     }
   }
 }

@@ -215,7 +215,7 @@ extension StateWitness {
       return hold(
         "committed fast", (quorum == needed && voters == context.voterCount, "a fast quorum is \(needed)"),
         (holders.count >= needed && own.isSuperset(of: holders), "only \(own.sorted()) are known to hold it (R5)"),
-        (index > before.log.frontier, "it was committed before"))
+        (index > before.log.knownCommit, "it was committed before"))
     case .committedClassic(_, let to, let count):
       var matching = Set(before.tracker.voterNodes.filter { (before.tracker.progress[$0]?.match ?? 0) >= to })
       matching.insert(context.node)

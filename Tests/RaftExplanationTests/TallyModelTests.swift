@@ -49,7 +49,7 @@ private struct VoteWitness {
 
   func objection(to tallies: [VoteTally], of cluster: Cluster) -> String? {
     guard let leader = cluster.leaderNode?.raft?.replica else { return tallies.isEmpty ? nil : "there are tallies without a leader" }
-    let known = (votes[leader.id] ?? [:]).filter { $0.key > leader.log.frontier && cluster.commits[$0.key] == nil }
+    let known = (votes[leader.id] ?? [:]).filter { $0.key > leader.log.knownCommit && cluster.commits[$0.key] == nil }
     for index in known.keys.sorted() where !tallies.contains(where: { $0.number == index }) { return "nothing is shown at \(index)" }
     for tally in tallies {
       if let problem = objection(to: tally, known[tally.number] ?? [:], leader.id, cluster) { return "\(tally.title): \(problem)" }

@@ -52,7 +52,7 @@ extension TextWitness {
   /// Checks that text such as `learns from S1 that the log is committed up to index 2` is right about which entries the node has applied.
   private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
-    let known = now.raft?.replica.log.frontier ?? 0
+    let known = now.raft?.replica.log.knownCommit ?? 0
     if why.paragraph.hasSuffix(" can now apply the committed entries.") {
       return hold("applied", (now.application.appliedIndex >= known, "it has applied \(now.application.appliedIndex)"))
     }

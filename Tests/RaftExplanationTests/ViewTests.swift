@@ -48,7 +48,7 @@ extension VoteTally.Option {
     #expect(fields(run, 4).contains(.field("entry 2", "‘a’, term 1, self-approved")))
   }
 
-  @Test("After a fast commit, only the leader shows a fast commit index above its classic one") func twoFrontiers() throws {
+  @Test("After a fast commit, only the leader shows a fast commit index above its classic one") func twoCommitIndexes() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote"])
     #expect(fields(run, 1).contains(.field("commit index", "1 (fast track: 2)")) && fields(run, 1).contains(.field("applied", "2")))
     let view = run.clusterView()

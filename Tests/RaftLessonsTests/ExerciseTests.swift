@@ -25,7 +25,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("goal leader", 8, "goal CLAIM"), ("goal leeder 3", 8, "did you mean \"leader\""), ("goal leader 3\nallow campain", 9, "\"campaign\""),
+    ("goal leader", 8, "goal EXPECTATION"), ("goal leeder 3", 8, "did you mean \"leader\""),
+    ("goal leader 3\nallow campain", 9, "\"campaign\""),
     ("hint Try.", 8, "no goal"), ("goal leader 3\nsolution\ncampaign 3", 9, "without end"),
     ("goal leader 3\nsolution\n| Text.", 10, "only commands"), ("goal leader 3\ncrash 1\ngoal leader 2", 10, "interrupts"),
     ("goal leader 1", 8, "already holds"), ("goal leader 7", 8, "no such node"),

@@ -27,7 +27,7 @@ struct RaceWitness {
   /// to the count of the event that sent the message.
   private var paths: [Int: Path] = [:]
   private var live: Set<NodeID>
-  private var frontiers: [NodeID: LogIndex] = [:]
+  private var commitIndexes: [NodeID: LogIndex] = [:]
   private var owners: [LogIndex: RequestID] = [:]
   private var grounds: [Int: Set<FallBack.Kind>] = [:]
   private var times: [Int: UInt64] = [:]
@@ -53,7 +53,7 @@ struct RaceWitness {
       case .delivered(let item): path = paths[item.sentByEvent].map { ($0.request, $0.delay + 1) } ?? (nil, 0)
       case .crashed(let node, _):
         live.remove(node)
-        frontiers[node] = 0
+        commitIndexes[node] = 0
       case .restarted(let node, _): live.insert(node)
       case .decision(let node, let decision): note(decision, of: node, path, record, cluster)
       default: break
@@ -88,13 +88,13 @@ struct RaceWitness {
   private mutating func learn(
     _ reach: LogIndex, _ track: CommitTrack, at node: NodeID, _ path: Path, _ record: EventRecord, _ cluster: Cluster
   ) {
-    let first = frontiers[node, default: 0] + 1
+    let first = commitIndexes[node, default: 0] + 1
     // A commit counts as classic if the classic quorum is reached in the same event as the fast quorum.
     if track == .classic {
       for (request, fate) in fates where fate.event == record.number && fate.index ?? .max <= reach { fates[request]?.track = .classic }
     }
     guard first <= reach else { return }
-    frontiers[node] = reach
+    commitIndexes[node] = reach
     for index in first...reach { learn(at: index, track, node, path, record, cluster) }
   }
 

@@ -75,7 +75,7 @@ import Testing
     expectError("crash 2 before", "incomplete line; expected write")
     expectError("expect committed x", "unexpected \"x\"; expected an index or any")
     for line in ["expect foo", "play until foo", "expect not foo"] {
-      expectError(line, "unexpected \"foo\"; expected a claim such as committed")
+      expectError(line, "unexpected \"foo\"; expected an expectation such as committed")
     }
     expectError("expect violation nothing", "unexpected \"nothing\"; expected a safety property (one-leader")
     expectError("deliver all but", "incomplete line; expected the messages to leave out")

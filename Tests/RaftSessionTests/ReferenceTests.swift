@@ -15,7 +15,7 @@ import TextFormats
 
   private static var sections: [(name: String, rows: [[String]])] {
     let commands = Verbs.all.map { verb in
-      let usage = verb.name == "expect" ? "expect CLAIM" : verb.usage
+      let usage = verb.name == "expect" ? "expect EXPECTATION" : verb.usage
       return ["`\(usage)`", verb.help, Verbs.synonyms[verb.name, default: []].map { "`\($0)`" }.joined(separator: ", ")]
     }
     let limits = [
@@ -32,7 +32,7 @@ import TextFormats
     return [
       ("settings", [["setting", "meaning"]] + ScenarioSettings.all.map { ["`\($0.usage)`", $0.help] }),
       ("commands", [["command", "effect", "also"]] + commands),
-      ("claims", [["claim", "holds if"]] + Expectation.forms.map { ["`\($0.usage)`", $0.help] }),
+      ("expectations", [["expectation", "holds if"]] + Expectation.forms.map { ["`\($0.usage)`", $0.help] }),
       ("limits", [["what", "limit"]] + limits),
     ]
   }

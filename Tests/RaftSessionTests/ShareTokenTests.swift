@@ -36,7 +36,7 @@ import Testing
         .put(node: 1, key: "k", value: "naïve ≠ \"x\""), .read(node: 2, key: "k"), .hold(run.cluster.network.sentCount),
         .deliver(1_000_000),
         .snapshot(1), .compact(1, nil), .compact(2, 3), .member(MemberChange(kind: .learner, node: 6)), .tick(2), .transfer(to: 2),
-        .forgetLeader(3), .fastProposals(false), .fastProposals(true), .mend(Link.both(1, 2)), .tick(nil),
+        .forgetLeader(3), .fastProposals(false), .fastProposals(true), .reconnect(Link.both(1, 2)), .tick(nil),
       ] { run.apply(input) }
       let opened = try ShareToken.open(ShareToken(run).text)
       #expect(opened.difference == nil, "seed \(seed)")

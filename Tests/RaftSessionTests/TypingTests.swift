@@ -69,7 +69,7 @@ import Testing
       ("propose 2 'a b'", "around text with spaces"), ("propsoe 3 x", "did you mean \"propose\"?"),
       ("expect comitted 2 x", "did you mean \"committed\"?"), ("crash laeder", "did you mean \"leader\"?"),
       ("cut 1>3 AppendEntires", "did you mean \"AppendEntries\"?"), ("cluster nodse=3", "did you mean \"nodes\"?"),
-      ("repaet 3", "did you mean \"repeat\"?"), ("frobnicate", "unknown command"), ("expect foo", "a claim such as"),
+      ("repaet 3", "did you mean \"repeat\"?"), ("frobnicate", "unknown command"), ("expect foo", "an expectation such as"),
       ("fast of", "did you mean \"off\"?"), ("partition 1-3", "expected a node"), ("put 2 a=b=c", "expected a value"),
       ("tick\nnodes = 3", "comes too late"), ("expect role 2 learner", "role is follower"),
     ])

@@ -22,7 +22,7 @@ import Testing
   func breaks(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     #expect(scenario.settings.mutants.count == 1 && scenario.settings.mutants.allSatisfy { Self.isNamed(name, after: $0) })
-    guard case .violation? = try #require(scenario.steps.last).command.claim else {
+    guard case .violation? = try #require(scenario.steps.last).command.expectation else {
       Issue.record("the last line claims no violation")
       return
     }
@@ -41,7 +41,7 @@ import Testing
     var run = Run(settings: settings)
     // With the rule enabled again, some commands fail and are skipped. For example, a command may deliver a message from a node that now
     // does not win its election.
-    let orders = scenario.steps.filter { $0.command.claim == nil }
+    let orders = scenario.steps.filter { $0.command.expectation == nil }
     let impossible = orders.filter { (try? run.perform($0.command)) == nil }
     // At most a third of the commands may fail, except in the scenarios of mutant M26. In those, restoring rule R18 delays the first vote
     // request, so later commands refer to messages that were never sent. See `VoteRequestTests`.

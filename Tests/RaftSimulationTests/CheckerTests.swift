@@ -69,7 +69,7 @@ import Testing
     let first = Observation.committed(1, entry(2, 1, "a", 1), term: 1)
     #expect(broken(by: [first, .committed(2, entry(2, 5, "a", 1), term: 5)]) == [])
     #expect(broken(by: [first, .committed(2, entry(2, 1, "b", 2), term: 1)]) == ["one-value"])
-    #expect(broken(by: [.started(2, applied: 1), first, .applied(2, entry(2, 1, "b", 2), history: 1, frontier: 2)]) == ["one-value"])
+    #expect(broken(by: [.started(2, applied: 1), first, .applied(2, entry(2, 1, "b", 2), history: 1, knownCommit: 2)]) == ["one-value"])
     let change = Entry(term: 1, index: 3, kind: .confChange, data: [1])
     let other = Entry(term: 2, index: 3, kind: .confChange, data: [2])
     #expect(broken(by: [.committed(1, change, term: 1), .committed(2, other, term: 2)]) == ["one-value"])
@@ -88,26 +88,26 @@ import Testing
     #expect(broken(by: [.slotFilled(1, entry(2, 1, "a", 1)), .appended(2, previousTerm: 1, [entry(2, 2, "a", 1)])]) == [])
   }
 
-  @Test("A commit index may decrease across a restart, but not while the node runs") func frontiers() {
-    let ahead = Observation.frontiers(1, commit: 5, fast: 7)
-    #expect(broken(by: [ahead, .frontiers(1, commit: 6, fast: 7)]) == [])
-    #expect(broken(by: [ahead, .frontiers(1, commit: 4, fast: 7)]) == ["frontiers"])
-    #expect(broken(by: [ahead, .frontiers(1, commit: 5, fast: 6)]) == ["frontiers"])
-    #expect(broken(by: [ahead, .started(1, applied: 0), .frontiers(1, commit: 5, fast: 0)]) == [])
+  @Test("A commit index may decrease across a restart, but not while the node runs") func commitIndexes() {
+    let ahead = Observation.commitIndexes(1, commit: 5, fast: 7)
+    #expect(broken(by: [ahead, .commitIndexes(1, commit: 6, fast: 7)]) == [])
+    #expect(broken(by: [ahead, .commitIndexes(1, commit: 4, fast: 7)]) == ["frontiers"])
+    #expect(broken(by: [ahead, .commitIndexes(1, commit: 5, fast: 6)]) == ["frontiers"])
+    #expect(broken(by: [ahead, .started(1, applied: 0), .commitIndexes(1, commit: 5, fast: 0)]) == [])
   }
 
-  @Test("An entry applied beyond both frontiers") func appliedBounds() {
+  @Test("An entry applied beyond both commit indexes") func appliedBounds() {
     let applied = entry(1, 1, "a", 1)
-    #expect(broken(by: [.applied(1, applied, history: 1, frontier: 1)]) == [])
-    #expect(broken(by: [.applied(1, applied, history: 1, frontier: 0)]) == ["applied-bounds"])
+    #expect(broken(by: [.applied(1, applied, history: 1, knownCommit: 1)]) == [])
+    #expect(broken(by: [.applied(1, applied, history: 1, knownCommit: 0)]) == ["applied-bounds"])
   }
 
   @Test("Applied sequences that differ, have gaps or repeat entries; a snapshot that does not match them") func appliedAgree() {
-    let first = Observation.applied(1, entry(1, 1, "a", 1), history: 10, frontier: 9)
-    #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 10, frontier: 9)]) == [])
-    #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 11, frontier: 9)]) == ["applied-agree"])
-    #expect(broken(by: [first, .applied(1, entry(3, 1, "c", 3), history: 12, frontier: 9)]) == ["applied-agree"])
-    #expect(broken(by: [first, .applied(1, entry(1, 1, "a", 1), history: 10, frontier: 9)]) == ["frontiers", "applied-agree"])
+    let first = Observation.applied(1, entry(1, 1, "a", 1), history: 10, knownCommit: 9)
+    #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 10, knownCommit: 9)]) == [])
+    #expect(broken(by: [first, .applied(2, entry(1, 2, "a", 1), history: 11, knownCommit: 9)]) == ["applied-agree"])
+    #expect(broken(by: [first, .applied(1, entry(3, 1, "c", 3), history: 12, knownCommit: 9)]) == ["applied-agree"])
+    #expect(broken(by: [first, .applied(1, entry(1, 1, "a", 1), history: 10, knownCommit: 9)]) == ["frontiers", "applied-agree"])
     #expect(broken(by: [first, .restored(2, application: Application(), index: 1)]) == ["applied-agree"])
   }
 
@@ -224,7 +224,7 @@ import Testing
   @Test("Every property has a name and a description, and can be used in scenarios") func catalogue() throws {
     for invariant in Invariants.catalogue {
       #expect(try Command.parse("expect violation \(invariant.name)") == .expect(.violation(invariant.name)))
-      #expect(invariant.claim.hasSuffix("."))
+      #expect(invariant.property.hasSuffix("."))
       #expect(invariant.rule.split(separator: ", ").allSatisfy { Rule(name: String($0)) != nil })
     }
   }

@@ -135,7 +135,7 @@ import Testing
     }
   }
 
-  @Test("A log is not compacted beyond the classic frontier (R12)") func compactionBound() throws {
+  @Test("A log is not compacted beyond the classic commit index (R12)") func compactionBound() throws {
     var run = try play(
       """
       cluster nodes=5 seed=3 fast

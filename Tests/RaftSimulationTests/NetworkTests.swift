@@ -58,9 +58,9 @@ import Testing
     #expect(run.cluster.network.status(of: cutOff) == .cutOff)
     #expect(throws: CommandFailure.self) { try run.perform(line: "deliver \(cutOff.number)") }
     // If the link heals in time, the message is delivered.
-    var mended = run
-    try mended.perform(line: "mend 2>1")
-    try mended.perform(line: "deliver \(cutOff.number)")
+    var reconnected = run
+    try reconnected.perform(line: "mend 2>1")
+    try reconnected.perform(line: "deliver \(cutOff.number)")
     // If the link stays cut, the message is lost at the next tick, and the event records the loss.
     let record = run.apply(.tick(nil))
     #expect(record.facts.contains { if case .lost(let item, .cutOff) = $0 { item.number == cutOff.number } else { false } })

@@ -31,7 +31,7 @@ import Testing
     #expect(violation(unstable.checkInvariants) == "the entry at index 5 is in memory but precedes the snapshot at index 7")
   }
 
-  @Test("The log's frontiers") func log() throws {
+  @Test("The log's commit indexes") func log() throws {
     var log = try Classic.led(3)[1].replica.log
     #expect(violation(log.checkInvariants) == nil)
     log.committed = 9
@@ -140,12 +140,12 @@ import Testing
     #expect(script[.d].haltReason?.contains("but more than half of the 3 voters that granted report") == true)
   }
 
-  @Test("R15: the fast frontier moves backwards") func frontierFalls() throws {
+  @Test("R15: the fast commit index moves backwards") func commitIndexFalls() throws {
     var script = try ScriptedCluster(3, mutants: [.fastFrontierFalls])
     try script.propose("2x", to: .a, .b, .c)
     try script.votes(from: .b, .c, to: .a)
     try script.deliver(.append, from: .a, to: .b)
     try script.step(Message(kind: .heartbeat, from: .a, term: 1), at: .b)
-    #expect(script[.b].haltReason == "its fast frontier fell from 2 to 0 (R15)")
+    #expect(script[.b].haltReason == "its fast commit index fell from 2 to 0 (R15)")
   }
 }

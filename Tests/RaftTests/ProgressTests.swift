@@ -65,7 +65,7 @@ struct ProgressTests {
   }
 
   @Test("A commit index is sent on its own only if it can raise the follower's")
-  func frontiers() {
+  func commitIndexes() {
     var peer = progress(match: 0, next: 5)
     peer.becomeReplicate()
     peer.sentEntries(4, bytes: 0)

@@ -103,7 +103,7 @@ import Testing
     }
     #expect(try haltReason(of: .b) { $0 = try tampered($0, "term", Term(0)) } == "its term fell from 1 to 0")
     #expect(try haltReason(of: .b) { $0 = try tampered($0, "vote", NodeID.c) } == "it voted for node 1 in term 1, and now for node 3")
-    #expect(haltReason(of: .b) { $0.log.fast = 9 } == "its fast frontier rose to 9, but its log ends at 1 (R15)")
+    #expect(haltReason(of: .b) { $0.log.fast = 9 } == "its fast commit index rose to 9, but its log ends at 1 (R15)")
     #expect(haltReason(of: .b) { $0.log.applying = 9 } == "index 9 was handed out to be applied, but only 1 is committed")
     let cut = try haltReason(of: .a) { replica in
       try tamper(&replica, "stateBeforeStep") { (before: inout MonotonicState?) in

@@ -43,8 +43,8 @@ import Testing
         cluster.apply(.propose(node: 3, value: "x"))
       }
       cluster.apply(cluster.nextDueInput)
-      guard let proposedAt, let frontier = cluster.running(3)?.replica.log.frontier else { continue }
-      if cluster.commits.records.contains(where: { $0.index <= frontier && $0.request == RequestID(client: 3, number: 2) }) {
+      guard let proposedAt, let knownCommit = cluster.running(3)?.replica.log.knownCommit else { continue }
+      if cluster.commits.records.contains(where: { $0.index <= knownCommit && $0.request == RequestID(client: 3, number: 2) }) {
         return ((cluster.time - proposedAt) / 1000, noopCount(cluster))
       }
     }

@@ -38,7 +38,7 @@ struct WidgetTests {
     var cursor = ListCursor()
     cursor.move(by: 5, count: 10)
     #expect(cursor.window(count: 10, height: 4) == 2..<6)
-    cursor.settle(count: 10, height: 4)
+    cursor.saveScrollPosition(count: 10, height: 4)
     cursor.move(by: -2, count: 10)
     #expect(cursor.window(count: 10, height: 4) == 2..<6)
     cursor.move(by: -2, count: 10)

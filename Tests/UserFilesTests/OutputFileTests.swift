@@ -73,13 +73,13 @@ struct OutputFileTests {
     running.append("two\n")
     let path = try #require(running.path)
     #expect(try String(contentsOfFile: path, encoding: .utf8) == "one\ntwo\n")
-    #expect(SessionFiles.claimLeftoverSessions(environment: environment) == nil, "the files of a running process must not be recovered")
+    #expect(SessionFiles.adoptLeftoverSessions(environment: environment) == nil, "the files of a running process must not be recovered")
     running.remove()
     #expect(!FileManager.default.fileExists(atPath: path))
     // Simulate a file left by a dead process, which holds no lock on it.
     try "left\n".write(toFile: directory.path + "/fastraft/session-1.fastraft", atomically: false, encoding: .utf8)
-    let left = try #require(SessionFiles.claimLeftoverSessions(environment: environment))
+    let left = try #require(SessionFiles.adoptLeftoverSessions(environment: environment))
     #expect(try String(contentsOfFile: left, encoding: .utf8) == "left\n")
-    #expect(SessionFiles.claimLeftoverSessions(environment: environment) == nil)
+    #expect(SessionFiles.adoptLeftoverSessions(environment: environment) == nil)
   }
 }

@@ -42,8 +42,8 @@ enum FuzzTarget: String, CaseIterable {
   /// Uses the input in two ways: as a scenario, from which it generates a state trace, and as a state trace for the model checker.
   private static func takeTrace(_ text: String) {
     if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
-    let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
-    _ = TraceModule.text(of: [FullTrace(lines: lines)])
+    let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(StateTraceValue.self, from: Data($0.utf8)) }
+    _ = StateTraceModule.text(of: [FullStateTrace(lines: lines)])
   }
 
   /// Parses the bytes as another program's trace, then checks, inspects and exports its runs. A form feed splits the input into two files.

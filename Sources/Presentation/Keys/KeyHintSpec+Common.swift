@@ -1,7 +1,7 @@
 extension KeyHintSpec {
   /// Returns the hints for the keys that close an overlay, including the key that opened it.
-  static func close(_ label: String = "close", opener: Action? = nil) -> [KeyHintSpec] {
-    [KeyHintSpec(.close, label: label)] + (opener.map { [KeyHintSpec($0, label: "close", place: .help)] } ?? [])
+  static func close(_ label: String = "close", openingKey: Action? = nil) -> [KeyHintSpec] {
+    [KeyHintSpec(.close, label: label)] + (action.map { [KeyHintSpec($0, label: "close", place: .help)] } ?? [])
       + [KeyHintSpec(.help, label: "help", place: .bar)]
   }
 
@@ -14,8 +14,8 @@ extension KeyHintSpec {
   }
 
   /// The keys that every read-only dialog supports.
-  static func reading(opener: Action? = nil) -> [KeyHintSpec] {
-    [rows("scroll")] + close(opener: opener) + pages()
+  static func reading(openedBy action: Action? = nil) -> [KeyHintSpec] {
+    [rows("scroll")] + close(openedBy: action) + pages()
       + [KeyHintSpec(.start, label: "go to the top", place: .help), KeyHintSpec(.choose, label: "close", place: .help)]
   }
 }

@@ -14,7 +14,7 @@ struct Presenter: Hashable, Sendable {
     var text: String { [name, label, count > 1 ? "×\(count)" : ""].filter { !$0.isEmpty }.joined(separator: " ") }
   }
 
-  static let opener = KeyBinding(
+  static let openingKey = KeyBinding(
     [.character("v")], .present, .program, "present",
     "Toggle presenter mode, which shows a large cluster, one sentence and the keys you press.")
 

@@ -45,7 +45,7 @@ struct RaceMode: Component {
     KeyBinding(
       onTop: [.character("f")], .eagerAppend, "In race mode: toggle eager append (the leader appends without waiting for votes)."),
   ]
-  static let opener = Opener(
+  static let openingKey = OpeningKey(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
   ) { context, run in
     guard run.settings.fastPath else { return [.problem("a race needs the fast track; start fastraft without --classic")] }

@@ -7,11 +7,11 @@ struct BranchesOverlay: ListComponent {
   static let place = "the branch list"
   static let allKeyHints =
     [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "go there"), KeyHintSpec(.compareBranch, label: "compare")]
-    + KeyHintSpec.close(opener: .branches)
+    + KeyHintSpec.close(openedBy: .branches)
   static let bindings = [
     KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the current branch with the selected one.")
   ]
-  static let opener = Opener(
+  static let openingKey = OpeningKey(
     [.character("B")], .branches, .time, "branches",
     "List the branches. If you go back and change the run, a new branch starts and the old one is kept."
   ) { context in

@@ -9,8 +9,10 @@ struct ClientHistoryOverlay: Component {
       KeyHintSpec(.columnLeft, .columnRight, label: "scroll", help: "Scroll through time."), KeyHintSpec.rows("clients", place: .bar),
       KeyHintSpec(.start, .end, label: "ends", help: "Go to the start or the end of the history.", place: .bar),
       KeyHintSpec(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
-    ] + KeyHintSpec.close(opener: .clientHistory)
-  static let opener: Opener = Opener([.character("U")], .clientHistory, .view, "clients", "Show the clients' operations on a timeline.") {
+    ] + KeyHintSpec.close(openedBy: .clientHistory)
+  static let openingKey: OpeningKey = OpeningKey(
+    [.character("U")], .clientHistory, .view, "clients", "Show the clients' operations on a timeline."
+  ) {
     $0.refusal(of: .clientHistory) ?? screenActions($0)
   }
 

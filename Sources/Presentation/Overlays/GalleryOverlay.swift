@@ -9,8 +9,8 @@ struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allKeyHints =
     [KeyHintSpec.rows("select"), KeyHintSpec(.choose, label: "open"), KeyHintSpec(.search, label: "search")]
-    + KeyHintSpec.close(opener: .gallery)
-  static let opener = Opener(
+    + KeyHintSpec.close(openedBy: .gallery)
+  static let openingKey = OpeningKey(
     [.character("O")], .gallery, .program, "gallery",
     "Browse the built-in scenarios and lessons."
   ) { _ in [.open(GalleryOverlay())] }

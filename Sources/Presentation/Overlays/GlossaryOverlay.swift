@@ -11,8 +11,8 @@ struct GlossaryOverlay: ListComponent {
     [
       KeyHintSpec.rows("select"), KeyHintSpec(fixed: "1-9", label: "related term"), KeyHintSpec(.search, label: "search"),
       KeyHintSpec(.choose, label: "close", place: .help),
-    ] + KeyHintSpec.close(opener: .glossary)
-  static let opener = Opener(
+    ] + KeyHintSpec.close(openedBy: .glossary)
+  static let openingKey = OpeningKey(
     [.character("V")], .glossary, .view, "glossary", "Open the glossary of terms."
   ) { _ in [.open(GlossaryOverlay())] }
 

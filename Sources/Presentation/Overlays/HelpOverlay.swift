@@ -3,7 +3,7 @@ import TerminalUI
 /// Lists the keys of the focused pane or overlay.
 struct HelpOverlay: ReadingComponent {
   static let place = "the help"
-  static let allKeyHints = KeyHintSpec.reading(opener: .help)
+  static let allKeyHints = KeyHintSpec.reading(openedBy: .help)
   static let width = 76
 
   enum Subject: Sendable {

@@ -4,8 +4,8 @@ import TerminalUI
 struct InspectorOverlay: ReadingComponent {
   static let place = "the inspector"
   let backdrop: Backdrop = .logs
-  static let allKeyHints = KeyHintSpec.reading(opener: .inspect)
-  static let opener = Opener(
+  static let allKeyHints = KeyHintSpec.reading(openedBy: .inspect)
+  static let openingKey = OpeningKey(
     [.character("i"), .enter], .inspect, .view, "inspect", "Inspect the selected node and message."
   ) { _ in [.open(InspectorOverlay())] }
 

@@ -4,8 +4,9 @@ import TextFormats
 /// Explains the symbols that are on the screen now.
 struct LegendOverlay: Component {
   static let place: String = "the legend"
-  static let allKeyHints: [KeyHintSpec] = KeyHintSpec.reading(opener: .legend)
-  static let opener: Opener = Opener([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.") { _ in
+  static let allKeyHints: [KeyHintSpec] = KeyHintSpec.reading(openedBy: .legend)
+  static let openingKey: OpeningKey = OpeningKey([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.")
+  { _ in
     [.open(LegendOverlay())]
   }
 

@@ -23,7 +23,7 @@ struct LinksOverlay: Component {
     KeyHintSpec(.hold, label: "hold", help: "Hold all messages on this link."),
     KeyHintSpec(.releaseLink, label: "release", help: "Release the held messages on this link."),
   ]
-  static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", opener: .links)
+  static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", openingKey: .links)
   static let bindings = [
     KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or heal both directions."),
     KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or heal one direction."),
@@ -31,7 +31,7 @@ struct LinksOverlay: Component {
     KeyBinding(onTop: [.character("e")], .deliverLink, "In the link matrix: deliver all messages on the link."),
     KeyBinding(onTop: [.character("S")], .releaseLink, "In the link matrix: release the link's held messages."),
   ]
-  static let opener = Opener(
+  static let openingKey = OpeningKey(
     [.character("c")], .links, .network, "cut",
     "Open the link matrix to cut or heal links, or to deliver all messages on a link."
   ) { context in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
@@ -43,7 +43,7 @@ struct LinksOverlay: Component {
 
   init(isAlone: Bool) { self.isAlone = isAlone }
 
-  var keyHints: [KeyHintSpec] { isAlone ? KeyHintSpec.close(opener: .links) : Self.allKeyHints }
+  var keyHints: [KeyHintSpec] { isAlone ? KeyHintSpec.close(openedBy: .links) : Self.allKeyHints }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let ids = context.source.nodeIDs
@@ -70,7 +70,7 @@ struct LinksOverlay: Component {
 
   private func toggle(_ links: [Link], _ context: RenderContext) -> [ScreenAction] {
     guard links[0].from != links[0].to else { return [.problem("A node can always reach itself.")] }
-    return [.apply(context.source.run?.cluster.network.cutLinks.contains(links[0]) == true ? .mend(links) : .cut(links))]
+    return [.apply(context.source.run?.cluster.network.cutLinks.contains(links[0]) == true ? .reconnect(links) : .cut(links))]
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {

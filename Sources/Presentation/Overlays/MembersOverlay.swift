@@ -7,8 +7,8 @@ import TerminalUI
 struct MembersOverlay: ListComponent {
   static let place = "the membership menu"
   static let allKeyHints =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "run")] + KeyHintSpec.close(opener: .members)
-  static let opener = Opener(
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "run")] + KeyHintSpec.close(openedBy: .members)
+  static let openingKey = OpeningKey(
     [.character("M")], .members, .cluster, "members",
     "Change the membership, transfer leadership, take a snapshot or compact a log."
   ) { context in [.open(MembersOverlay(context))] }

@@ -13,7 +13,7 @@ struct PartitionOverlay: Component {
     KeyHintSpec(fixed: "|", label: "next side"),
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
-  static let opener: Opener = Opener(
+  static let openingKey: OpeningKey = OpeningKey(
     [.character("|")], .partition, .network, "partition",
     "Partition the network. Press Enter to put the leader in a minority, or type node numbers to choose the sides."
   ) { context, run in opening(for: run, selectedNode: context.ui.selectedNode) }
@@ -66,7 +66,7 @@ struct PartitionOverlay: Component {
     let inside: [Link] = cutLinks.filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }
-    return (inside.isEmpty ? [] : [.apply(.mend(inside))]) + [.perform(.partition(sides.map { $0.map { .id($0) } }))]
+    return (inside.isEmpty ? [] : [.apply(.reconnect(inside))]) + [.perform(.partition(sides.map { $0.map { .id($0) } }))]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {

@@ -13,8 +13,8 @@ struct RecoveryOverlay: Component {
       KeyHintSpec(.columnLeft, .columnRight, label: "elections"), KeyHintSpec.rows("scroll"),
       KeyHintSpec(fixed: "1-9", label: "go to a vote"),
       KeyHintSpec(.choose, label: "go to the end"),
-    ] + KeyHintSpec.close(opener: .recovery)
-  static let opener = Opener(
+    ] + KeyHintSpec.close(openedBy: .recovery)
+  static let openingKey = OpeningKey(
     [.character("R")], .recovery, .view, "recovery", "Show how a new leader used its voters' reports to recover entries."
   ) { context, run in
     if let refusal = context.refusal(of: .recovery) { return refusal }

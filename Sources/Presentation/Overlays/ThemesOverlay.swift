@@ -4,7 +4,7 @@ import TerminalUI
 struct ThemesOverlay: ListComponent {
   static let place = "the list of themes"
   static let allKeyHints =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "select")] + KeyHintSpec.close(opener: .theme)
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "select")] + KeyHintSpec.close(openedBy: .theme)
 
   let names: [String]
   var cursor: ListCursor

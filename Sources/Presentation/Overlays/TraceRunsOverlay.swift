@@ -5,7 +5,7 @@ import TerminalUI
 struct TraceRunsOverlay: ListComponent {
   static let place: String = "the list of runs"
   static let allKeyHints: [KeyHintSpec] =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "open")] + KeyHintSpec.close(opener: .branches)
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "open")] + KeyHintSpec.close(openedBy: .branches)
 
   private let rows: [StyledText]
   var cursor: ListCursor

@@ -11,16 +11,16 @@ struct WhyNotOverlay: Component {
   let backdrop: Backdrop = .logs
   static let allKeyHints =
     [KeyHintSpec(.nextPane, label: "next topic"), KeyHintSpec(.choose, label: "do it"), KeyHintSpec(.pageDown, label: "scroll")]
-    + KeyHintSpec.close(opener: .whyNot)
+    + KeyHintSpec.close(openedBy: .whyNot)
     + [
       KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "next topic", place: .help),
       KeyHintSpec(.pageUp, label: "scroll up", place: .help),
     ]
-  static let opener = Opener(
+  static let openingKey = OpeningKey(
     [.character("W")], .whyNot, .view, "why not",
     "Explain what is blocking a commit, an election or the fast track."
   ) { context in
-    guard let run = context.source.run else { return WhyOverlay.opener.screenActions(context) }
+    guard let run = context.source.run else { return WhyOverlay.openingKey.screenActions(context) }
     return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, about: context.ui.selectedNode))]
   }
 

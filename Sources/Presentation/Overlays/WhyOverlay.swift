@@ -12,8 +12,8 @@ struct WhyOverlay: Component {
   static let allKeyHints =
     [
       KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
-    ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
-  static let opener = Opener(
+    ] + KeyHintSpec.close(openedBy: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
+  static let openingKey = OpeningKey(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }

@@ -93,7 +93,9 @@ extension LessonPane {
         }
     }
     if progress.showsSolution {
-      let commands: [String] = task.solution.filter { $0.command.claim == nil }.map { ":" + context.ui.names.translating(command: $0.text) }
+      let commands: [String] = task.solution.filter { $0.command.expectation == nil }.map {
+        ":" + context.ui.names.translating(command: $0.text)
+      }
       lines += Self.packed([StyledText("Solution:", .title, .bold)] + commands.map { StyledText($0, .prompt) }, width: width)
       return lines + (progress.outcome == nil || task.conclusion.isEmpty ? [] : [StyledText(task.conclusion, .text)])
     }
@@ -105,7 +107,7 @@ extension LessonPane {
   private func goals(of task: LessonTask, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     [StyledText(task.goals.count == 1 ? "Goal:" : "Goals:", .title, .bold)]
       + task.goals.map { goal in
-        guard case .holds? = context.source.run?.check(goal.claim) else { return StyledText("[ ] \(goal.text)", .text, .bold) }
+        guard case .holds? = context.source.run?.check(goal.expectation) else { return StyledText("[ ] \(goal.text)", .text, .bold) }
         return StyledText("[\(glyphs.check)] \(goal.text)", .success, .bold)
       }
   }

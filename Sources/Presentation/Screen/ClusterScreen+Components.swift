@@ -48,8 +48,8 @@ extension ClusterScreen {
   }
 
   /// Updates the selected node and message after the run has changed, in case they no longer exist.
-  mutating func settle() {
-    if !isReadOnly { panes.messages.settle(run) }
+  mutating func revalidateSelection() {
+    if !isReadOnly { panes.messages.revalidateSelection(run) }
     let nodes = source.nodeIDs
     if !nodes.contains(focus.node) { focus.node = nodes.first ?? 1 }
   }
@@ -57,7 +57,7 @@ extension ClusterScreen {
   /// Scrolls the event list to its newest line and revalidates the selections. Called after an action or after the cursor moves.
   mutating func showNewest() {
     panes.events.showNewest()
-    settle()
+    revalidateSelection()
   }
 
   mutating func open(_ component: some Component) { push(AnyComponent(component)) }

@@ -76,6 +76,6 @@ extension ClusterScreen {
     for input in advice.inputs { run.apply(input) }
     autosave.unsavedCount += 1
     notice = Notice(text: advice.commands.map { ":" + $0 }.joined(separator: "  "), kind: .command)
-    settle()
+    revalidateSelection()
   }
 }

@@ -25,7 +25,7 @@ extension ClusterScreen {
     if run.isAtLiveHead { state.read(run) }
     if missing > 0 { problem("Missed \(missing) inputs (ticks, messages and requests) while disconnected.") }
     live = state
-    if hasReturned || !steps.isEmpty { settle() }
+    if hasReturned || !steps.isEmpty { revalidateSelection() }
     return hasReturned || !steps.isEmpty || liveText != textBefore
   }
 
@@ -71,7 +71,7 @@ extension ClusterScreen {
       run.stopFollowing()
       notice = Notice(text: "Loaded all \(run.branches[0].eventCount) recorded events.", kind: .information)
     }
-    settle()
+    revalidateSelection()
   }
 
   /// The text appended to a notice when the user's action forks a simulated branch from a live cluster.

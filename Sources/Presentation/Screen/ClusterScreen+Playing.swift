@@ -105,7 +105,7 @@ extension ClusterScreen {
     }
     let record: EventRecord = run.playForward()
     if !record.violations.isEmpty { stopForViolation(record) }
-    settle()
+    revalidateSelection()
   }
 
   /// Moves to the next event of a read-only source.

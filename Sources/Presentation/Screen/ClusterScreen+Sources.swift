@@ -61,7 +61,7 @@ extension ClusterScreen {
 
   mutating func go(to bookmark: Bookmark) {
     if let source = content.readOnly { show(source.moved(to: bookmark)) } else { run.go(to: bookmark) }
-    settle()
+    revalidateSelection()
   }
 
   /// Replaces a read-only source, and selects what its current event is about.

@@ -55,7 +55,7 @@ public struct ClusterScreen: Sendable {
       let text: String = "Press \(keyName(of: .back)) to go back in time while the cluster runs, and \(keyName(of: .end)) to return."
       notice = Notice(text: text, kind: .information)
     }
-    settle()
+    revalidateSelection()
   }
 
   var keyMap: KeyMap { preferences.keyMap }

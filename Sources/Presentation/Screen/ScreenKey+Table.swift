@@ -45,7 +45,7 @@ extension ScreenKey {
       .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.cursor).") },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to an event that you marked with a letter.")
       .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
-    .opening(BranchesOverlay.opener),
+    .opening(BranchesOverlay.openingKey),
   ]
 
   private static let cluster: [ScreenKey] = [
@@ -80,13 +80,13 @@ extension ScreenKey {
       [.character("f")], .fastSwitch, .cluster, "fast/classic", "Choose the fast track or the classic track for new proposals."
     )
     .intervening { $0.trackSwitch },
-    .opening(RaceMode.opener),
-    .opening(MembersOverlay.opener),
+    .opening(RaceMode.openingKey),
+    .opening(MembersOverlay.openingKey),
   ]
 
   private static let network: [ScreenKey] = [
-    .opening(PartitionOverlay.opener),
-    .opening(LinksOverlay.opener),
+    .opening(PartitionOverlay.openingKey),
+    .opening(LinksOverlay.openingKey),
     KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
       .intervening { _ in [.perform(.heal())] },
     KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).handledByPane,
@@ -129,8 +129,8 @@ extension ScreenKey {
       .once { $0.moveFocus(by: -1) },
     KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByPane,
     KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
-    .opening(LegendOverlay.opener),
-    .opening(GlossaryOverlay.opener),
+    .opening(LegendOverlay.openingKey),
+    .opening(GlossaryOverlay.openingKey),
     KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
       .once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
@@ -139,11 +139,11 @@ extension ScreenKey {
       .once { $0.search(forward: true) },
     KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Go to the previous match.")
       .once { $0.search(forward: false) },
-    .opening(InspectorOverlay.opener),
-    .opening(WhyOverlay.opener),
-    .opening(WhyNotOverlay.opener),
-    .opening(RecoveryOverlay.opener),
-    .opening(ClientHistoryOverlay.opener),
+    .opening(InspectorOverlay.openingKey),
+    .opening(WhyOverlay.openingKey),
+    .opening(WhyNotOverlay.openingKey),
+    .opening(RecoveryOverlay.openingKey),
+    .opening(ClientHistoryOverlay.openingKey),
   ]
 
   private static let program: [ScreenKey] = [
@@ -158,8 +158,8 @@ extension ScreenKey {
       [.character(":")], .command, .program, "command", "Open the command palette. Tab completes a word, and Up recalls earlier commands."
     )
     .once { $0.open(PromptOverlay(.command)) },
-    .opening(GalleryOverlay.opener),
-    Presenter.opener.once { $0.present(!$0.presenter.isOn) },
+    .opening(GalleryOverlay.openingKey),
+    Presenter.openingKey.once { $0.present(!$0.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
       "Play the recorded run automatically, pausing at important events. You can still pause and resume it yourself."

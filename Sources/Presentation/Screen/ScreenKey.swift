@@ -3,7 +3,7 @@ struct ScreenKey: Sendable {
   let binding: KeyBinding
   let perform: @Sendable (inout ClusterScreen, KeyPress) -> Void
 
-  static func opening(_ opener: Opener) -> ScreenKey { opener.binding.requesting(opener.screenActions) }
+  static func opening(_ openingKey: OpeningKey) -> ScreenKey { openingKey.binding.requesting(openingKey.screenActions) }
 }
 
 extension KeyBinding {

@@ -11,7 +11,7 @@ extension RawNode where Store == MemoryStorage {
     previousHardState = HardState()
     replica.electionElapsed = 0
     // A fast commit index below the classic commit index has no effect on the node's behavior, so raise it to the classic commit index.
-    replica.log.fast = replica.log.frontier
+    replica.log.fast = replica.log.knownCommit
     // The proposer's state is irrelevant: during a search the node proposes nothing, and the search itself assigns the content IDs of the
     // leader's entries.
     replica.proposer.sequence = 0

@@ -16,7 +16,7 @@ package struct FastProposer: Hashable, Sendable {
     /// was made.
     var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
-    fileprivate var isSettled = false
+    fileprivate var isResolved = false
 
     init(entry: Entry) {
       self.entry = entry
@@ -24,7 +24,7 @@ package struct FastProposer: Hashable, Sendable {
   }
 
   /// The message context that marks a proposal sent only to the leader.
-  static let alone = Array("Alone".utf8)
+  static let leaderOnlyContext = Array("Alone".utf8)
 
   let node: NodeID
   /// The number of times the node has been started from this storage, or 0 if the fast track is off.
@@ -121,26 +121,26 @@ extension FastProposer {
     backOff(position, ticks: 1)
   }
 
-  /// Marks a proposal as resolved. The next ``removeSettled()`` removes it.
-  mutating func settle(_ position: Int) { inFlight[position].isSettled = true }
+  /// Marks a proposal as resolved. The next ``removeResolved()`` removes it.
+  mutating func markResolved(_ position: Int) { inFlight[position].isResolved = true }
 
   /// Removes the resolved proposals. This takes linear time, so call it once per message rather than once per proposal.
-  mutating func removeSettled() {
+  mutating func removeResolved() {
     var count = 0
-    while count < inFlight.count && inFlight[count].isSettled { count += 1 }
+    while count < inFlight.count && inFlight[count].isResolved { count += 1 }
     inFlight.removeFirst(count)
     firstIndex = .max
     lastIndex = 0
-    var isAnySettled = false
+    var isAnyResolved = false
     for position in inFlight.indices {
-      if inFlight[position].isSettled {
-        isAnySettled = true
+      if inFlight[position].isResolved {
+        isAnyResolved = true
       } else if inFlight[position].lostAt == nil {
         firstIndex = min(firstIndex, inFlight[position].entry.index)
         lastIndex = max(lastIndex, inFlight[position].entry.index)
       }
     }
-    if isAnySettled { inFlight.removeAll { $0.isSettled } }
+    if isAnyResolved { inFlight.removeAll { $0.isResolved } }
   }
 }
 
@@ -172,9 +172,9 @@ extension FastProposer {
       inFlight[position].age += 1
       guard inFlight[position].age >= ticksMax else { continue }
       expired.append(inFlight[position])
-      settle(position)
+      markResolved(position)
     }
-    if !expired.isEmpty { removeSettled() }
+    if !expired.isEmpty { removeResolved() }
     return expired
   }
 
@@ -233,6 +233,6 @@ extension FastProposer.Pending: StateArchivable {
     archive.serialize(natural: &ticks)
     archive.serialize(&lostAt, blank: 0) { $0.serialize(&$1) }
     archive.serialize(counter: &foreignEntryCountBefore)
-    archive.serialize(&isSettled)
+    archive.serialize(&isResolved)
   }
 }

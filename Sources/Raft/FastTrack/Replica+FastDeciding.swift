@@ -33,7 +33,7 @@ extension Replica {
       let countsRepeats = broken.contains(.repeatedVoteCounts)
       // Skip a duplicate vote unless it carries a payload, which the leader may have requested because the first vote omitted it (rule E2).
       if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
-        record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
+        record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.knownCommit ? .repeated : .outOfRange))
         continue
       }
       count(message.entries[position], from: message.from, countsRepeats: countsRepeats, &leadership)
@@ -46,7 +46,7 @@ extension Replica {
 
   /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms have already been filtered out.
   private mutating func count(_ entry: Entry, from voter: NodeID, countsRepeats: Bool, _ leadership: inout Leadership) {
-    guard entry.index > log.frontier, entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
+    guard entry.index > log.knownCommit, entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
       return
     }
@@ -88,9 +88,9 @@ extension Replica {
     } else {
       if !broken.contains(.heldUndecidedWhileClosed) { _ = decideAllHeld(cause: .fastTrackClosed, &leadership) }
     }
-    leadership.fast.possibleEntries.forget(through: log.frontier)
+    leadership.fast.possibleEntries.forget(through: log.knownCommit)
     if log.fast != fastBefore {
-      settleProposals()
+      resolveProposals()
       releasePostponedReads(&leadership)
     }
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
@@ -219,7 +219,7 @@ extension Replica {
   /// - Returns: Whether the fast commit index advanced.
   private mutating func commitFast(_ reader: inout LogReader, _ leadership: inout Leadership) -> Bool {
     let index =
-      (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.frontier + 1
+      (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.knownCommit + 1
     guard index <= log.lastIndex else { return false }
     let voters = fastVoters
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
@@ -234,7 +234,7 @@ extension Replica {
         return false
       }
     }
-    raiseFastFrontier(to: index)
+    raiseFastCommitIndex(to: index)
     trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
     if config.recordsDecisions {
       let holders = holders(of: entry.content, at: index, leadership.fast.possibleEntries)

@@ -160,7 +160,7 @@ extension Replica {
   /// index immediately or doesn't append it at all.
   private mutating func sendToLeaderOnly(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
-    message.context = FastProposer.alone
+    message.context = FastProposer.leaderOnlyContext
     send(message)
   }
 
@@ -175,17 +175,17 @@ extension Replica {
 
   /// Resolves this node's proposals whose target indexes have committed. A proposal may move to another index only after its current index
   /// has committed (rule L1).
-  mutating func settleProposals() {
+  mutating func resolveProposals() {
     guard fastPath else { return }
-    let known = min(log.frontier, log.lastIndex)
+    let known = min(log.knownCommit, log.lastIndex)
     if config.yieldsUnderContention { proposer.contention.commit(through: known) }
     if proposer.firstIndex > known { return }
     let first = log.firstIndex
     var reader: LogReader = LogReader()
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
-      if proposer.inFlight[position].entry.index <= known { settle(position, first: first, &reader) }
+      if proposer.inFlight[position].entry.index <= known { resolve(position, first: first, &reader) }
     }
-    proposer.removeSettled()
+    proposer.removeResolved()
     retryLostProposals()
   }
 
@@ -205,37 +205,37 @@ extension Replica {
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
       guard proposer.inFlight[position].entry.index == message.index else { continue }
       if message.index <= committed {
-        settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
+        resolve(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
         // Another value occupies the proposal's index but is not known to be committed yet. Retransmit the proposal on the next tick: if
         // this node is lagging, it learns the outcome only when a retransmission is rejected.
         proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
     }
-    proposer.removeSettled()
+    proposer.removeResolved()
     retryLostProposals(committed: committed)
   }
 
   /// Determines a proposal's outcome once this node's own log or snapshot has a committed entry at the proposal's index.
-  private mutating func settle(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
+  private mutating func resolve(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
     let index: LogIndex = proposer.inFlight[position].entry.index
-    if index < first { return settle(position, winner: nil) }
+    if index < first { return resolve(position, winner: nil) }
     // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
-    if let winner: Entry = reader.entry(at: index, in: &log) { settle(position, winner: winner.content) }
+    if let winner: Entry = reader.entry(at: index, in: &log) { resolve(position, winner: winner.content) }
   }
 
   /// Completes a proposal whose target index has committed, or schedules its retry or handover if another value was committed there.
   ///
   /// - Parameter winner: The committed value, or nil if the entry was compacted. If nil, the outcome is reported as unknown: the proposal
   ///   may have been committed, so a retry could commit it twice.
-  private mutating func settle(_ position: Int, winner: ContentID?) {
+  private mutating func resolve(_ position: Int, winner: ContentID?) {
     let entry = proposer.inFlight[position].entry
     if let winner, winner != entry.content {
       if config.yieldsUnderContention { proposer.contention.lose() }
       if config.boundsProposals && !broken.contains(.loserAimsAgain) {
         let lost: FastProposer.Pending = proposer.inFlight[position]
         proposer.addLost(lost)
-        return proposer.settle(position)
+        return proposer.markResolved(position)
       }
       if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
       // Use randomized exponential backoff so that competing proposers don't target the same index again.
@@ -248,6 +248,6 @@ extension Replica {
     fastOutcomes.append(outcome)
     record(.proposalSettled(outcome))
     if config.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].foreignEntryCountBefore) }
-    proposer.settle(position)
+    proposer.markResolved(position)
   }
 }

@@ -37,7 +37,7 @@ extension Replica {
     withLeadership { replica, leadership in
       if let wantedThrough { leadership.fast.wantedThrough = wantedThrough }
       for proposal in overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
-      if message.context == FastProposer.alone { replica.decideLeaderOnlyProposal(&leadership) }
+      if message.context == FastProposer.leaderOnlyContext { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)
     }
   }
@@ -91,7 +91,7 @@ extension Replica {
     // Rule E3: if a rejection reports the index as committed but carries no entry, the proposer assumes that the entry was compacted. So
     // don't report a commit if the entry is missing only because the storage read failed.
     if config.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
-      rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.frontier, log.lastIndex)
+      rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.knownCommit, log.lastIndex)
     }
     send(rejection)
   }

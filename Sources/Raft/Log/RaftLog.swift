@@ -62,7 +62,7 @@ extension RaftLog {
   }
 
   /// The highest index committed on either track.
-  package var frontier: LogIndex { max(committed, fast) }
+  package var knownCommit: LogIndex { max(committed, fast) }
 
   /// Returns the term of the entry at `index`. The lowest valid index is ``firstIndex`` minus 1.
   ///
@@ -201,7 +201,7 @@ extension RaftLog {
   /// must also be durable unless `allowUnstable` is set, which means that the application persists entries before applying them.
   @inline(__always)
   private func appliableIndexMax(allowUnstable: Bool) -> LogIndex {
-    let last = min(frontier, lastIndex)
+    let last = min(knownCommit, lastIndex)
     return allowUnstable ? last : min(last, unstable.offset - 1)
   }
 

@@ -35,12 +35,12 @@ extension Replica {
       }
     }
     try invariant(log.committed >= before.committed, "its commit index fell from \(before.committed) to \(log.committed)")
-    try invariant(log.fast >= before.fast, "its fast frontier fell from \(before.fast) to \(log.fast) (R15)")
+    try invariant(log.fast >= before.fast, "its fast commit index fell from \(before.fast) to \(log.fast) (R15)")
     try invariant(
       log.fast == before.fast || log.fast <= log.lastIndex,
-      "its fast frontier rose to \(log.fast), but its log ends at \(log.lastIndex) (R15)")
+      "its fast commit index rose to \(log.fast), but its log ends at \(log.lastIndex) (R15)")
     try invariant(
-      log.applying == before.applying || log.applying <= log.frontier,
-      "index \(log.applying) was handed out to be applied, but only \(log.frontier) is committed")
+      log.applying == before.applying || log.applying <= log.knownCommit,
+      "index \(log.applying) was handed out to be applied, but only \(log.knownCommit) is committed")
   }
 }

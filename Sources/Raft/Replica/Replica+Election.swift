@@ -27,7 +27,7 @@ extension Replica {
   /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart with the fast track
   /// enabled, `applied` may exceed the highest index known to be committed. In that case, there are no entries to check.
   private var hasUnappliedConfChanges: Bool {
-    let last = min(log.frontier, log.lastIndex)
+    let last = min(log.knownCommit, log.lastIndex)
     var first = log.applied + 1
     while first <= last {
       // Scan in pages to avoid loading a long tail into memory at once.

@@ -69,7 +69,7 @@ extension Replica {
 
   /// Throws if the message would advance the commit index beyond the end of the log, which no correct leader does. A commit index that this
   /// node has already reached is always accepted.
-  private mutating func validateFrontiers(_ message: Message) throws(RaftError) {
+  private mutating func validateCommitIndexes(_ message: Message) throws(RaftError) {
     if message.commit > log.committed && message.commit > log.lastIndex && !broken.contains(.commitBeyondLogTaken) {
       throw .malformedMessage("\(message.kind) commits \(message.commit), beyond the last index \(log.lastIndex)")
     }
@@ -77,8 +77,8 @@ extension Replica {
 
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
-    try validateFrontiers(message)
-    learnFrontiers(message, lastMatching: log.lastIndex)
+    try validateCommitIndexes(message)
+    learnCommitIndexes(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
     if !message.context.isEmpty { response.context = message.context }
     send(response)
@@ -94,33 +94,33 @@ extension Replica {
 
   /// Advances the fast commit index. A fast commit does not advance the classic commit index (rule R15).
   @inline(__always)
-  mutating func raiseFastFrontier(to index: LogIndex) {
+  mutating func raiseFastCommitIndex(to index: LogIndex) {
     log.commitFast(to: index)
     if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(index, log.lastIndex)) }
   }
 
   /// Rule R15: updates the classic and fast commit indexes together, clamping both to the last index known to match the leader's log.
-  mutating func learnFrontiers(_ message: Message, lastMatching: LogIndex) {
-    let before = (log.committed, log.frontier)
+  mutating func learnCommitIndexes(_ message: Message, lastMatching: LogIndex) {
+    let before = (log.committed, log.knownCommit)
     if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
     log.commit(to: min(message.commit, broken.contains(.commitClampedByOwnLog) ? log.lastIndex : lastMatching))
     if fastPath {
       let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
-      raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
+      raiseFastCommitIndex(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
     // Stop here if nothing new was committed. The fast commit index may have increased, but that commits nothing new unless it exceeds the
     // classic commit index.
-    guard (log.committed, log.frontier) != before else { return }
+    guard (log.committed, log.knownCommit) != before else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
-    settleProposals()
+    resolveProposals()
   }
 
   /// Appends the leader's entries if the log matches at the preceding index.
   mutating func handleAppend(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
     // Use the classic commit index, because the term of a fast-committed entry can still change (rule R15).
-    let known = broken.contains(.appendShortcutReadsFast) ? log.frontier : log.committed
+    let known = broken.contains(.appendShortcutReadsFast) ? log.knownCommit : log.committed
     if message.index < known {
       // The append starts below the commit index, so just tell the leader how far this log is committed.
       send(Message(kind: .appendResponse, to: message.from, index: known))
@@ -134,7 +134,7 @@ extension Replica {
     let lastNew = message.index + LogIndex(message.entries.count)
     try append(message.entries, lastNew: lastNew, from: message.from)
     record(.appendAccepted(leader: message.from, previous: previous, last: lastNew, entries: message.entries.count))
-    learnFrontiers(message, lastMatching: lastNew)
+    learnCommitIndexes(message, lastMatching: lastNew)
     send(
       Message(
         kind: .appendResponse, to: message.from, index: broken.contains(.acknowledgesBeyondMatch) ? log.lastIndex : lastNew))

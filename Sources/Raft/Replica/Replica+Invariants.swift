@@ -5,7 +5,7 @@ extension Replica {
     try log.checkInvariants()
     try slots.checkInvariants()
     try slots.fresh.checkInvariants { slots.isFilled(at: $0) }
-    try checkFrontiers()
+    try checkCommitIndexes()
     switch state {
     case .follower: break
     case .preCandidate: try invariant(leader == noNode, "asks for pre-votes, but follows node \(leader)")
@@ -19,7 +19,7 @@ extension Replica {
 
   /// Checks rule R15. Without the fast track, only classically committed entries may be applied, as in etcd/raft. With the fast track, all
   /// self-approved entries must be beyond the end of the log.
-  private mutating func checkFrontiers() throws(BrokenInvariant) {
+  private mutating func checkCommitIndexes() throws(BrokenInvariant) {
     if fastPath {
       guard let slot = slots.firstIndex else { return }
       try invariant(slot > log.lastIndex, "the slot at index \(slot) is filled, but the log covers it up to \(log.lastIndex)")
@@ -59,7 +59,7 @@ extension Replica {
   /// Checks rule R5: a fast commit is for the next index, its entry is from the leader's term, and a fast quorum of distinct voters holds
   /// it.
   package func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {
-    try invariant(entry.index == log.frontier + 1, "commits index \(entry.index) fast, but the one before it is not committed (R5)")
+    try invariant(entry.index == log.knownCommit + 1, "commits index \(entry.index) fast, but the one before it is not committed (R5)")
     try invariant(entry.term == term, "commits index \(entry.index) of term \(entry.term) fast, but leads term \(term) (R5)")
     let holders = holders(of: entry.content, at: entry.index, possibleEntries)
     let quorum = QuorumSize.fast(voters: tracker.config.voters.incoming.voters.count)

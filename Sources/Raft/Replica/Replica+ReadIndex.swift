@@ -27,7 +27,7 @@ extension Replica {
   private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
-    let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.frontier
+    let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
     trace(.read, in: .full, .index(index))
     if isOnlyVoter || config.readOnlyOption == .leaseBased || broken.contains(.readsUnconfirmed) {
       respond(to: message, index: index)

@@ -62,7 +62,8 @@ extension Replica {
     // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
-    let fast = broken.contains(.heartbeatFastUnclamped) ? log.frontier : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
+    let fast =
+      broken.contains(.heartbeatFastUnclamped) ? log.knownCommit : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
     var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: commit, fastCommit: fast)
     if !context.isEmpty { message.context = context }
     send(message)
@@ -86,7 +87,7 @@ extension Replica {
     if didCommit { releasePostponedReads(&leadership) }
     if didCommit && !defersCommitIndex {
       broadcastAppend(&leadership)
-    } else if !isOwn && canBumpFrontiers(position) {
+    } else if !isOwn && canBumpCommitIndexes(position) {
       // The follower may not have the latest classic and fast commit indexes. Send them now instead of with the next heartbeat.
       sendAppend(position, &leadership)
     }
@@ -105,7 +106,7 @@ extension Replica {
   @inline(__always)
   private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
 
-  private mutating func canBumpFrontiers(_ position: Int) -> Bool {
+  private mutating func canBumpCommitIndexes(_ position: Int) -> Bool {
     (!defersCommitIndex && tracker.progress[at: position].canBumpCommit(log.committed))
       || (fastPath && tracker.progress[at: position].canBumpFast(log.fast))
   }
@@ -161,7 +162,7 @@ extension Replica {
     if config.recordsDecisions {
       record(.committedClassic(from: from, to: index, count: count { tracker.progress.hasMatched(index, $0) ? true : nil }))
     }
-    settleProposals()
+    resolveProposals()
     noteFastTrackState(&leadership)
     return true
   }

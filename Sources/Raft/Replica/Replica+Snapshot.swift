@@ -112,7 +112,7 @@ extension Replica {
       "\(name) [commit: \(log.committed)] \(isRestored ? "restored" : "ignored") snapshot [index: \(snapshot.index), "
         + "term: \(snapshot.term)]")
     record(.snapshotRestored(position: snapshot.position, rebased: isRestored))
-    send(Message(kind: .appendResponse, to: message.from, index: isRestored ? log.lastIndex : snapshotFrontier))
+    send(Message(kind: .appendResponse, to: message.from, index: isRestored ? log.lastIndex : commitIndexForSnapshots))
     voteForHeldSlots()
   }
 
@@ -121,7 +121,7 @@ extension Replica {
   /// - Returns: Whether the snapshot was restored.
   private mutating func restore(_ snapshot: Snapshot) throws(RaftError) -> Bool {
     // A snapshot is obsolete only if it is at or below the classic commit index. The applied index must not be used here (rule R15).
-    if snapshot.index <= snapshotFrontier && !broken.contains(.olderSnapshotRestored) { return false }
+    if snapshot.index <= commitIndexForSnapshots && !broken.contains(.olderSnapshotRestored) { return false }
     guard snapshot.confState.names(id) || broken.contains(.snapshotOfStrangersRestored) else {
       note(
         .warning,
@@ -136,7 +136,7 @@ extension Replica {
           + "[index: \(snapshot.index), term: \(snapshot.term)]")
       log.commit(to: snapshot.index)
       trace(.learn, in: .full)
-      settleProposals()
+      resolveProposals()
       return false
     }
     let emptyTracker = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
@@ -153,7 +153,7 @@ extension Replica {
     tracker = emptyTracker
     switchTo(restored)
     trace(.install, demoting: cut)
-    settleProposals()
+    resolveProposals()
     let last = log.lastPosition
     note(
       .info,
@@ -163,7 +163,7 @@ extension Replica {
   }
 
   /// The index at or below which a snapshot is obsolete.
-  private var snapshotFrontier: LogIndex {
+  private var commitIndexForSnapshots: LogIndex {
     broken.contains(.snapshotShortcutReadsApplied) ? min(log.applied, log.lastIndex) : log.committed
   }
 }

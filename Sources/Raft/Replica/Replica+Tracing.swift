@@ -82,7 +82,7 @@ extension Replica {
       name: name, node: id, state: hardState, role: role, lastIndex: log.lastIndex, voters: tracker.config.voters, message: message,
       detail: detail)
     if traceLogger.form == .full {
-      event.holdings = TraceHoldings(last: log.lastPosition, compacted: log.firstIndex - 1, frontier: log.frontier, slots: slots.entries)
+      event.holdings = TraceHoldings(last: log.lastPosition, compacted: log.firstIndex - 1, frontier: log.knownCommit, slots: slots.entries)
     }
     traceLogger.trace(event)
   }

@@ -175,7 +175,7 @@ package struct Replica: Sendable {
   @inline(__always)
   package var hardState: HardState {
     // Rule R15: persist the classic commit index, never the fast commit index.
-    let commit = broken.contains(.hardStateStoresFast) ? min(log.frontier, log.lastIndex) : log.committed
+    let commit = broken.contains(.hardStateStoresFast) ? min(log.knownCommit, log.lastIndex) : log.committed
     return HardState(term: term, vote: vote, commit: commit, incarnation: proposer.incarnation)
   }
 
@@ -216,7 +216,7 @@ extension Replica {
 
   /// Retries the work that was blocked while storage reads were paused after a failure.
   mutating func resumeReading() {
-    settleProposals()
+    resolveProposals()
     withLeadership { replica, leadership in
       if replica.maybeCommit(&leadership) { replica.releasePostponedReads(&leadership) }
       replica.advanceFastTrack(&leadership)

@@ -47,7 +47,7 @@ extension PeerProgress {
 
   /// Caps `sentCommit` and `sentFastCommit` at `next - 1`. The appends from `next` onward were lost or rejected, so the peer cannot have
   /// learned of a commit beyond that index.
-  private mutating func lowerSentFrontiers() {
+  private mutating func lowerSentCommitIndexes() {
     sentCommit = min(sentCommit, next - 1)
     sentFastCommit = min(sentFastCommit, next - 1)
   }
@@ -58,7 +58,7 @@ extension PeerProgress {
     let snapshot = state == .snapshot ? pendingSnapshot : 0
     reset(to: .probe)
     next = max(match, snapshot) + 1
-    lowerSentFrontiers()
+    lowerSentCommitIndexes()
   }
 
   /// Switches to replicating, starting after `match`.
@@ -98,14 +98,14 @@ extension PeerProgress {
     if state == .replicate {
       if rejected <= match { return false }
       next = match + 1
-      lowerSentFrontiers()
+      lowerSentCommitIndexes()
       return true
     }
     // When not replicating, only one append is outstanding, so a rejection of any other index is stale.
     if next - 1 != rejected { return false }
     // Compare before adding 1, because `matchHint` is untrusted and could overflow.
     next = max(matchHint < rejected ? matchHint + 1 : rejected, match + 1)
-    lowerSentFrontiers()
+    lowerSentCommitIndexes()
     messageAppendFlowPaused = false
     return true
   }

@@ -5,7 +5,7 @@ extension Explainer {
   /// Summarizes a message's contents, without its kind, sender or receiver.
   func text(of message: Message) -> String {
     switch message.kind {
-    case .append: "\(valuesAt(message.entries)), \(frontiers(message))"
+    case .append: "\(valuesAt(message.entries)), \(commitIndexes(message))"
     case .appendResponse:
       message.reject
         ? "rejected at index \(message.index), with a hint to retry from \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
@@ -17,7 +17,7 @@ extension Explainer {
       "term \(message.term), the candidate's log \(logEnd(EntryPosition(term: message.logTerm, index: message.index)))"
     case .voteResponse, .preVoteResponse: grant(message)
     case .snapshot: message.snapshot.map { "snapshot at index \($0.index) (term \($0.term))" } ?? "no snapshot"
-    case .heartbeat: "term \(message.term), \(frontiers(message))"
+    case .heartbeat: "term \(message.term), \(commitIndexes(message))"
     case .timeoutNow: "campaign now (term \(message.term))"
     case .transferLeader: "transfer leadership to \(nodeName(message.from))"
     case .readIndex: "a request for a read index"
@@ -27,7 +27,7 @@ extension Explainer {
   }
 
   /// Formats the message's commit indexes, as in `commit index 6` or `commit index 6, fast commit index 7`.
-  private func frontiers(_ message: Message) -> String {
+  private func commitIndexes(_ message: Message) -> String {
     "commit index \(message.commit)" + (message.fastCommit > message.commit ? ", fast commit index \(message.fastCommit)" : "")
   }
 

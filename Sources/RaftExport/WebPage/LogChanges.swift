@@ -18,13 +18,13 @@ struct LogChanges {
     let compacted: LogIndex
     let last: LogIndex
     let lastTerm: Term
-    let frontier: LogIndex
+    let knownCommit: LogIndex
     let slots: [Slot]
     let waitingWrites: [Message]
 
     init(_ node: SimulatedNode) {
       (isAlive, isUnknown, waitingWrites) = (node.isAlive, node.isUnknown, node.waitingWrites)
-      frontier = max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex)
+      knownCommit = max(node.raft?.knownCommit ?? node.disk.hardState.commit, node.application.appliedIndex)
       guard let replica: Replica = node.raft?.replica else {
         let disk: MemoryStorage = node.disk
         (leaderTerm, compacted, last) = (nil, disk.firstIndex() - 1, disk.lastIndex())
@@ -84,8 +84,8 @@ struct LogChanges {
     if old.isUnknown != new.isUnknown { include(between: 0, .max) }
     include(between: old.compacted, new.compacted)
     include(between: old.last, new.last)
-    include(between: old.frontier, new.frontier)
-    if old.isAlive != new.isAlive || old.lastTerm != new.lastTerm { include(between: min(old.frontier, new.frontier), new.last) }
+    include(between: old.knownCommit, new.knownCommit)
+    if old.isAlive != new.isAlive || old.lastTerm != new.lastTerm { include(between: min(old.knownCommit, new.knownCommit), new.last) }
     if old.slots != new.slots {
       for slot in Set(old.slots).symmetricDifference(new.slots) { include(slot.index) }
     }

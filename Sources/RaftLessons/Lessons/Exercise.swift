@@ -46,7 +46,7 @@ public struct Exercise: Hashable, Sendable {
   /// The first goal that does not hold at the run's cursor, with a description of what is the case instead.
   public func missedGoal(in run: Run) -> (goal: LessonTask.Goal, seen: String)? {
     for goal in task.goals {
-      if case .fails(let seen) = run.check(goal.claim) { return (goal, seen) }
+      if case .fails(let seen) = run.check(goal.expectation) { return (goal, seen) }
     }
     return nil
   }
@@ -67,7 +67,7 @@ public struct Exercise: Hashable, Sendable {
   @discardableResult
   public func performSolution(on run: inout Run, file: String) throws(ScenarioFailure) -> [Int] {
     // One broken rule usually breaks several properties, so a task that is about a violation need not list them all.
-    let goals: [Scenario.Step] = task.goals.map { Scenario.Step(line: $0.line, text: "", command: .expect($0.claim)) }
+    let goals: [Scenario.Step] = task.goals.map { Scenario.Step(line: $0.line, text: "", command: .expect($0.expectation)) }
     let expectsViolation: Bool = !(goals + task.solution).expectedViolations.isEmpty
     let earlier: Int = run.cluster.violations.count
     var lines: [Int] = []
@@ -94,7 +94,7 @@ public struct Exercise: Hashable, Sendable {
     let lines: [Int] = try performSolution(on: &solved, file: file)
     let canGrow: Bool = task.allowed.contains { ["add", "learner", "joint"].contains($0) }
     for goal in task.goals where !canGrow {
-      guard let node: NodeID = goal.claim.nodes.first(where: { solved.cluster.node($0) == nil }) else { continue }
+      guard let node: NodeID = goal.expectation.nodes.first(where: { solved.cluster.node($0) == nil }) else { continue }
       throw failure(goal.line, "the goal names \(nodeName(node)), but there is no such node")
     }
     if missedGoal(in: run) == nil {
@@ -105,6 +105,6 @@ public struct Exercise: Hashable, Sendable {
       throw failure(lines[event - start - 1], "the solution uses \(verb), but the task allows only \(task.allowed.joined(separator: ", "))")
     }
     guard solvingEvent(in: solved, through: solved.cursor) == nil, let (goal, seen) = missedGoal(in: solved) else { return }
-    throw failure(line, "the solution does not reach the goal of line \(goal.line), \(goal.claim): \(seen)")
+    throw failure(line, "the solution does not reach the goal of line \(goal.line), \(goal.expectation): \(seen)")
   }
 }

@@ -4,16 +4,16 @@ import RaftSimulation
 import TextFormats
 
 extension Expectation {
-  /// The claim in words, for a reader who does not know the command language.
+  /// The expectation in words, for a reader who does not know the command language.
   var sentence: String { sentence(isNegated: false) }
 
-  /// The nodes that the claim names by number.
+  /// The nodes that the expectation names by number.
   var nodes: [NodeID] {
     func ids(_ selector: NodeSelector?) -> [NodeID] { if case .id(let id)? = selector { [id] } else { [] } }
     return switch self {
-    case .not(let claim): claim.nodes
+    case .not(let expectation): expectation.nodes
     case .members(let node, let voters): ids(node) + voters
-    case .committed(let claim): ids(claim.node)
+    case .committed(let expectation): ids(expectation.node)
     case .leader(let node): ids(node)
     case .commit(let node, _), .progress(let node, _), .unanswered(let node, _), .role(let node, _), .term(let node, _),
       .alive(let node, _), .slot(let node, _, _), .log(let node, _), .applied(let node, _), .value(let node, _, _), .read(let node, _, _):
@@ -25,8 +25,8 @@ extension Expectation {
   private func sentence(isNegated: Bool) -> String {
     let (be, have): (String, String) = isNegated ? ("is not", "does not have") : ("is", "has")
     return switch self {
-    case .not(let claim): claim.sentence(isNegated: !isNegated)
-    case .committed(let claim): Self.sentence(claim, isNegated: isNegated != claim.isNegated)
+    case .not(let expectation): expectation.sentence(isNegated: !isNegated)
+    case .committed(let expectation): Self.sentence(expectation, isNegated: isNegated != expectation.isNegated)
     case .leader(let node?): "\(Self.name(node)) \(be) the leader"
     case .leader(nil): isNegated ? "there is a leader" : "there is no leader"
     case .role(let node, let role): "\(Self.name(node)) \(be) a \(role.word)"
@@ -52,16 +52,20 @@ extension Expectation {
     }
   }
 
-  private static func sentence(_ claim: CommitExpectation, isNegated: Bool) -> String {
+  private static func sentence(_ expectation: CommitExpectation, isNegated: Bool) -> String {
     let place: String =
-      (claim.index.map { " at index \($0)" } ?? "") + (claim.track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
-    guard let node: NodeSelector = claim.node else { return "\(value(claim.tag)) is \(isNegated ? "not " : "")committed\(place)" }
+      (expectation.index.map { " at index \($0)" } ?? "")
+      + (expectation.track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
+    guard let node: NodeSelector = expectation.node else {
+      return "\(value(expectation.tag)) is \(isNegated ? "not " : "")committed\(place)"
+    }
     let knows: String = !isNegated ? "\(name(node)) knows" : node == .all ? "not \(name(node)) knows" : "\(name(node)) does not know"
-    return "\(knows) that \(value(claim.tag)) is committed\(place)"
+    return "\(knows) that \(value(expectation.tag)) is committed\(place)"
   }
 
-  private static func messages(_ claim: Expectation, count: Int64) -> String {
-    let pattern: String = String(MessageNames.current.translating(command: "expect \(claim)").droppingPrefix("expect messages \(count)"))
+  private static func messages(_ expectation: Expectation, count: Int64) -> String {
+    let pattern: String = String(
+      MessageNames.current.translating(command: "expect \(expectation)").droppingPrefix("expect messages \(count)"))
     return "the number of messages in flight" + (pattern.isEmpty ? "" : " (\(SourceText.trimmed(pattern)))")
   }
 

@@ -44,7 +44,7 @@ extension LessonPlayback {
   /// Grades a scenario by its events. Its expectations are ignored.
   public func grade(_ attempt: Scenario, pages: [Int]) -> Grade {
     var run: Run = Run(settings: attempt.settings)
-    for step in attempt.steps where step.command.claim == nil {
+    for step in attempt.steps where step.command.expectation == nil {
       do throws(CommandFailure) { try run.perform(step.command) } catch {
         // A `settle` or `play until` that gives up has still produced its events.
         guard error.kind == .impossible || error.kind == .syntax else { continue }
@@ -76,7 +76,7 @@ extension Exercise {
     }
     var end: Run = attempt
     end.seek(to: attempt.eventCount)
-    let detail: String = missedGoal(in: end).map { ": expected \($0.goal.claim), but \($0.seen)" } ?? ""
+    let detail: String = missedGoal(in: end).map { ": expected \($0.goal.expectation), but \($0.seen)" } ?? ""
     return Grade(.goalMissed, page: page, "misses the goal of page \(page)\(detail)")
   }
 }

@@ -54,7 +54,7 @@ public struct Lesson: Hashable, Sendable {
     pages.flatMap { $0.items }.reduce(0) { count, item in
       switch item {
       case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
-      case .step(let step): if step.command.claim != nil { count + 1 } else { count }
+      case .step(let step): if step.command.expectation != nil { count + 1 } else { count }
       case .question(let question): count + 1 + question.claims.count
       case .cue: count
       case .task(let task): count + task.goals.count

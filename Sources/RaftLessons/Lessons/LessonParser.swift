@@ -32,7 +32,7 @@ struct LessonParser {
     "sets": { parser, groups throws(CommandSyntaxError) in
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
-    "goal": { parser, claim throws(CommandSyntaxError) in try parser.readGoal(claim) },
+    "goal": { parser, goal throws(CommandSyntaxError) in try parser.readGoal(goal) },
     "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) }
     },
     "hint": { parser, text throws(CommandSyntaxError) in
@@ -235,7 +235,7 @@ extension LessonParser {
     guard let position: Int = taskPosition, case .task(var task) = lesson.pages[page].items[position] else { return }
     for item in lesson.pages[page].items[position...] {
       switch item {
-      case .step(let step) where step.command.claim != nil: break
+      case .step(let step) where step.command.expectation != nil: break
       case .step, .question:
         throw CommandSyntaxError("a command or question interrupts the task of line \(task.line)", expected: "a new page for another task")
       case .paragraph, .cue, .task: break
@@ -248,11 +248,11 @@ extension LessonParser {
   }
 
   private mutating func readGoal(_ text: String) throws(CommandSyntaxError) {
-    let (claim, warnings): (Expectation, [String]) = try Expectation.parse(text, usage: "goal CLAIM")
+    let (expectation, warnings): (Expectation, [String]) = try Expectation.parse(text, usage: "goal EXPECTATION")
     for warning in warnings { warn(warning) }
-    let goal: LessonTask.Goal = LessonTask.Goal(line: lineNumber, claim: claim)
+    let goal: LessonTask.Goal = LessonTask.Goal(line: lineNumber, expectation: expectation)
     try editTask { $0.goals.append(goal) }
-    if warnings.isEmpty { commands.checkValues(of: claim, line: lineNumber) }
+    if warnings.isEmpty { commands.checkValues(of: expectation, line: lineNumber) }
   }
 
   private mutating func beginSolution(_ rest: String) throws(CommandSyntaxError) {
@@ -304,7 +304,7 @@ extension LessonParser {
     for item in page.items {
       switch item {
       case .paragraph(let paragraph): hasClaim = hasClaim || paragraph.spans.contains { $0.claim != nil }
-      case .step(let step): if step.command.claim != nil { hasClaim = true } else { hasCommand = true }
+      case .step(let step): if step.command.expectation != nil { hasClaim = true } else { hasCommand = true }
       case .question(let question):
         hasClaim = true
         try check(question)
@@ -312,7 +312,7 @@ extension LessonParser {
         hasClaim = true
         guard task.goals.isEmpty else { break }
         lineNumber = task.line
-        throw CommandSyntaxError("the task has no goal", expected: "goal CLAIM on this page")
+        throw CommandSyntaxError("the task has no goal", expected: "goal EXPECTATION on this page")
       case .cue: break
       }
     }

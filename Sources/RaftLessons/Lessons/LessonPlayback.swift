@@ -64,12 +64,12 @@ extension LessonPlayback {
         stop.paragraphs.append(run.typeset(paragraph))
         checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
-        if step.command.claim == nil && (!stop.paragraphs.isEmpty || stop.exercise != nil) {
+        if step.command.expectation == nil && (!stop.paragraphs.isEmpty || stop.exercise != nil) {
           close(stop)
           stop = emptyStop(page, number)
         }
         try perform(step)
-        if step.command.claim == nil { stop.commandLines.append(step.text) }
+        if step.command.expectation == nil { stop.commandLines.append(step.text) }
       case .task(let task):
         try checkPending()
         try apply(&cues, to: &stop)
@@ -123,7 +123,7 @@ extension LessonPlayback {
 
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {
     do throws(CommandFailure) { try run.perform(step.command) } catch { throw failure(step.line, error.message) }
-    if step.command.claim != nil { claimCount += 1 }
+    if step.command.expectation != nil { claimCount += 1 }
     if let reason: String = run.reasonToStop(expectedViolations: expectedViolations) { throw failure(step.line, reason) }
   }
 

@@ -33,8 +33,8 @@ public enum LessonQuery: Hashable, Sendable {
   case commit(NodeSelector)
   /// `applied NODE`: the node's applied index
   case applied(NodeSelector)
-  /// `frontiers NODE`: the node's classic commit index, such as `6`, or `6+1` if its fast commit index is one higher
-  case frontiers(NodeSelector)
+  /// `commit-indexes NODE` or `frontiers NODE`: the node's classic commit index, such as `6`, or `6+1` if its fast commit index is one higher
+  case commitIndexes(NodeSelector)
   /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
   /// `timer NODE`: the ticks until the node's election timeout, or `none` if it leads or is down
@@ -128,7 +128,7 @@ extension LessonQuery {
     if reader.take("log") { return .log(try reader.node()) }
     if reader.take("commit") { return .commit(try reader.node()) }
     if reader.take("applied") { return .applied(try reader.node()) }
-    if reader.take("frontiers") { return .frontiers(try reader.node()) }
+    if reader.take("commit-indexes") || reader.take("frontiers") { return .commitIndexes(try reader.node()) }
     if reader.take("compacted") { return .compacted(try reader.node()) }
     if reader.take("timer") { return .timer(try reader.node()) }
     if reader.take("slot") { return .slot(try reader.node(), try reader.index()) }

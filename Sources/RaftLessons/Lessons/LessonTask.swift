@@ -7,15 +7,15 @@ import TextFormats
 public struct LessonTask: Hashable, Sendable {
   public struct Goal: Hashable, Sendable {
     public var line: Int
-    public var claim: Expectation
+    public var expectation: Expectation
 
-    /// The claim in words, such as `S3 is the leader`.
-    public var text: String { claim.sentence }
+    /// The expectation in words, such as `S3 is the leader`.
+    public var text: String { expectation.sentence }
   }
 
   /// The task's first line.
   public var line: Int
-  /// The claims that must hold together.
+  /// The expectations that must hold together.
   public var goals: [Goal] = []
   /// The names of the allowed verbs. If it is empty, every verb is allowed.
   public var allowed: [String] = []

@@ -14,9 +14,9 @@ extension Run {
     case .role(let node): return try lessonNode(node).raft?.replica.role.word ?? "down"
     case .state(let node): return try lessonNode(node).isAlive ? "up" : "down"
     case .log(let node): return cluster.logText(of: try lessonNode(node))
-    case .commit(let node): return "\(try lessonNode(node).raft?.replica.log.frontier ?? 0)"
+    case .commit(let node): return "\(try lessonNode(node).raft?.replica.log.knownCommit ?? 0)"
     case .applied(let node): return "\(try lessonNode(node).application.appliedIndex)"
-    case .frontiers(let node): return Self.frontiers(try lessonNode(node))
+    case .commitIndexes(let node): return Self.commitIndexes(try lessonNode(node))
     case .compacted(let node): return "\(try lessonNode(node).disk.firstIndex() - 1)"
     case .timer(let node): return Self.timer(try lessonNode(node)) ?? "none"
     case .value(let node, let key): return try lessonNode(node).application.value(of: key) ?? "nothing"
@@ -38,7 +38,7 @@ extension Run {
     case .committed(let index): return cluster.commits[index]?.tag ?? "nothing"
     case .track(let index): return cluster.commits[index].map { $0.track == .fast ? "fast" : "classic" } ?? "none"
     case .aware(let index):
-      return nodeNames(cluster.nodes.filter { ($0.raft?.replica.log.frontier ?? 0) >= index }.map { $0.id })
+      return nodeNames(cluster.nodes.filter { ($0.raft?.replica.log.knownCommit ?? 0) >= index }.map { $0.id })
     case .index(let tag): return cluster.commits.records.first { $0.tag == tag }.map { "\($0.index)" } ?? "nowhere"
     case .delays(let isEverywhere): return delays(isEverywhere) ?? "unknown"
     case .votes(let index, let tag): return "\(votes(index, tag))"
@@ -94,9 +94,9 @@ extension Run {
     return approved.map { EntryValue($0).tag } ?? slot(node, index)
   }
 
-  private static func frontiers(_ node: SimulatedNode) -> String {
+  private static func commitIndexes(_ node: SimulatedNode) -> String {
     guard let log = node.raft?.replica.log else { return "0" }
-    return log.frontier > log.committed ? "\(log.committed)+\(log.frontier - log.committed)" : "\(log.committed)"
+    return log.knownCommit > log.committed ? "\(log.committed)+\(log.knownCommit - log.committed)" : "\(log.committed)"
   }
 
   private static func timer(_ node: SimulatedNode) -> String? {

@@ -71,12 +71,12 @@ struct ProposalMeter: Sendable {
   /// Records which nodes have learned of each commit.
   private mutating func noteKnowledge(_ cluster: Cluster) {
     let live = cluster.nodes.filter { $0.isAlive }
-    let known = live.map { $0.observed.frontier }.min() ?? 0
+    let known = live.map { $0.observed.knownCommit }.min() ?? 0
     for position in proposals.indices {
       guard let index = proposals[position].result.index, proposals[position].result.delaysEverywhere == nil else { continue }
       let proposer = proposals[position].request.client
       let elapsed = cluster.time - proposals[position].proposedAt
-      if proposals[position].result.microsecondsAtProposer == nil, cluster.node(proposer)?.observed.frontier ?? 0 >= index {
+      if proposals[position].result.microsecondsAtProposer == nil, cluster.node(proposer)?.observed.knownCommit ?? 0 >= index {
         proposals[position].result.microsecondsAtProposer = elapsed
         proposals[position].result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])
       }

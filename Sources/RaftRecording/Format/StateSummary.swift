@@ -4,7 +4,7 @@ import Raft
 package struct StateSummary: Hashable, Sendable {
   /// The names of the values, in order. New values must be added at the end.
   static let names = [
-    "the term", "the vote", "the leader", "the role", "the commit index", "the fast frontier", "the applying index",
+    "the term", "the vote", "the leader", "the role", "the commit index", "the fast commit index", "the applying index",
     "the applied index", "the last index", "the number of filled slots", "the number of proposals in flight",
     "the proposal sequence number",
     "the election timer", "the election timeout",

@@ -9,7 +9,7 @@ extension Expectation {
       "committed INDEX|any VALUE [at NODE|all] [fast|classic]",
       "the value is committed at the index. Nodes after \"at\" must know of the commit, and a named track must have committed it first"
     ),
-    ("not CLAIM", "the claim does not hold"),
+    ("not EXPECTATION", "the expectation does not hold"),
     ("leader NODE|none", "the node is the leader of the highest term"),
     ("role NODE ROLE", "the node is a leader, follower, candidate or pre-candidate"),
     ("term NODE TERM", "the node's current term equals TERM"),
@@ -32,12 +32,12 @@ extension Expectation {
 
   static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
 
-  /// Parses a claim that stands on its own, such as a lesson's goal.
-  package static func parse(_ text: String, usage: String) throws(CommandSyntaxError) -> (claim: Expectation, warnings: [String]) {
+  /// Parses an expectation that stands on its own, such as a lesson's goal.
+  package static func parse(_ text: String, usage: String) throws(CommandSyntaxError) -> (expectation: Expectation, warnings: [String]) {
     var reader: TokenReader = TokenReader(try Token.words(of: text), usage: usage)
-    let claim: Expectation = try read(from: &reader)
+    let expectation: Expectation = try read(from: &reader)
     try reader.end()
-    return (claim, reader.warnings)
+    return (expectation, reader.warnings)
   }
 
   /// Parses an expectation from the tokens that follow `expect` in a command.
@@ -90,7 +90,7 @@ extension Expectation {
     if reader.take("read") {
       return .read(try reader.node(), key: try reader.text("a key"), value: try reader.textOrNone("a value or none"))
     }
-    throw reader.unexpected("a claim such as committed, leader, role or log (see fastraft manual)")
+    throw reader.unexpected("an expectation such as committed, leader, role or log (see fastraft manual)")
   }
 
   /// Reads an expected log, which is either one quoted string or the rest of the line as pasted from the screen.
@@ -134,9 +134,9 @@ extension CommitExpectation {
   static func read(isNegated: Bool, from reader: inout TokenReader) throws(CommandSyntaxError) -> CommitExpectation {
     let index: LogIndex? = reader.take("any") ? nil : try reader.index("an index or any")
     reader.unwrapLogBlock()
-    var claim = CommitExpectation(isNegated: isNegated, index: index, tag: try reader.text("a value"))
-    if reader.keyword == "all" || reader.take("at") { claim.node = try reader.nodeOrAll() }
-    if reader.take("fast") { claim.track = .fast } else if reader.take("classic") { claim.track = .classic }
-    return claim
+    var expectation = CommitExpectation(isNegated: isNegated, index: index, tag: try reader.text("a value"))
+    if reader.keyword == "all" || reader.take("at") { expectation.node = try reader.nodeOrAll() }
+    if reader.take("fast") { expectation.track = .fast } else if reader.take("classic") { expectation.track = .classic }
+    return expectation
   }
 }

@@ -4,8 +4,8 @@ extension Expectation: CustomStringConvertible {
   /// The expectation as it is written after `expect` in a command.
   public var description: String {
     switch self {
-    case .committed(let claim): "\(claim)"
-    case .not(let claim): "not \(claim)"
+    case .committed(let expectation): "\(expectation)"
+    case .not(let expectation): "not \(expectation)"
     case .members(let node, let voters): "members \(node) \(voters.map(String.init).joined(separator: " "))"
     case .commit(let node, let index): "commit \(node) \(index)"
     case .progress(let node, let index): "progress \(node) \(index)"
@@ -14,11 +14,11 @@ extension Expectation: CustomStringConvertible {
     case .role(let node, let role): "role \(node) \(role.word)"
     case .term(let node, let term): "term \(node) \(term)"
     case .alive(let node, let isAlive): "\(isAlive ? "up" : "down") \(node)"
-    case .slot(let node, let index, let tag): "slot \(node) \(index) \(tag.map(claimed) ?? "none")"
+    case .slot(let node, let index, let tag): "slot \(node) \(index) \(tag.map(expected) ?? "none")"
     case .log(let node, let text): "log \(node) \(quoted(text))"
     case .applied(let node, let index): "applied \(node) \(index)"
-    case .value(let node, let key, let value): "value \(node) \(quoted(key)) \(value.map(claimed) ?? "none")"
-    case .read(let node, let key, let value): "read \(node) \(quoted(key)) \(value.map(claimed) ?? "none")"
+    case .value(let node, let key, let value): "value \(node) \(quoted(key)) \(value.map(expected) ?? "none")"
+    case .read(let node, let key, let value): "read \(node) \(quoted(key)) \(value.map(expected) ?? "none")"
     case .delays(let count, let isEverywhere): "delays \(isEverywhere ? "everywhere " : "")\(count)"
     case .messages(let count, let pattern):
       "messages \(count)" + (pattern.textAfterAll.isEmpty ? "" : " \(pattern.textAfterAll)")
@@ -28,7 +28,7 @@ extension Expectation: CustomStringConvertible {
   }
 
   /// Quotes a value that could be mistaken for the keyword `none`.
-  private func claimed(_ value: String) -> String {
+  private func expected(_ value: String) -> String {
     ["none", "nothing"].contains(Token(value).keyword) && quoted(value) == value ? "\"\(value)\"" : quoted(value)
   }
 }

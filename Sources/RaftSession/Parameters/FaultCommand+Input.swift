@@ -8,7 +8,7 @@ extension FaultCommand {
     func of(_ links: [Link], _ change: LinkChange) -> FaultCommand { .links(links.map { Direction(from: $0.from, to: $0.to) }, change) }
     switch input {
     case .cut(let links): self = of(links, .cut(true))
-    case .mend(let links): self = of(links, .cut(false))
+    case .reconnect(let links): self = of(links, .cut(false))
     case .block(let links, let kind): self = of(links, .block(kind, true))
     case .unblock(let links, let kind): self = of(links, .block(kind, false))
     case .loseMessages(let links, let percent): self = of(links, .loss(percent: percent))
@@ -40,7 +40,7 @@ extension FaultCommand {
     guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
     let links = directions.map { Link(from: $0.from, to: $0.to) }
     return switch change {
-    case .cut(let isCut): isCut ? .cut(links) : .mend(links)
+    case .cut(let isCut): isCut ? .cut(links) : .reconnect(links)
     case .block(let kind, let isBlocked): isBlocked ? .block(links, kind) : .unblock(links, kind)
     case .loss(let percent): .loseMessages(links, percent: percent)
     case .latency(let milliseconds): .setLatency(links, microseconds: UInt64(milliseconds) * 1000)

@@ -30,7 +30,7 @@ extension Run {
   ///
   /// - Throws: If real nodes don't support the command.
   package func faultCommands(for command: Command) throws(CommandFailure) -> [FaultCommand]? {
-    guard command.claim == nil else { return nil }
+    guard command.expectation == nil else { return nil }
     if Command.messages.contains(where: { $0.name == command.verb.name }) {
       throw CommandFailure(.impossible, "messages of real nodes are already delivered when you see them; \(Self.simulationHint)")
     }

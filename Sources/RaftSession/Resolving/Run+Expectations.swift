@@ -9,13 +9,13 @@ extension Run {
 
   private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
-    case .not(let claim):
+    case .not(let expectation):
       // Let errors propagate, so that an expectation about a missing node fails even when it is negated.
-      switch try evaluate(claim) {
+      switch try evaluate(expectation) {
       case .holds(let seen): return .fails(seen)
       case .fails(let seen): return .holds(seen)
       }
-    case .committed(let claim): return try checkCommitted(claim)
+    case .committed(let expectation): return try checkCommitted(expectation)
     case .leader(let node): return try checkLeader(node)
     case .delays(let count, let isEverywhere): return checkDelays(count, isEverywhere)
     case .messages(let count, let pattern):
@@ -102,8 +102,8 @@ extension Run {
     return checkFound(found, tag, "slot \(index) holds")
   }
 
-  private func checkFound(_ found: String?, _ claimed: String?, _ verb: String) -> ExpectationOutcome {
-    .when(found == claimed, "\(verb) \(found.map(quoted) ?? "nothing")")
+  private func checkFound(_ found: String?, _ expected: String?, _ verb: String) -> ExpectationOutcome {
+    .when(found == expected, "\(verb) \(found.map(quoted) ?? "nothing")")
   }
 
   private func checkRead(_ selector: NodeSelector, _ key: String, _ value: String?) throws(CommandFailure) -> ExpectationOutcome {
@@ -144,25 +144,25 @@ extension Run {
 }
 
 extension Run {
-  private func checkCommitted(_ claim: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
-    let nodes: [SimulatedNode] = try nodesThatMustKnow(claim)
+  private func checkCommitted(_ expectation: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
+    let nodes: [SimulatedNode] = try nodesThatMustKnow(expectation)
     func satisfies(_ record: CommitRecord) -> Bool {
-      PrintedForms.value(claim.tag, is: record.tag) && (claim.track == nil || record.track == claim.track)
+      PrintedForms.value(expectation.tag, is: record.tag) && (expectation.track == nil || record.track == expectation.track)
         && nodes.allSatisfy { knows($0, record.index) }
     }
     // A saved session has one expectation per commit, so scanning the whole history each time would be quadratic. Look up the index if it
     // is given, and otherwise search from the newest commit.
     let record: CommitRecord? =
-      if let index: LogIndex = claim.index {
+      if let index: LogIndex = expectation.index {
         cluster.commits[index]
       } else {
-        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(claim.tag, is: $0.tag) }
+        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(expectation.tag, is: $0.tag) }
       }
-    return .when((record.map(satisfies) ?? false) != claim.isNegated, seen(claim, record, nodes))
+    return .when((record.map(satisfies) ?? false) != expectation.isNegated, seen(expectation, record, nodes))
   }
 
-  private func nodesThatMustKnow(_ claim: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
-    switch claim.node {
+  private func nodesThatMustKnow(_ expectation: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
+    switch expectation.node {
     case nil: []
     case .all: cluster.nodes.filter { $0.isAlive }
     case .some(let selector): [try node(selector)]
@@ -170,13 +170,13 @@ extension Run {
   }
 
   private func knows(_ node: SimulatedNode, _ index: LogIndex) -> Bool {
-    let frontier = node.raft?.replica.log.frontier ?? node.disk.hardState.commit
-    return max(frontier, node.application.appliedIndex) >= index
+    let knownCommit = node.raft?.replica.log.knownCommit ?? node.disk.hardState.commit
+    return max(knownCommit, node.application.appliedIndex) >= index
   }
 
-  private func seen(_ claim: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
+  private func seen(_ expectation: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
     guard let record else {
-      return claim.index.map { "nothing is committed at index \($0)" } ?? "\(claim.tag) is not committed"
+      return expectation.index.map { "nothing is committed at index \($0)" } ?? "\(expectation.tag) is not committed"
     }
     let unaware = nodes.filter { !knows($0, record.index) }.map { $0.id }
     let track = record.track == .fast ? "fast" : "classic"

@@ -25,14 +25,14 @@ extension Run {
   static let eventsUntilMax = 10_000
 
   /// Runs events in order of simulated time until the expectation holds. Throws if it does not hold within `eventCountMax` events.
-  mutating func play(until claim: Expectation, eventCountMax: Int) throws(CommandFailure) -> String {
+  mutating func play(until expectation: Expectation, eventCountMax: Int) throws(CommandFailure) -> String {
     let start = cursor
     while true {
-      switch check(claim) {
+      switch check(expectation) {
       case .holds(let seen): return "after \(counted(cursor - start, "event")): \(seen)"
       case .fails(let seen):
         guard cursor - start < eventCountMax else {
-          throw CommandFailure(.expectation, "\(claim) did not hold within \(counted(eventCountMax, "event")): \(seen)")
+          throw CommandFailure(.expectation, "\(expectation) did not hold within \(counted(eventCountMax, "event")): \(seen)")
         }
         playForward()
       }

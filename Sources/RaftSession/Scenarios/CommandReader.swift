@@ -26,7 +26,7 @@ package struct CommandReader {
   private var hasClusterLine: Bool = false
   private var givenLines: [GivenState.Part: Int] = [:]
   private var lineWarnings: [FileWarning] = []
-  private var values: ClaimedValues = ClaimedValues()
+  private var values: ExpectedValues = ExpectedValues()
   private var blocks: [Block] = []
   /// The steps read so far inside `repeat` blocks that are still open.
   private var pending: [Scenario.Step] = []
@@ -67,7 +67,8 @@ package struct CommandReader {
       try closeBlock()
     } else if let command: Command = try Command.parse(words) {
       try grow(
-        by: Size(commands: 1, valueBytes: command.claim == nil ? Int64(command.valueByteCount) : 0, events: Int64(command.eventCountMin)))
+        by: Size(
+          commands: 1, valueBytes: command.expectation == nil ? Int64(command.valueByteCount) : 0, events: Int64(command.eventCountMin)))
       lineWarnings += command.warnings.map { FileWarning(line: number, message: $0) }
       values.add(command, line: number, checksClaim: command.warnings.isEmpty)
       pending.append(Scenario.Step(line: number, text: SourceText.trimmed(line), command: command))
@@ -81,7 +82,7 @@ package struct CommandReader {
 
   /// Checks for misspelled values in an expectation that is not part of a command, such as one in a lesson's text. Any problem is reported
   /// in ``warnings``.
-  package mutating func checkValues(of claim: Expectation, line: Int) { values.add(claim, line: line) }
+  package mutating func checkValues(of expectation: Expectation, line: Int) { values.add(expectation, line: line) }
 
   private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
     if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }

@@ -83,6 +83,6 @@ extension Run {
 extension Sequence<Scenario.Step> {
   /// The safety properties that these steps expect to be broken.
   package var expectedViolations: Set<String> {
-    Set(compactMap { (step: Scenario.Step) -> String? in if case .violation(let name)? = step.command.claim { name } else { nil } })
+    Set(compactMap { (step: Scenario.Step) -> String? in if case .violation(let name)? = step.command.expectation { name } else { nil } })
   }
 }

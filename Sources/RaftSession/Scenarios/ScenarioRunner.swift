@@ -59,7 +59,7 @@ public struct ScenarioRunner: Sendable {
   private mutating func perform(_ step: Scenario.Step) -> String? {
     do throws(CommandFailure) {
       let result = try run.perform(step.command)
-      if step.command.claim != nil { expectationCount += 1 }
+      if step.command.expectation != nil { expectationCount += 1 }
       if let note = result.note, result.eventCount == 0 { output.append("  \(note)") }
       return nil
     } catch {

@@ -44,12 +44,12 @@ extension Command {
     help: "runs events in order of simulated time, stopping after COUNT events or when the given condition is true",
     request: { .play(count: $0, until: $1) },
     operation: { (run: inout Run, arguments: (Int, Expectation?)) throws(CommandFailure) in
-      let (count, claim) = arguments
-      guard let claim else {
+      let (count, expectation) = arguments
+      guard let expectation else {
         for _ in 0..<count { run.playForward() }
         return nil
       }
-      return try run.play(until: claim, eventCountMax: count == 1 ? Run.eventsUntilMax : count)
+      return try run.play(until: expectation, eventCountMax: count == 1 ? Run.eventsUntilMax : count)
     })
 
   package static let settle = TypedVerb(
@@ -62,14 +62,14 @@ extension Command {
 }
 
 extension Command {
-  static let claims: [Verb] = [expect.verb]
+  static let expectations: [Verb] = [expect.verb]
 
   package static let expect = TypedVerb(
-    "expect", .claim, help: "checks that the given condition is true now, and fails if it is not", request: { .expect($0) },
-    operation: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
-      switch run.check(claim) {
+    "expect", .expectation, help: "checks that the given condition is true now, and fails if it is not", request: { .expect($0) },
+    operation: { (run: inout Run, expectation: Expectation) throws(CommandFailure) in
+      switch run.check(expectation) {
       case .holds(let seen): return seen
-      case .fails(let seen): throw CommandFailure(.expectation, "expected \(claim), but \(seen)")
+      case .fails(let seen): throw CommandFailure(.expectation, "expected \(expectation), but \(seen)")
       }
     })
 }

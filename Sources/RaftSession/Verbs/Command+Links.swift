@@ -12,8 +12,8 @@ extension Command {
   ) { if case .cut(let links) = $0 { links } else { nil } }
 
   package static let reconnect = TypedVerb(
-    "reconnect", .links(isCutting: false), help: "heals cut links", codes: 16, input: Input.mend
-  ) { if case .mend(let links) = $0 { links } else { nil } }
+    "reconnect", .links(isCutting: false), help: "heals cut links", codes: 16, input: Input.reconnect
+  ) { if case .reconnect(let links) = $0 { links } else { nil } }
 
   package static let block = TypedVerb(
     "block", Pair(.anyLinks, .kind), help: "blocks one kind of message on the given links", codes: 45,

@@ -50,7 +50,7 @@ public struct Command: Sendable {
   }
 
   /// The expectation to check if this is an `expect` command, and nil otherwise.
-  public var claim: Expectation? { if case .expect(let claim) = request { claim } else { nil } }
+  public var expectation: Expectation? { if case .expect(let expectation) = request { expectation } else { nil } }
 }
 
 extension Command: CustomStringConvertible {

@@ -6,7 +6,7 @@ package enum Verbs {
   /// All verbs, in the order in which the help lists them.
   package static let all: [Verb] =
     Command.clients + Command.messages + Command.faults + Command.links + Command.control + Command.members + Command.recordings
-    + Command.claims
+    + Command.expectations
 
   /// The alternative names accepted for each verb, keyed by the verb's canonical name.
   package static let synonyms: [String: [String]] = [

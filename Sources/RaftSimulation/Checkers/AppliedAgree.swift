@@ -4,7 +4,7 @@ import Raft
 struct AppliedAgree: Checker {
   static let name = "applied-agree"
   static let rule = "R15"
-  static let claim = "All nodes apply the same entries in the same order."
+  static let property = "All nodes apply the same entries in the same order."
 
   private var histories = PagedDictionary<LogIndex, UInt64>()
   private var applied: [NodeID: LogIndex] = [:]

@@ -5,7 +5,7 @@ protocol Checker: Sendable {
   /// The protocol rules that the checked safety property depends on.
   static var rule: String { get }
   /// A one-sentence statement of the safety property that this checker verifies.
-  static var claim: String { get }
+  static var property: String { get }
   /// Processes an observation. Returns a description of the violation, if there is one.
   mutating func check(_ observation: Observation) -> String?
 }

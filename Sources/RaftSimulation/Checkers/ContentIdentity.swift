@@ -4,7 +4,7 @@ import Raft
 struct ContentIdentity: Checker {
   static let name = "content-identity"
   static let rule = "R5, R11"
-  static let claim = "A content ID always identifies the same payload."
+  static let property = "A content ID always identifies the same payload."
 
   private var payloads = PagedDictionary<ContentID, (kind: EntryKind, data: [UInt8])>()
 

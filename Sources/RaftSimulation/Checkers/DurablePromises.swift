@@ -17,7 +17,7 @@ import Raft
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"
-  static let claim = "A message is sent only after the state that it depends on is on disk."
+  static let property = "A message is sent only after the state that it depends on is on disk."
 
   /// The part of a leader's log that this checker has observed.
   private struct LeaderLog: Sendable {

@@ -5,7 +5,7 @@ import Raft
 struct ElectionSafety: Checker {
   static let name = "one-leader"
   static let rule = "R1, R18"
-  static let claim = "Each term has at most one leader, even across restarts."
+  static let property = "Each term has at most one leader, even across restarts."
 
   private var leaders: [Term: NodeID] = [:]
 

@@ -5,7 +5,7 @@ import Raft
 struct ExactlyOnce: Checker {
   static let name = "exactly-once"
   static let rule = "L2"
-  static let claim = "A client request takes effect only once, and at the same index on every node."
+  static let property = "A client request takes effect only once, and at the same index on every node."
 
   private var indexes = PagedDictionary<RequestID, LogIndex>()
 

@@ -8,7 +8,7 @@ extension Invariants {
     case LeaderAppendOnly.name: "leader append-only"
     case LeaderCompleteness.name: "election restriction, commit rule"
     case OneValue.name, AppliedAgree.name: "commit rule, election restriction"
-    case FrontiersMonotone.name, AppliedBounded.name, NoHalt.name: "commit index"
+    case CommitIndexesMonotone.name, AppliedBounded.name, NoHalt.name: "commit index"
     case DurablePromises.name: "durability"
     case Linearizability.name: "read index"
     default: "thesis 6.3"
@@ -16,15 +16,15 @@ extension Invariants {
   }
 
   /// Returns the statement of a property, without fast track terminology if the fast track is disabled.
-  package static func claim(of checker: String, fastPath: Bool) -> String {
-    let claim = catalogue.first { $0.name == checker }?.claim ?? ""
-    if fastPath { return claim }
+  package static func property(of checker: String, fastPath: Bool) -> String {
+    let property = catalogue.first { $0.name == checker }?.property ?? ""
+    if fastPath { return property }
     return switch checker {
     case LogMatching.name: "Entries with the same index and term have the same value and the same preceding entry."
     case LeaderCompleteness.name: "A new leader's log holds every value that was committed in an earlier term."
-    case FrontiersMonotone.name: "While a node runs, its commit index and applied index never decrease."
+    case CommitIndexesMonotone.name: "While a node runs, its commit index and applied index never decrease."
     case AppliedBounded.name: "A node applies nothing beyond its commit index."
-    default: claim
+    default: property
     }
   }
 }

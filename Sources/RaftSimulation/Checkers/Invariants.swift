@@ -8,7 +8,7 @@ public struct Invariants: Sendable {
   private var oneValue = OneValue()
   private var oneIndex = OneIndex()
   private var contentIdentity = ContentIdentity()
-  private var frontiersMonotone = FrontiersMonotone()
+  private var commitIndexesMonotone = CommitIndexesMonotone()
   private var appliedBounded = AppliedBounded()
   private var appliedAgree = AppliedAgree()
   private var exactlyOnce = ExactlyOnce()
@@ -28,7 +28,7 @@ public struct Invariants: Sendable {
     Self.ask(&oneValue, observation, event, &found)
     Self.ask(&oneIndex, observation, event, &found)
     Self.ask(&contentIdentity, observation, event, &found)
-    Self.ask(&frontiersMonotone, observation, event, &found)
+    Self.ask(&commitIndexesMonotone, observation, event, &found)
     Self.ask(&appliedBounded, observation, event, &found)
     Self.ask(&appliedAgree, observation, event, &found)
     Self.ask(&exactlyOnce, observation, event, &found)
@@ -48,13 +48,13 @@ public struct Invariants: Sendable {
   public static let catalogue: [InvariantDescription] = [
     describe(ElectionSafety.self), describe(OneVote.self), describe(LogMatching.self),
     describe(LeaderAppendOnly.self), describe(LeaderCompleteness.self), describe(OneValue.self), describe(OneIndex.self),
-    describe(ContentIdentity.self), describe(FrontiersMonotone.self), describe(AppliedBounded.self), describe(AppliedAgree.self),
+    describe(ContentIdentity.self), describe(CommitIndexesMonotone.self), describe(AppliedBounded.self), describe(AppliedAgree.self),
     describe(ExactlyOnce.self), describe(DurablePromises.self), describe(NoHalt.self),
-    InvariantDescription(name: Linearizability.name, rule: Linearizability.rule, claim: Linearizability.claim),
+    InvariantDescription(name: Linearizability.name, rule: Linearizability.rule, property: Linearizability.property),
   ]
 
   private static func describe(_ checker: (some Checker).Type) -> InvariantDescription {
-    InvariantDescription(name: checker.name, rule: checker.rule, claim: checker.claim)
+    InvariantDescription(name: checker.name, rule: checker.rule, property: checker.property)
   }
 }
 
@@ -65,5 +65,5 @@ public struct InvariantDescription: Hashable, Sendable {
   /// The protocol rules that the safety property depends on.
   public var rule: String
   /// A one-sentence statement of the safety property.
-  public var claim: String
+  public var property: String
 }

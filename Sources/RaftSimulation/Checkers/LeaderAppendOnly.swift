@@ -4,7 +4,7 @@ import Raft
 struct LeaderAppendOnly: Checker {
   static let name = "leader-append-only"
   static let rule = "R4, R10"
-  static let claim = "A leader only appends to its log."
+  static let property = "A leader only appends to its log."
 
   /// The suffix of a leader's log that this checker has observed.
   private struct LeaderLog: Sendable {

@@ -6,7 +6,8 @@ import Raft
 struct LeaderCompleteness: Checker {
   static let name = "leader-completeness"
   static let rule = "R5, R8, R9, R10"
-  static let claim = "A new leader's log, including the entries that it recovers, holds every value that was committed in an earlier term."
+  static let property =
+    "A new leader's log, including the entries that it recovers, holds every value that was committed in an earlier term."
 
   private struct Committed: Sendable {
     let entry: Entry

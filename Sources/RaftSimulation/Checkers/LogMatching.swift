@@ -5,7 +5,7 @@ import Raft
 struct LogMatching: Checker {
   static let name = "log-matching"
   static let rule = "R7, R10"
-  static let claim = "Leader-approved entries with the same index and term have the same value and the same preceding entry."
+  static let property = "Leader-approved entries with the same index and term have the same value and the same preceding entry."
 
   private struct Known: Sendable {
     let entry: Entry

@@ -4,7 +4,7 @@ import Raft
 struct NoHalt: Checker {
   static let name = "no-halt"
   static let rule = "R5"
-  static let claim = "No node fails an internal check and halts."
+  static let property = "No node fails an internal check and halts."
 
   /// The nodes already reported, so that each halt is reported only once.
   private var halted: Set<NodeID> = []

@@ -18,12 +18,12 @@ public enum Observation: Sendable {
   /// A node is about to send a message that relies on durable state. `disk` is the node's storage at that time.
   case promised(Message, disk: MemoryStorage)
   /// A node's classic commit index or fast commit index changed.
-  case frontiers(NodeID, commit: LogIndex, fast: LogIndex)
+  case commitIndexes(NodeID, commit: LogIndex, fast: LogIndex)
   /// A node learned that the entry is committed. `term` is the node's current term.
   case committed(NodeID, Entry, term: Term)
-  /// A node applied an entry. `frontier` is the highest index that the node knew was committed, and `history` is the checksum of everything
+  /// A node applied an entry. `knownCommit` is the highest index that the node knew was committed, and `history` is the checksum of everything
   /// the node has applied.
-  case applied(NodeID, Entry, history: UInt64, frontier: LogIndex)
+  case applied(NodeID, Entry, history: UInt64, knownCommit: LogIndex)
   /// A node's application was restored from a snapshot.
   case restored(NodeID, application: Application, index: LogIndex)
   /// The leader of this term appended entries, which are not yet durable.
@@ -39,7 +39,7 @@ extension Observation {
   var node: NodeID {
     switch self {
     case .started(let node, _), .halted(let node, _), .hardState(let node, _), .appended(let node, _, _), .slotFilled(let node, _),
-      .campaigned(let node, _, _), .frontiers(let node, _, _), .committed(let node, _, _), .applied(let node, _, _, _),
+      .campaigned(let node, _, _), .commitIndexes(let node, _, _), .committed(let node, _, _), .applied(let node, _, _, _),
       .restored(let node, _, _), .led(let node, _, _), .tookEffect(let node, _, _), .elected(let node, _, _, _):
       node
     case .promised(let message, _): message.from

@@ -5,7 +5,7 @@ import Raft
 struct OneIndex: Checker {
   static let name = "one-index"
   static let rule = "L1, L2"
-  static let claim = "No fast proposal is committed at two indexes."
+  static let property = "No fast proposal is committed at two indexes."
 
   private var indexes = PagedDictionary<ContentID, LogIndex>()
 

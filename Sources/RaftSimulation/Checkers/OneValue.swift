@@ -5,7 +5,7 @@ import Raft
 struct OneValue: Checker {
   static let name = "one-value"
   static let rule = "R2, R4, R5, R10"
-  static let claim = "Only one value is ever committed at an index, on all nodes and in all terms."
+  static let property = "Only one value is ever committed at an index, on all nodes and in all terms."
 
   private var values = PagedDictionary<LogIndex, (entry: Entry, node: NodeID)>()
 

@@ -5,7 +5,7 @@ import Raft
 struct OneVote: Checker {
   static let name = "one-vote"
   static let rule = "R11"
-  static let claim = "A node votes for at most one candidate per term, even across restarts, and the term on its disk never decreases."
+  static let property = "A node votes for at most one candidate per term, even across restarts, and the term on its disk never decreases."
 
   private var states: [NodeID: HardState] = [:]
 

@@ -14,6 +14,6 @@ package struct PartialInvariants: Sendable {
 
   package mutating func apply(_ value: UInt64, at index: LogIndex, node: NodeID) -> Bool {
     let entry: Entry = Entry(term: 0, index: index, content: ContentID(node: 1, incarnation: 1, sequence: value))
-    return appliedValues.check(.applied(node, entry, history: 0, frontier: index)) == nil
+    return appliedValues.check(.applied(node, entry, history: 0, knownCommit: index)) == nil
   }
 }

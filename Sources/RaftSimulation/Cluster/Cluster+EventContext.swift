@@ -32,7 +32,7 @@ extension Cluster {
 
   private func backlog(at position: Int) -> Backlog? {
     let applied = nodes[position].application.appliedIndex
-    guard let raft = nodes[position].raft, raft.frontier > applied else { return nil }
+    guard let raft = nodes[position].raft, raft.knownCommit > applied else { return nil }
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 

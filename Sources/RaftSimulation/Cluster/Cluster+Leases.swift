@@ -4,7 +4,7 @@ extension Cluster {
   /// The property that a lease read sees every write committed before it began. Leases do not guarantee this.
   package static let leaseProperty = InvariantDescription(
     name: "lease-reads-current", rule: "lease reads",
-    claim: "A read that is answered by lease sees every write that was committed before it began.")
+    property: "A read that is answered by lease sees every write that was committed before it began.")
 
   /// Records a lease read served by a superseded leader, and checks whether it missed a committed write.
   mutating func noteLeaseOverrun(_ answer: ReadAnswer) {

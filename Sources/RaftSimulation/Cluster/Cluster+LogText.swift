@@ -10,8 +10,8 @@ extension Cluster {
       node.raft?.replica.log.allEntries
       ?? (try? disk.entries(from: disk.firstIndex(), to: disk.lastIndex() + 1, sizeInBytesMax: .max)) ?? []
     let slots = node.raft?.replica.slots.entries ?? disk.slots
-    let frontier = max(node.raft?.replica.log.frontier ?? disk.hardState.commit, node.application.appliedIndex)
-    var words = approved.map { "[\(name($0))]" + mark(of: $0.index, frontier: frontier) }
+    let knownCommit = max(node.raft?.replica.log.knownCommit ?? disk.hardState.commit, node.application.appliedIndex)
+    var words = approved.map { "[\(name($0))]" + mark(of: $0.index, knownCommit: knownCommit) }
     var next = (node.raft?.replica.log.lastIndex ?? disk.lastIndex()) + 1
     for entry in slots {
       while next < entry.index {
@@ -24,8 +24,8 @@ extension Cluster {
     return words.joined(separator: " ")
   }
 
-  private func mark(of index: LogIndex, frontier: LogIndex) -> String {
-    guard index <= frontier, let record = commits[index] else { return "" }
+  private func mark(of index: LogIndex, knownCommit: LogIndex) -> String {
+    guard index <= knownCommit, let record = commits[index] else { return "" }
     return record.track == .fast ? "!" : "="
   }
 }

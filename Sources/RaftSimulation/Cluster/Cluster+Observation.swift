@@ -87,16 +87,16 @@ extension Cluster {
   }
 
   /// Reports changes to the node's classic and fast commit indexes to the safety checkers, along with the newly committed entries.
-  mutating func noteFrontiers(at position: Int) {
+  mutating func noteCommitIndexes(at position: Int) {
     guard let (commit, fast) = inspect(position, { ($0.replica.log.committed, $0.replica.log.fast) }) else { return }
     let before = nodes[position].observed
     guard commit != before.commit || fast != before.fast, let log = nodes[position].raft?.replica.log else { return }
     let id = nodes[position].id
-    check(.frontiers(id, commit: commit, fast: fast))
+    check(.commitIndexes(id, commit: commit, fast: fast))
     nodes[position].observed.commit = commit
     nodes[position].observed.fast = fast
     let reach = min(max(commit, fast), log.lastIndex)
-    var index = max(before.frontier + 1, log.firstIndex)
+    var index = max(before.knownCommit + 1, log.firstIndex)
     while index <= reach {
       if let entry = log.entry(at: index) { noteCommitted(entry, track: index <= commit ? .classic : .fast, at: position) }
       index += 1

@@ -46,7 +46,7 @@ extension Cluster {
       guard write(ready, at: position) else { return }
       send(messages, from: position)
       install(ready.snapshot, at: position)
-      noteFrontiers(at: position)
+      noteCommitIndexes(at: position)
       applyEntries(ready.committedEntries, at: position)
       assignReadIndexes(ready.readStates, at: position)
       if ready.snapshotRequest != nil {
@@ -57,7 +57,7 @@ extension Cluster {
     }
     guard nodes[position].isAlive else { return }
     collectDecisions(at: position)
-    noteFrontiers(at: position)
+    noteCommitIndexes(at: position)
     noteRole(at: position)
     publishSnapshot(at: position)
     answerReads(at: position)
@@ -136,12 +136,12 @@ extension Cluster {
   mutating func applyEntries(_ entries: [Entry], at position: Int) {
     guard !entries.isEmpty else { return }
     let id = nodes[position].id
-    let frontier = nodes[position].observed.frontier
+    let knownCommit = nodes[position].observed.knownCommit
     for entry in entries {
       // A node replayed from a recording runs an unknown application, so its entries cannot be interpreted.
       let isForeign = nodes[position].recorded?.isFollowing == true
       let effect = isForeign ? nodes[position].application.skip(entry) : nodes[position].application.apply(entry)
-      check(.applied(id, entry, history: nodes[position].application.history, frontier: frontier))
+      check(.applied(id, entry, history: nodes[position].application.history, knownCommit: knownCommit))
       noteEffect(effect, of: entry, at: position)
       draft.add(.applied(id, entry.index, effect))
       guard entry.kind.isConfChange else { continue }

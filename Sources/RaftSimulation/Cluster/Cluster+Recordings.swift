@@ -181,7 +181,7 @@ extension Cluster {
       send(ready.messages, from: position)
       install(ready.snapshot, at: position)
     }
-    noteFrontiers(at: position)
+    noteCommitIndexes(at: position)
     let applied = nodes[position].application.appliedIndex
     applyEntries(ready.committedEntries.filter { $0.index > applied }, at: position)
   }
@@ -213,7 +213,7 @@ extension Cluster {
   /// Reports a replayed node's commits, role and halt status to the checkers after it has processed a recorded step.
   private mutating func observeRecordedNode(at position: Int) {
     guard nodes[position].isAlive else { return }
-    noteFrontiers(at: position)
+    noteCommitIndexes(at: position)
     noteRole(at: position)
     noteHalt(at: position)
     if settings.recordsDecisions { nodes[position].observed.summary = inspect(position) { NodeStateSummary($0.replica) } }

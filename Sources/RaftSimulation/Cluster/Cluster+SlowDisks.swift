@@ -17,7 +17,7 @@ extension Cluster {
       }
     }
     send(ready.messages.filter { $0.kind != .storageAppend && $0.kind != .storageApply }, from: position)
-    noteFrontiers(at: position)
+    noteCommitIndexes(at: position)
     if let applying {
       // Entries that are ready to apply are already on disk, so they need not wait for queued writes.
       nodes[position].waitingApplies.append(applying)

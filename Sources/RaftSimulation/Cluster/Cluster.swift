@@ -196,7 +196,7 @@ extension Cluster {
     case .crash(let node, let point): crash(node, point)
     case .restart(let node): restart(node)
     case .cut(let links): setCut(links, true)
-    case .mend(let links): setCut(links, false)
+    case .reconnect(let links): setCut(links, false)
     case .block(let links, let kind): setBlocked(links, kind, true)
     case .unblock(let links, let kind): setBlocked(links, kind, false)
     case .loseMessages(let links, let percent): setLoss(links, percent: percent)

@@ -26,8 +26,8 @@ package struct RunningNode: Sendable {
 
   package var role: Role { raw.replica.state.role }
   package var term: Term { raw.replica.term }
-  /// The highest index known to be committed on either track. It is computed here because calling `log.frontier` would copy the log.
-  package var frontier: LogIndex { max(raw.replica.log.committed, raw.replica.log.fast) }
+  /// The highest index known to be committed on either track. It is computed here because calling `log.knownCommit` would copy the log.
+  package var knownCommit: LogIndex { max(raw.replica.log.committed, raw.replica.log.fast) }
   package var basicStatus: BasicStatus { raw.basicStatus }
   package var fastStatus: FastStatus { raw.fastStatus }
 }

@@ -188,7 +188,7 @@ package struct ObservedState: Hashable, Sendable {
   var summary: NodeStateSummary?
 
   /// The highest index known to be committed on either track.
-  package var frontier: LogIndex { max(commit, fast) }
+  package var knownCommit: LogIndex { max(commit, fast) }
 }
 
 extension SimulatedNode: StateEncodable {

@@ -28,10 +28,10 @@ extension CountedIndex {
   init?(_ index: LogIndex, at leader: Replica) {
     guard leader.role == .leader else { return nil }
     (self.leader, self.index) = (leader.id, index)
-    let (last, frontier, reason) = (leader.log.lastIndex, leader.log.frontier, leader.fastTrackClosedReason)
+    let (last, knownCommit, reason) = (leader.log.lastIndex, leader.log.knownCommit, leader.fastTrackClosedReason)
     if index <= last {
       placed = leader.log.entry(at: index)?.content ?? ContentID.none
-      if index > frontier + 1 { blocker = .uncommitted(frontier + 1) }
+      if index > knownCommit + 1 { blocker = .uncommitted(knownCommit + 1) }
       if let reason { blocker = .closed(reason) }
     } else if leader.transferee != noNode {
       blocker = .handingOver(to: leader.transferee)

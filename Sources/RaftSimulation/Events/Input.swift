@@ -31,7 +31,7 @@ public enum Input: Hashable, Sendable {
   /// Blocks all messages on these links.
   case cut([Link])
   /// Heals cut links.
-  case mend([Link])
+  case reconnect([Link])
   /// Blocks one message kind on these links.
   case block([Link], MessageKind)
   /// Unblocks one message kind on these links.

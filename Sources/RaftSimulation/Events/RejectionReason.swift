@@ -72,7 +72,7 @@ extension Replica {
     if isLearner { return .learner(id) }
     if tracker.progress[id] == nil { return .stranger(id) }
     if log.hasNextOrInProgressSnapshot { return .installing }
-    let last = min(log.frontier, log.lastIndex)
+    let last = min(log.knownCommit, log.lastIndex)
     let isChangeUnapplied = log.applied < last && (log.applied + 1...last).contains { log.entry(at: $0)?.kind.isConfChange == true }
     return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : role == .follower ? nil : .alreadyCampaigning
   }

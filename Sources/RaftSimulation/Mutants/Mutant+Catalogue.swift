@@ -3,7 +3,7 @@ extension Mutant {
   /// in the Raft core.
   public static let all: [Mutant] = numbered + guards + extensionGuards
 
-  private static let numbered = quorumsAndGates + votes + recovery + compaction + membership + frontiers + identity
+  private static let numbered = quorumsAndGates + votes + recovery + compaction + membership + commitIndexes + identity
 
   private static let guards =
     electionGuards + replicationGuards + membershipGuards + fastVoteGuards + reportGuards + readGuards + identityGuards
@@ -105,7 +105,7 @@ extension Mutant {
       "a truncated membership change is restored, and two unapplied changes in one log lead to disjoint quorums"),
   ]
 
-  private static let frontiers = [
+  private static let commitIndexes = [
     Mutant(
       "M22", "R15", .fastCommitRaisesCommit, nodes: 3, "a fast commit advances the classic commit index",
       "a node acknowledges an entry although its own copy has a different term, then rejects appends forever"),

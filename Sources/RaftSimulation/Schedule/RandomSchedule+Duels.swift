@@ -35,7 +35,7 @@ extension RandomSchedule {
   /// Applies the input, then exchanges messages between the leader and one node at a time until the leader commits an entry. The remaining
   /// nodes receive nothing.
   private mutating func commitWithMinimalQuorum(_ input: Input, with leader: NodeID) {
-    let frontier = frontier(of: leader)
+    let knownCommit = knownCommit(of: leader)
     add(input)
     // Choose at random whether the leader's own disk writes complete while these messages are delivered.
     let writes = happens(.isLeaderDurable, 700)
@@ -43,7 +43,7 @@ extension RandomSchedule {
     let nodes = liveNodesLaggingFirst(.committingOrder).filter { $0 != leader }
     for node in nodes { deliverAll(.propose, from: node, to: leader, writes: writes) }
     for _ in 0..<Self.rounds {
-      for node in nodes where self.frontier(of: leader) <= frontier {
+      for node in nodes where self.knownCommit(of: leader) <= knownCommit {
         for other in nodes where other != node && cluster.network.messages.contains(where: { $0.message.from == other }) {
           deliverAll(.fastProposal, from: other, to: node)
         }
@@ -107,5 +107,5 @@ extension RandomSchedule {
 
   private func leads(_ node: NodeID) -> Bool { cluster.running(node)?.replica.role == .leader }
 
-  private func frontier(of node: NodeID) -> LogIndex { cluster.running(node)?.replica.log.frontier ?? 0 }
+  private func knownCommit(of node: NodeID) -> LogIndex { cluster.running(node)?.replica.log.knownCommit ?? 0 }
 }

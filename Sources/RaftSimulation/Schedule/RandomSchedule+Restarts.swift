@@ -43,7 +43,7 @@ extension RandomSchedule {
     elect(successor)
     leadBriefly(successor)
     exchange(.appendResponse) { $0.to == successor }
-    if !links.isEmpty { add(.mend(links.sorted())) }
+    if !links.isEmpty { add(.reconnect(links.sorted())) }
     return failure == nil ? .tick(nil) : nil
   }
 

@@ -10,7 +10,7 @@ extension ClusterModel {
       let reason = table.states[Int(state.nodes[column])].raft.haltReason ?? ""
       reportViolation(.noHalt, "\(nodeName(NodeID(column + 1))) halts: \(reason)")
     }
-    if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
+    if new.knownCommit != old.knownCommit || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
     if new.log != old.log { checkLogMatching(column, state) }
     checkRejections(column, state)
@@ -39,7 +39,7 @@ extension ClusterModel {
   private mutating func checkCommittedValues(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
     let log = table.log(new.log)
     var index = new.firstIndex
-    while index <= new.frontier {
+    while index <= new.knownCommit {
       defer { index += 1 }
       guard let entry = log.entry(at: index) else { continue }
       let code = code(entry)

@@ -30,7 +30,7 @@ public enum MutantTrial {
   private static func isViolated(_ scenario: Scenario) -> Bool {
     var run = Run(settings: scenario.settings)
     for step in scenario.steps {
-      if step.command.claim != nil { continue }
+      if step.command.expectation != nil { continue }
       _ = try? run.perform(step.command)
       if !run.cluster.violations.isEmpty { return true }
     }

@@ -57,5 +57,5 @@ struct NodeSummary: Sendable {
   }
 
   /// The higher of the node's classic and fast commit indexes, capped at its last log index.
-  var frontier: Int { min(max(commit, fast), lastIndex) }
+  var knownCommit: Int { min(max(commit, fast), lastIndex) }
 }

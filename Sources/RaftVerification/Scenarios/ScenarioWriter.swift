@@ -223,7 +223,7 @@ extension ScenarioWriter {
     guard position < replay.details.count, let (wanted, lastTerm) = replay.details[position].receiver, let log = node(id)?.replica.log
     else { return false }
     return log.lastIndex == wanted.lastIndex && log.termOrZero(at: log.lastIndex) == lastTerm && log.committed >= wanted.commit
-      && log.frontier >= wanted.frontier
+      && log.knownCommit >= wanted.knownCommit
   }
 
   /// Reproduces a counterexample's final step, in which the search delivered an empty append to a follower that was already up to date.

@@ -12,7 +12,7 @@ extension ScheduleReader {
     case .crash(_, .now): break
     case .crash: throw failure("the search cannot model a crash during a write; expected a crash between two events")
     case .compact(let id, _): if id <= NodeID(bounds.nodeCount) { try take(.compact(id)) }
-    case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .mend, .heal, .tick, .campaign, .read: break
+    case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .reconnect, .heal, .tick, .campaign, .read: break
     default:
       throw failure(
         "a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")

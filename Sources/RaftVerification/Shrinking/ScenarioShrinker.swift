@@ -58,7 +58,7 @@ public struct ScenarioShrinker: Sendable {
     var run = Run(settings: settings)
     var kept: [Scenario.Step] = []
     for step in steps {
-      if step.command.claim != nil { continue }
+      if step.command.expectation != nil { continue }
       guard let result = try? run.perform(step.command), result.eventCount > 0 else { continue }
       kept.append(step)
       if run.cluster.violations.isEmpty { continue }

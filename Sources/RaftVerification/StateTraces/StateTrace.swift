@@ -24,14 +24,16 @@ public enum StateTrace {
     settings.bootstrap = true
     var run = Run(settings: settings)
     for step in scenario.steps {
-      if step.command.claim != nil { continue }
+      if step.command.expectation != nil { continue }
       _ = try? run.perform(step.command)
     }
     return try text(of: run)
   }
 
   /// Whether `text` starts like a trace in either format.
-  public static func isTrace(_ text: String) -> Bool { text.hasPrefix(StateTraceWriter.lineStart) || text.hasPrefix(FullTrace.textStart) }
+  public static func isTrace(_ text: String) -> Bool {
+    text.hasPrefix(StateTraceWriter.lineStart) || text.hasPrefix(FullStateTrace.textStart)
+  }
 
   /// Returns the reason why etcd/raft's format cannot represent this cluster, or nil if it can.
   public static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
@@ -69,7 +71,7 @@ public enum StateTrace {
 
 /// Replays a run's inputs on a bootstrapped cluster with tracing enabled.
 private struct StateTraceReplay {
-  private let buffer = TraceEventBuffer()
+  private let buffer = StateTraceEventBuffer()
   private var writer = StateTraceWriter()
   private var lines = ""
   private var run: Run

@@ -28,7 +28,7 @@ public struct ListCursor: Hashable, Sendable {
   }
 
   /// Saves the scroll position, so that the list scrolls only when the selection leaves the viewport.
-  public mutating func settle(count: Int, height: Int) {
+  public mutating func saveScrollPosition(count: Int, height: Int) {
     selected = clamp(selected, count: count)
     offset = window(count: count, height: height).lowerBound
   }

@@ -66,7 +66,7 @@ public struct SessionFiles {
   /// files are never deleted.
   ///
   /// - Returns: The new path of the most recent file, if any.
-  public static func claimLeftoverSessions(environment: (String) -> String?) -> String? {
+  public static func adoptLeftoverSessions(environment: (String) -> String?) -> String? {
     guard let directory = directory(environment: environment) else { return nil }
     let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
     var newest: (path: String, time: Int)?

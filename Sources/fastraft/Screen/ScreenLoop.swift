@@ -70,7 +70,7 @@ struct ScreenLoop {
   /// Offers to resume a session that ended before the user could save it.
   mutating func offerUnsavedSession() {
     let environment = ProcessInfo.processInfo.environment
-    if let path = SessionFiles.claimLeftoverSessions(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
+    if let path = SessionFiles.adoptLeftoverSessions(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
   }
 
   /// Runs until the user quits or a signal arrives. The terminal is always restored.

@@ -70,7 +70,7 @@ struct OnwardCommand: ParsableCommand {
     settings.mutants += `break`.compactMap(Mutant.named).filter { !settings.mutants.contains($0) }
     var run = Run(settings: settings)
     for step in scenario.steps {
-      if step.command.claim != nil { continue }
+      if step.command.expectation != nil { continue }
       do { try run.perform(step.command) } catch {
         throw Failure.unusable("\(file):\(step.line): \(error.message); expected a command that is possible here")
       }

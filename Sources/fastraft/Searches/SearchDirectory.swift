@@ -22,7 +22,7 @@ struct SearchDirectory: SearchFiles {
   }
 
   /// Locks the shard for the lifetime of this process.
-  func claim(_ shard: Shard) throws {
+  func lock(_ shard: Shard) throws {
     guard flock(try create("lock-\(shard.number)"), LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK else { return }
     throw Failure.unusable("\(path): shard \(shard.number) is already running; expected one process for each shard")
   }

@@ -17,7 +17,7 @@ struct ShardedSearch<Counterexample: Sendable> {
     let directory = try SearchDirectory(path)
     (self.options, self.directory) = (options, directory)
     // With `--time 0` this process only reports progress. It takes no locks, so that it can run alongside the workers.
-    for part in options.shards where options.time != 0 { try directory.claim(part) }
+    for part in options.shards where options.time != 0 { try directory.lock(part) }
     shards = options.shards.map {
       (shard(ShardContext($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
     }

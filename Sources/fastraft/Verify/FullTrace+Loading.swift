@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 import TextFormats
 
-extension FullTrace {
+extension FullStateTrace {
   /// Loads a trace file, or runs a scenario and traces it.
   init(named name: String) throws {
     let text = try BuiltInScenario.named(name)?.text ?? TextFile.read(name, expected: "a trace or a scenario")
@@ -28,13 +28,13 @@ extension FullTrace {
     var lines = SourceText.lines(of: text)
     while lines.last?.allSatisfy(\.isWhitespace) == true { lines.removeLast() }
     let decoder = JSONDecoder()
-    let values = lines.map { try? decoder.decode(TraceValue.self, from: Data($0.utf8)) }
+    let values = lines.map { try? decoder.decode(StateTraceValue.self, from: Data($0.utf8)) }
     guard values[0]?["trace"] == Self.version else {
       throw Failure.unusable("\(file):1: expected \"trace\":\(Self.version.json), as fastraft run --trace-form full writes it")
     }
     if let position = values.count == 1 ? 1 : values.firstIndex(of: nil) {
       throw Failure.unusable(
-        "\(file):\(position + 1): expected an event in JSON, made of names, natural numbers and booleans, with indexes up to \(TraceValue.indexMax)"
+        "\(file):\(position + 1): expected an event in JSON, made of names, natural numbers and booleans, with indexes up to \(StateTraceValue.indexMax)"
       )
     }
     self.init(lines: values.compactMap(\.self))

@@ -26,7 +26,7 @@ struct ModelChecker {
   }
 
   /// Runs TLC on the traces and returns a verdict for each, in order.
-  func verdicts(of traces: [FullTrace]) throws -> [Verdict] {
+  func verdicts(of traces: [FullStateTrace]) throws -> [Verdict] {
     if traces.isEmpty { return [] }
     let lines = try output(for: traces).split(separator: "\n")
     var found = Dictionary(lines.compactMap(Self.verdict)) { first, _ in first }
@@ -41,14 +41,14 @@ struct ModelChecker {
     return traces.indices.map { found[$0 + 1] ?? others.removeFirst() }
   }
 
-  private func output(for traces: [FullTrace]) throws -> String {
+  private func output(for traces: [FullStateTrace]) throws -> String {
     try TemporaryDirectory.with { directory in
-      for file in TraceSpecification.files + [("TraceData.tla", TraceModule.text(of: traces))] {
+      for file in StateTraceSpecification.files + [("TraceData.tla", StateTraceModule.text(of: traces))] {
         try TextFile.writeNew("\(directory)/\(file.name)", file.text)
       }
       let java = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xss64m", "-Xmx2g", "-Djava.io.tmpdir=\(directory)", "-cp", jar]
       let options = ["-deadlock", "-nowarning", "-difftrace", "-checkpoint", "0", "-metadir", "\(directory)/states"]
-      return try Subprogram.run("java", java + ["tlc2.TLC"] + options + ["\(directory)/\(TraceSpecification.module)"]).output
+      return try Subprogram.run("java", java + ["tlc2.TLC"] + options + ["\(directory)/\(StateTraceSpecification.module)"]).output
     }
   }
 

@@ -57,10 +57,10 @@ struct ValidateCommand: ParsableCommand {
   }
 
   func run() throws {
-    let read = try files.map { (name: $0, trace: try FullTrace(named: $0)) }
+    let read = try files.map { (name: $0, trace: try FullStateTrace(named: $0)) }
     let checker = try ModelChecker()
-    var totals = TraceTotals()
-    var batch: [(name: String, trace: FullTrace)] = []
+    var totals = StateTraceTotals()
+    var batch: [(name: String, trace: FullStateTrace)] = []
     let count = max(seeds, read.count)
     for position in 0..<count {
       batch.append(read.isEmpty ? trace(of: UInt64(from) + UInt64(position)) : read[position])
@@ -74,9 +74,9 @@ struct ValidateCommand: ParsableCommand {
     if totals.refusedCount > 0 { throw ExitCode(1) }
   }
 
-  private func trace(of seed: UInt64) -> (name: String, trace: FullTrace) {
+  private func trace(of seed: UInt64) -> (name: String, trace: FullStateTrace) {
     let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
     let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, options: fastTrack.options, mutants: mutants).schedule
-    return ("seed \(seed)", FullTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
+    return ("seed \(seed)", FullStateTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
   }
 }

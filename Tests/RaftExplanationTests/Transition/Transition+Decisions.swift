@@ -47,7 +47,7 @@ extension Transition {
       return !was(id) { $0.log.lastIndex >= index } && isLogged(index, content) && now(id) { $0.log.termOrZero(at: index) == term }
     case .entriesCut(_, let positions, _):
       return positions.allSatisfy { position in
-        was(id) { $0.log.termOrZero(at: position.index) == position.term && position.index > $0.log.frontier }
+        was(id) { $0.log.termOrZero(at: position.index) == position.term && position.index > $0.log.knownCommit }
           && now(id) { $0.log.termOrZero(at: position.index) != position.term }
       }
     case .demoted(let index, let content, let term):
@@ -59,7 +59,7 @@ extension Transition {
           voter == id || ever(id) { $0.tracker.progress.hasMatched(to, voter) } || message?.from == voter && message?.index ?? 0 >= to
         }
     case .committedFast(let index, let content, let holders, _, let quorum, let voters):
-      return isLogged(index, content) && now(id) { $0.log.frontier >= index } && was(id) { $0.log.frontier < index }
+      return isLogged(index, content) && now(id) { $0.log.knownCommit >= index } && was(id) { $0.log.knownCommit < index }
         && holders.count >= quorum
         && ever(id) { $0.tracker.voterNodes.count == voters && $0.fastCommitQuorum(voters: voters) == quorum }
         && holders.allSatisfy { $0 == id || votes(at: index, of: id, by: decision)[$0] == content }
@@ -140,7 +140,7 @@ extension Transition {
     case .transferStarted(let to): return now(id) { $0.transferee == to }
     case .transferRefused(let to, let reason):
       return reason.rejection(of: to).map { holds(.denied(id, $0)) } ?? was(id) { $0.leader == (reason == .noLeader ? noNode : to) }
-    case .readIndexed(let index, _): return ever(id) { $0.role == .leader } && now(id) { index <= $0.log.frontier }
+    case .readIndexed(let index, _): return ever(id) { $0.role == .leader } && now(id) { index <= $0.log.knownCommit }
     case .readPostponed(let noop, let commit):
       return commit < noop && was(id) { $0.log.committed == commit && $0.leadership?.fast.noop == noop }
     case .messageIgnored(let kind, let from, _):

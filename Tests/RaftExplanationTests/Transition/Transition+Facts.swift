@@ -204,7 +204,7 @@ extension Transition {
     case .noVoterLeft(let index): after.commits[index]?.entry.kind.isConfChange == true && !node.tracker.voterNodes.isEmpty
     case .logLost(let commit, let last, _): message?.commit == commit && node.log.lastIndex == last && last < commit
     case .committedDiffers(let index, _, _):
-      message?.entries.contains { $0.index == index && $0.data != node.log.entry(at: index)?.data } == true && index <= node.log.frontier
+      message?.entries.contains { $0.index == index && $0.data != node.log.entry(at: index)?.data } == true && index <= node.log.knownCommit
     case .acknowledgedBeyond(let index, let last, _, _): message?.index == index && node.log.lastIndex == last && last < index
     case .halted: node.haltReason != nil
     }

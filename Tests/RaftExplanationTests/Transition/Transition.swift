@@ -79,7 +79,7 @@ struct Transition {
     case .appliesNow(let node, let index): return after.node(node)?.application.appliedIndex ?? 0 >= index
     case .unwritten(let node, let last): return after.node(node).map { $0.disk.lastIndex() == last && last < $0.knownCommit } == true
     case .placed(let leader, let position, let content): return was(leader) { $0.log.entry(at: position.index)?.content == content }
-    case .blocked(let leader, let index, let blocker): return now(leader) { $0.log.frontier < index && isBlocked($0, index, blocker) }
+    case .blocked(let leader, let index, let blocker): return now(leader) { $0.log.knownCommit < index && isBlocked($0, index, blocker) }
     case .cause(let event, let fact, let number):
       guard event < record.number, let earlier = run.record(of: event) else { return false }
       guard let item = number.flatMap(before.network.message) else { return earlier.facts.contains(fact) }
@@ -101,7 +101,7 @@ struct Transition {
   private func isBlocked(_ leader: Replica, _ index: LogIndex, _ blocker: CountedIndex.Blocker) -> Bool {
     switch blocker {
     case .undecided(let earlier): leader.log.lastIndex < earlier && earlier < index
-    case .uncommitted(let earlier): leader.log.frontier < earlier && earlier < index
+    case .uncommitted(let earlier): leader.log.knownCommit < earlier && earlier < index
     case .handingOver(let successor): leader.transferee == successor && leader.log.lastIndex < index
     case .tailFull: leader.config.uncommittedEntriesSizeMax > 0 && leader.log.lastIndex + 1 == index
     case .closed(let closure): leader.fastTrackClosedReason == closure

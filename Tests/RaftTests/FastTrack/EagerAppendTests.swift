@@ -9,14 +9,14 @@ import Testing
     #expect(script.log(.a) == (isEager ? "1:N 2x" : "1:N"))
     #expect(script.sent.count { $0.kind == .append && $0.entries.last?.index == 2 } == (isEager ? 4 : 0))
     #expect(script.decisions(.a).contains { if case .decided(2, _, _, _, _, _, .eager) = $0 { true } else { false } } == isEager)
-    #expect(script[.a].replica.log.frontier == 1)
+    #expect(script[.a].replica.log.knownCommit == 1)
   }
 
   @Test("Votes that arrive after the append still commit it on the fast track") func votesCount() throws {
     var script = try ScriptedCluster(5) { $0.appendsEagerly = true }
     try script.propose("2x", to: .a, .b, .c, .d)
     try script.votes(from: .b, .c, to: .a)
-    #expect(script[.a].replica.log.frontier == 1)
+    #expect(script[.a].replica.log.knownCommit == 1)
     try script.votes(from: .d, to: .a)
     #expect(script.fast(.a) == 2 && script.commit(.a) == 1)
   }
@@ -26,7 +26,7 @@ import Testing
     try script.propose("2x", to: .a)
     try script.propose("2y", to: .b, .c, .d)
     try script.votes(from: .b, .c, .d, to: .a)
-    #expect(script.log(.a) == "1:N 2x" && script[.a].replica.log.frontier == 1)
+    #expect(script.log(.a) == "1:N 2x" && script[.a].replica.log.knownCommit == 1)
     for node in [NodeID.b, .c] { try script.append(term: 1, through: 2, to: node) }
     try script.acknowledge(from: .b, .c, to: .a)
     #expect(script.commit(.a) == 2 && script.log(.b) == "1:N 2x")

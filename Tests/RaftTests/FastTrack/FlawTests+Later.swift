@@ -43,7 +43,7 @@ import Testing
     try cluster.drain()
     cluster.isLost = { $0.kind == .append || $0.kind == .appendResponse || ($0.kind == .fastVote && $0.from == 3) }
     try cluster.tick(9)
-    let tail = cluster[1].replica.log.allEntries.filter { $0.index > cluster[1].replica.log.frontier }
+    let tail = cluster[1].replica.log.allEntries.filter { $0.index > cluster[1].replica.log.knownCommit }
     #expect(tail.reduce(0) { $0 + $1.data.count } <= 100 && tail.count == 3)
   }
 

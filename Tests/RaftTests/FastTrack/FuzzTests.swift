@@ -131,7 +131,7 @@ struct FuzzEpisode {
       let after = ensemble.nodes[position].replica
       #expect(after.log.allEntries == before.log.allEntries, "\(message) was rejected but changed the log: \(error)")
       #expect(after.slots == before.slots, "\(message) was rejected but changed the slots: \(error)")
-      #expect(after.log.frontier == before.log.frontier, "\(message) was rejected but advanced the commit index: \(error)")
+      #expect(after.log.knownCommit == before.log.knownCommit, "\(message) was rejected but advanced the commit index: \(error)")
     }
     try ensemble.drain()
     check(ensemble.nodes[position].replica, since: before, message)

@@ -50,7 +50,7 @@ import Testing
     #expect(disk.readStates == [ReadState(index: 1, requestContext: [1])])
   }
 
-  @Test("R16: the read index is the higher of the two frontiers") func readsSeeFastCommits() throws {
+  @Test("R16: the read index is the higher of the two commit indexes") func readsSeeFastCommits() throws {
     var script = try ScriptedCluster(3)
     try script.propose("2x", to: .a, .b, .c)
     try script.votes(from: .b, .c, to: .a)

@@ -140,7 +140,7 @@ import Testing
     #expect(script.commit(.a) == 4)
   }
 
-  @Test("M22: a fast commit does not advance the classic commit index, below which entries are immutable") func twoFrontiers() throws {
+  @Test("M22: a fast commit does not advance the classic commit index, below which entries are immutable") func twoCommitIndexes() throws {
     var script = try ScriptedCluster(3)
     try script.propose("2x", to: .b, .c)
     try script.campaign(.b)

@@ -52,7 +52,7 @@ extension ScriptedCluster {
     cluster.inFlight = []
     for node in cluster.nodes {
       if node.basicStatus.softState.role == .leader { logs[node.basicStatus.hardState.term] = node.replica.log.allEntries }
-      let known = min(node.replica.log.frontier, node.replica.log.lastIndex)
+      let known = min(node.replica.log.knownCommit, node.replica.log.lastIndex)
       for entry in node.replica.log.allEntries where entry.index <= known {
         let first = committed[entry.index] ?? entry.content
         committed[entry.index] = first

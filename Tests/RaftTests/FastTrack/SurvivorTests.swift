@@ -77,7 +77,9 @@ import Testing
     #expect(disk.node.replica.log.entry(at: 2)?.content.node == 2)
   }
 
-  @Test("R15: both frontiers are capped at the last index that an append shows to match, even if the log is longer") func clamp() throws {
+  @Test("R15: both commit indexes are capped at the last index that an append shows to match, even if the log is longer") func clamp()
+    throws
+  {
     var script = try ScriptedCluster(3)
     try script.lead(.a, appends: "2x")
     try script.deliver(.append, from: .a, to: .b)

@@ -69,7 +69,7 @@ import Testing
     for _ in 0..<2 { script[.a].tick() }
     try script.observe()
     #expect(script.log(.a) == "1:N 2:N" && script[.a].replica.log.entry(at: 2)?.content.node == .a)
-    #expect(script[.a].replica.log.frontier == 1)
+    #expect(script[.a].replica.log.knownCommit == 1)
   }
 
   @Test("The leader chooses a value that it holds over a more popular one that it lacks") func held() throws {
@@ -77,7 +77,7 @@ import Testing
     try script.propose("2x", to: .a)
     try script.propose("2y", to: .b, .c, .d)
     try script.votes(from: .b, .c, .d, to: .a)
-    #expect(script.log(.a) == "1:N 2x" && script[.a].replica.log.frontier == 1)
+    #expect(script.log(.a) == "1:N 2x" && script[.a].replica.log.knownCommit == 1)
   }
 
   @Test("The digest detects one ID with two payloads, whichever arrives first", arguments: [false, true], [false, true])
@@ -89,7 +89,7 @@ import Testing
     if voteFirst { try script.votes(from: .b, to: .a) }
     try script.propose("2x", to: .a)
     try script.votes(from: .b, to: .a)
-    #expect(script[.a].haltReason?.contains("two payloads") == true && script[.a].replica.log.frontier == 1)
+    #expect(script[.a].haltReason?.contains("two payloads") == true && script[.a].replica.log.knownCommit == 1)
   }
 
   @Test("A rejection omits the payload only if the proposer accepts votes by ID", arguments: [false, true])

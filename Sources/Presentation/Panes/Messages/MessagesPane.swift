@@ -43,7 +43,7 @@ struct MessagesPane: Component, Hashable {
 
   mutating func select(_ number: MessageNumber?) { chosen = number.map { .message($0) } }
 
-  mutating func settle(_ run: Run) {
+  mutating func revalidateSelection(_ run: Run) {
     let pending: [MessageNumber] = run.messagesInFlight.map { $0.number }
     if case .message(let number)? = chosen, pending.contains(number) {
       // A message stays selected while it is in flight.

@@ -38,7 +38,7 @@ extension TranscriptFrame {
     var line = StyledText()
     let log = node.raft.replica.log
     for entry in log.allEntries.suffix(max(columns / 6, 0)) {
-      let isCommitted = entry.index <= log.frontier
+      let isCommitted = entry.index <= log.knownCommit
       line.append("[\(entry.term)/\(entry.index)] ", isCommitted ? .committedClassic : .leaderApproved, isCommitted ? .bold : [])
     }
     for slot in node.raft.replica.slots.entries { line.append("(\(slot.term)/\(slot.index)) ", .selfApproved) }

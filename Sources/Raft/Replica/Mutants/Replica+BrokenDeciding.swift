@@ -4,7 +4,7 @@ extension Replica {
   ///
   /// - Returns: Whether an entry was replaced, which truncates all later entries.
   mutating func replaceDecided(_ leadership: inout Leadership) -> Bool {
-    for tally in leadership.fast.possibleEntries.tallies where tally.index > log.frontier && tally.index <= log.lastIndex {
+    for tally in leadership.fast.possibleEntries.tallies where tally.index > log.knownCommit && tally.index <= log.lastIndex {
       guard let entry = log.entry(at: tally.index), entry.term == term else { continue }
       let supporters = tally.votes.count { $0.content == entry.content }
       for value in tally.values where tally.votes.count(where: { $0.content == value.content }) > supporters {
@@ -26,7 +26,7 @@ extension Replica {
   func indexCommittedOutOfOrder(_ possibleEntries: PossibleEntries) -> LogIndex? {
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     return possibleEntries.tallies.last { tally in
-      guard tally.index > log.frontier, let entry = log.entry(at: tally.index), entry.term == term else { return false }
+      guard tally.index > log.knownCommit, let entry = log.entry(at: tally.index), entry.term == term else { return false }
       return holders(of: entry.content, at: tally.index, possibleEntries).count >= quorum
     }?.index
   }

@@ -2,7 +2,7 @@
 extension Replica {
   /// Returns the entries to report to a candidate. The `hintsCutAtCommit` and `hintsCutAtGap` mutants leave some of them out.
   func brokenHints(_ held: [Entry], above index: LogIndex) -> [Entry] {
-    if broken.contains(.hintsCutAtCommit) { return held.filter { $0.index > log.frontier } }
+    if broken.contains(.hintsCutAtCommit) { return held.filter { $0.index > log.knownCommit } }
     if broken.contains(.hintsCutAtGap) {
       var next = index + 1
       return held.sorted { $0.index < $1.index }.prefix { entry in

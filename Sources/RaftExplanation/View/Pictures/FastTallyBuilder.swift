@@ -29,7 +29,7 @@ struct FastTallyBuilder {
     }
     let counted: [FastTally] = raft.fastStatus.tallies
     let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.freshSlotEntries).map { $0.index })
-    let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.frontier }.map {
+    let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.knownCommit }.map {
       FastTally(index: $0, voterCount: leader.tracker.config.voters.incoming.voters.count)
     }
     records = (counted + waiting).sorted { $0.index < $1.index }
@@ -69,7 +69,7 @@ struct FastTallyBuilder {
     }
     let notes: [String] = [
       record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
-      hasFastQuorum && record.index > leader.log.frontier + 1 ? "index \(leader.log.frontier + 1) has to commit first" : nil,
+      hasFastQuorum && record.index > leader.log.knownCommit + 1 ? "index \(leader.log.knownCommit + 1) has to commit first" : nil,
     ].compactMap { $0 }
     tally.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
     return tally

@@ -33,7 +33,7 @@ extension Run {
       case .crash(let node, _)?: return "\(nodeName(node)) crashed"
       case .cut(let links)?: return splitsCluster(links) ? "partition" : "link cut"
       case .restart(let node)?: return "\(nodeName(node)) restarted"
-      case .heal?, .mend?: return "healed"
+      case .heal?, .reconnect?: return "healed"
       default: return mark.kind == .fault ? "fault" : "repair"
       }
     case .membership: return "new members"

@@ -69,7 +69,7 @@ extension Claim {
       return cluster.commits[index].map { $0.value == value && $0.track == track && $0.committedBy == node && $0.event == event } ?? false
     case .unaware(let leader, let first, let last):
       return first <= last && last <= cluster.commits.lastIndex
-        && cluster.running(leader).map { $0.role == .leader && $0.frontier < first } == true
+        && cluster.running(leader).map { $0.role == .leader && $0.knownCommit < first } == true
     case .unknownToRunningNodes(let index):
       return cluster.commits[index] != nil
         && !cluster.nodes.contains { $0.isUnknown || $0.isAlive && max($0.knownCommit, $0.application.appliedIndex) >= index }

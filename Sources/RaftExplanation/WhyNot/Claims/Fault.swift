@@ -19,7 +19,7 @@ enum Fault: Hashable, Sendable {
     case .armedCrash(let node): [.crash(node, .now), .restart(node)]
     case .stalledDisk(let node): [.stallDisk(node, false)]
     case .pausedApplication(let node): [.holdApplication(node, false)]
-    case .cut(let link): [.mend([link])]
+    case .cut(let link): [.reconnect([link])]
     case .blocked(let link, let kind): [.unblock([link], kind)]
     case .lossy(let link, _): [.loseMessages([link], percent: 0)]
     case .held(let number, _): [.release(number)]

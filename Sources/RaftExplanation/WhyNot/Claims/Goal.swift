@@ -21,7 +21,7 @@ struct Goal: Hashable, Sendable {
       guard let leader = cluster.actingLeader, let log = cluster.replica(of: leader)?.log else { return false }
       guard id != leader, let node = cluster.node(id) else { return id == leader }
       return node.isAlive && node.lastLogIndex >= log.lastIndex && cluster.progress(of: id, at: leader)?.match == log.lastIndex
-        && min(node.knownCommit, node.application.appliedIndex) >= log.frontier
+        && min(node.knownCommit, node.application.appliedIndex) >= log.knownCommit
     }
   }
 
@@ -90,7 +90,7 @@ struct Outcome: Hashable, Sendable {
       }
     }
     endangered.sort { $0.index < $1.index }
-    let known: LogIndex = start.running(leader)?.frontier ?? 0
+    let known: LogIndex = start.running(leader)?.knownCommit ?? 0
     guard let log = end.replica(of: leader)?.log, known < start.commits.lastIndex else { return }
     lost = (known + 1...start.commits.lastIndex).compactMap { start.commits[$0]?.entry }.filter { entry in
       !entry.data.isEmpty && entry.index >= log.firstIndex && log.entry(at: entry.index)?.data != entry.data

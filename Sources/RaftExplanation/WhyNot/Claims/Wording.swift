@@ -36,7 +36,7 @@ struct Wording {
   private func phrases(_ claims: [Claim]) -> [Phrase] {
     claims.compactMap { claim in
       guard case .fault(.cut(let link)) = claim, claims.contains(.fault(fault: .cut(link.reversed))) else { return phrase(claim) }
-      let fix: String = commands([.mend([link, link.reversed])])
+      let fix: String = commands([.reconnect([link, link.reversed])])
       return link.from < link.to ? (nil, "the link between \(nodeNames([link.from, link.to])) is cut (fix: \(fix))") : nil
     }
   }

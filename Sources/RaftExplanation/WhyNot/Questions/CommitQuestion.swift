@@ -30,9 +30,9 @@ struct CommitQuestion: Question {
       findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
       findings.rule = .r4
     }
-    if index > replica.log.frontier + 1 && !cluster.settings.mutants.broken.contains(.fastCommitOutOfOrder) {
+    if index > replica.log.knownCommit + 1 && !cluster.settings.mutants.broken.contains(.fastCommitOutOfOrder) {
       findings.summary += facts(
-        .unaware(leader: leader, first: replica.log.frontier + 1, last: cluster.commits.lastIndex),
+        .unaware(leader: leader, first: replica.log.knownCommit + 1, last: cluster.commits.lastIndex),
         .earlierUncommitted(first: cluster.commits.lastIndex + 1, last: index - 1))
     }
     guard isAppended else { return missing(findings, at: leader, isVoting: isVoting) }
@@ -249,7 +249,7 @@ struct CommitQuestion: Question {
         guard let raft = next.running(leader), raft.role == .leader else { return [] }
         let matches: [LogIndex] = raft.replica.tracker.voterNodes.map { raft.replica.tracker.progress[$0]?.match ?? 0 }
         let votes: [UInt64] = raft.fastStatus.tallies.filter { $0.index <= last }.flatMap { [$0.index, UInt64($0.voteCount)] }
-        return ([raft.replica.log.lastIndex, raft.frontier] + matches).map { min($0, last) } + votes
+        return ([raft.replica.log.lastIndex, raft.knownCommit] + matches).map { min($0, last) } + votes
       }
     }
     guard leaders.count > 1 else { return steps }

@@ -77,12 +77,12 @@ struct Remedy: Hashable, Sendable {
     _ = target.advance(idleTicksMax: target.state.settings.heartbeatTicks + 1, until: goal.isDecided)
   }
 
-  /// The inputs that undo the faults. One command mends any number of links.
+  /// The inputs that undo the faults. One command reconnects any number of links.
   private static func fixes(of faults: [Fault]) -> [Input] {
     var inputs: [Input] = []
     for input in faults.flatMap({ $0.fix }) {
-      if case .mend(let links) = input, case .mend(let earlier)? = inputs.last {
-        inputs[inputs.count - 1] = .mend(earlier + links)
+      if case .reconnect(let links) = input, case .reconnect(let earlier)? = inputs.last {
+        inputs[inputs.count - 1] = .reconnect(earlier + links)
       } else {
         inputs.append(input)
       }

@@ -5,7 +5,7 @@
 public enum Linearizability {
   static let name = "linearizable"
   static let rule = "R15, R16"
-  static let claim = "Reads and writes appear to happen in a single order that respects real time, so no read is stale."
+  static let property = "Reads and writes appear to happen in a single order that respects real time, so no read is stale."
 
   /// The number of search steps after which the check gives up. A linearizable history typically needs about one step per operation.
   public static let stepsMax = 200_000

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Rules R12 and R15: the classic and fast commit indexes, compaction and snapshots.
-@Suite("Rules R12 and R15, frontiers and snapshots") struct RuleFrontierTests {
+@Suite("Rules R12 and R15, commit indexes and snapshots") struct RuleCommitIndexTests {
   /// Returns a cluster in which A has fast-committed and applied x at indexes 2 and 3, and B has recovered both entries in term 2.
   private func restamped() throws -> ScriptedCluster {
     var script = try ScriptedCluster(3)
@@ -22,19 +22,19 @@ import Testing
     return message
   }
 
-  @Test("R15: the persisted commit index is the classic frontier") func hardState() throws {
+  @Test("R15: the persisted commit index is the classic commit index") func hardState() throws {
     let script = try restamped()
     #expect(script[.a].storage.hardState.commit == 1)
   }
 
-  @Test("R15: an append carries the fast frontier, which the follower caps at the last new entry") func clampedByLastNew() throws {
+  @Test("R15: an append carries the fast commit index, which the follower caps at the last new entry") func clampedByLastNew() throws {
     var script = try restamped()
     try script.append(term: 2, through: 2, to: .c, commit: 1, fast: 9)
     #expect(script.fast(.c) == 2 && script.slots(.c) == "3x")
     #expect(script.cluster.applied[2].map(\.index) == [1, 2])
   }
 
-  @Test("R15: a late message whose fast frontier is at or below the commit index reports no progress") func nothingLearned() throws {
+  @Test("R15: a late message whose fast commit index is at or below the commit index reports no progress") func nothingLearned() throws {
     var script = try restamped()
     try script.append(term: 2, through: 4, to: .c, commit: 4)
     let before = script.decisions(.c).count
@@ -49,7 +49,7 @@ import Testing
     #expect(script.decisions(.a).contains(.frontiersLearned(leader: .b, commit: 1, fast: 4)))
   }
 
-  @Test("R15: a heartbeat's fast frontier is capped at the follower's match index") func clampedByMatch() throws {
+  @Test("R15: a heartbeat's fast commit index is capped at the follower's match index") func clampedByMatch() throws {
     var script = try ScriptedCluster(3)
     try script.propose("2x", to: .a, .b, .c)
     try script.votes(from: .b, .c, to: .a)
@@ -141,7 +141,7 @@ import Testing
     }
   }
 
-  @Test("R12: compaction cannot go beyond the classic frontier") func compactionLimit() throws {
+  @Test("R12: compaction cannot go beyond the classic commit index") func compactionLimit() throws {
     var script = try ScriptedCluster(3)
     try script.propose("2x", "3x", to: .a, .b, .c)
     try script.votes(from: .b, .c, to: .a)

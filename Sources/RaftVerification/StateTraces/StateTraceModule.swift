@@ -2,15 +2,15 @@
 ///
 /// The same states and messages recur on many lines. Each is defined once and then referenced by name, which greatly reduces the text to
 /// parse.
-public struct TraceModule {
+public struct StateTraceModule {
   private var names: [String: String] = [:]
   private var definitions = ""
   private var servers: Set<String> = []
   private var indexMax: UInt64 = 1
 
   /// Returns the source of the module.
-  public static func text(of traces: [FullTrace]) -> String {
-    var module = TraceModule()
+  public static func text(of traces: [FullStateTrace]) -> String {
+    var module = StateTraceModule()
     let all = module.expression(.list(traces.map { .list($0.lines) }))
     return """
       ---- MODULE TraceData ----
@@ -22,7 +22,7 @@ public struct TraceModule {
       """
   }
 
-  private mutating func expression(_ value: TraceValue) -> String {
+  private mutating func expression(_ value: StateTraceValue) -> String {
     switch value {
     case .number, .word: value.json
     case .truth(let truth): truth ? "TRUE" : "FALSE"
@@ -31,7 +31,7 @@ public struct TraceModule {
     }
   }
 
-  private mutating func expression(_ field: TraceValue.Field) -> String {
+  private mutating func expression(_ field: StateTraceValue.Field) -> String {
     if field.name == "nid" { servers.insert(expression(field.value)) }
     if field.name == "index", case .number(let index) = field.value { indexMax = max(indexMax, index) }
     return "\(field.name)|->\(expression(field.value))"

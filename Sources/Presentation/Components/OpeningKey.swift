@@ -2,7 +2,7 @@ import RaftSession
 import TerminalUI
 
 /// A key binding on the main screen that opens an overlay or a mode.
-struct Opener: Sendable {
+struct OpeningKey: Sendable {
   let binding: KeyBinding
   /// Returns the actions that open the component, or a notice that explains why it can't be opened.
   let screenActions: @Sendable (RenderContext) -> [ScreenAction]
@@ -15,7 +15,7 @@ struct Opener: Sendable {
     self.screenActions = screenActions
   }
 
-  /// Creates the opener of a component that needs a simulation.
+  /// Creates the key of a component that needs a simulation.
   init(
     _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
     inSimulation screenActions: @escaping @Sendable (RenderContext, Run) -> [ScreenAction]

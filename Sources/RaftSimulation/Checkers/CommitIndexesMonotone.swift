@@ -1,10 +1,10 @@
 import Raft
 
 /// Checks that a running node's classic commit index, fast commit index (rule R15) and applied index never decrease.
-struct FrontiersMonotone: Checker {
+struct CommitIndexesMonotone: Checker {
   static let name = "frontiers"
   static let rule = "R15"
-  static let claim = "While a node runs, its commit indexes and its applied index never decrease."
+  static let property = "While a node runs, its commit indexes and its applied index never decrease."
 
   private struct Known: Sendable {
     var commit: LogIndex = 0
@@ -19,7 +19,7 @@ struct FrontiersMonotone: Checker {
     case .started(let node, let applied):
       known[node] = Known(applied: applied)
       return nil
-    case .frontiers(let node, let commit, let fast): return compare(node, commit, fast)
+    case .commitIndexes(let node, let commit, let fast): return compare(node, commit, fast)
     case .applied(let node, let entry, _, _): return advance(node, to: entry.index)
     case .restored(let node, _, let index): return advance(node, to: index)
     default: return nil

@@ -1,7 +1,7 @@
 import TextFormats
 
 /// A value in a full trace, limited to what both JSON and TLA+ can represent.
-public enum TraceValue: Hashable, Sendable {
+public enum StateTraceValue: Hashable, Sendable {
   /// A non-negative integer.
   case number(UInt64)
   /// A string of letters, digits and dots.
@@ -9,23 +9,23 @@ public enum TraceValue: Hashable, Sendable {
   /// A Boolean.
   case truth(Bool)
   /// An ordered list.
-  case list([TraceValue])
+  case list([StateTraceValue])
   /// A record with at least one field.
   case record([Field])
 
   /// A named field of a record.
   public struct Field: Hashable, Sendable {
     var name: String
-    var value: TraceValue
+    var value: StateTraceValue
   }
 
   /// Creates a record, omitting the fields that are nil.
-  init(_ fields: KeyValuePairs<String, TraceValue?>) {
+  init(_ fields: KeyValuePairs<String, StateTraceValue?>) {
     self = .record(fields.compactMap { name, value in value.map { Field(name: name, value: $0) } })
   }
 
   /// Returns the named field, or nil if it is missing or this is not a record.
-  public subscript(name: String) -> TraceValue? {
+  public subscript(name: String) -> StateTraceValue? {
     guard case .record(let fields) = self else { return nil }
     return fields.first { $0.name == name }?.value
   }
@@ -42,7 +42,7 @@ public enum TraceValue: Hashable, Sendable {
   }
 }
 
-extension TraceValue: Decodable {
+extension StateTraceValue: Decodable {
   /// The maximum nesting depth, well above what a valid trace needs.
   private static let depthMax = 12
   /// The highest log index accepted. The model checker allocates space for every index.
@@ -62,9 +62,9 @@ extension TraceValue: Decodable {
     } else if let truth = try? one.decode(Bool.self) {
       self = .truth(truth)
     } else if (try? decoder.unkeyedContainer()) != nil {
-      self = .list(try one.decode([TraceValue].self))
+      self = .list(try one.decode([StateTraceValue].self))
     } else {
-      let fields = try one.decode([String: TraceValue].self).sorted { $0.key < $1.key }
+      let fields = try one.decode([String: StateTraceValue].self).sorted { $0.key < $1.key }
       let areNamed = fields.allSatisfy { $0.key.first?.isLowercase == true && $0.key.allSatisfy { $0.isASCII && $0.isLetter } }
       guard areNamed, !fields.isEmpty else { throw refusal("fields whose names are letters") }
       self = .record(fields.map(Field.init))

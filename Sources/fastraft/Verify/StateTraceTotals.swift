@@ -3,14 +3,14 @@ import RaftVerification
 import TerminalUI
 
 /// Counts TLC's verdicts.
-struct TraceTotals {
+struct StateTraceTotals {
   private(set) var refusedCount = 0
   private var acceptedCount = 0
   /// The number of events of each kind in the accepted traces. Used to report coverage.
   private var eventCounts: [String: Int] = [:]
 
   /// Counts a verdict. Returns a message with the rejected line and the reason, or nil if the trace was accepted.
-  mutating func add(_ trace: FullTrace, _ verdict: ModelChecker.Verdict) -> String? {
+  mutating func add(_ trace: FullStateTrace, _ verdict: ModelChecker.Verdict) -> String? {
     if verdict == .accepted { acceptedCount += 1 } else { refusedCount += 1 }
     switch verdict {
     case .accepted:

@@ -5,26 +5,26 @@ import RaftSimulation
 /// A trace of everything a cluster's nodes did, covering both tracks and storage. `FastRaftTrace.tla` validates it against the rules.
 ///
 /// The first line describes the initial cluster, and each following line is an event.
-public struct FullTrace: Hashable, Sendable {
+public struct FullStateTrace: Hashable, Sendable {
   /// The prefix that identifies the text of a full trace.
   static let textStart = #"{"trace":"#
   /// The format version. It is incremented whenever the meaning of the lines changes.
-  public static let version = TraceValue.word("fastraft.1")
+  public static let version = StateTraceValue.word("fastraft.1")
 
   /// The header line, followed by the events.
-  public var lines: [TraceValue]
+  public var lines: [StateTraceValue]
 
   /// Creates a trace from parsed lines.
-  public init(lines: [TraceValue]) { self.lines = lines }
+  public init(lines: [StateTraceValue]) { self.lines = lines }
 
   /// Records the trace of a cluster that is given these inputs.
   public init(settings: ClusterSettings, inputs: some Sequence<Input>) {
-    let buffer = TraceEventBuffer(.full)
+    let buffer = StateTraceEventBuffer(.full)
     var cluster = Cluster(settings: settings, traceLogger: buffer)
     for input in inputs { cluster.apply(input) }
-    let heading = TraceValue([
+    let heading = StateTraceValue([
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
-      "voters": TraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
+      "voters": StateTraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
       "bounded": settings.boundsProposals ? .truth(true) : nil,
     ])
     lines = [heading] + buffer.take().map { $0.value }

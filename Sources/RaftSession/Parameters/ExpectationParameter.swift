@@ -1,5 +1,5 @@
 /// Parses the assertion that follows `expect` in a command.
-package struct ClaimParameter: Parameter {
+package struct ExpectationParameter: Parameter {
   package var usage: String { Expectation.forms.map { $0.usage }.joined(separator: " | ") }
   package var words: [WordKind] { [.words(Expectation.firstWords), .node, .value] }
 
@@ -7,16 +7,16 @@ package struct ClaimParameter: Parameter {
   package func text(_ written: Expectation) -> String { "\(written)" }
 }
 
-extension Parameter where Self == ClaimParameter {
-  static var claim: ClaimParameter { ClaimParameter() }
+extension Parameter where Self == ExpectationParameter {
+  static var expectation: ExpectationParameter { ExpectationParameter() }
 }
 
-/// Parses the optional `until CLAIM` clause, which gives the condition at which `play` stops.
+/// Parses the optional `until EXPECTATION` clause, which gives the condition at which `play` stops.
 package struct UntilParameter: Parameter {
   static let word = "until"
 
-  package var usage: String { "[until CLAIM]" }
-  package var words: [WordKind] { [.words([Self.word])] + ClaimParameter().words }
+  package var usage: String { "[until EXPECTATION]" }
+  package var words: [WordKind] { [.words([Self.word])] + ExpectationParameter().words }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation? {
     reader.take(Self.word) ? try .read(from: &reader) : nil

@@ -2,7 +2,7 @@ import Raft
 import Synchronization
 
 /// Buffers trace events until they are taken.
-final class TraceEventBuffer: TraceLogger {
+final class StateTraceEventBuffer: TraceLogger {
   private let events = Mutex<[TraceEvent]>([])
   let form: TraceForm
 

@@ -1,7 +1,7 @@
 import BuiltInFiles
 
 /// The TLA+ specification that traces are validated against. It is embedded so that an installed executable needs no extra files.
-public enum TraceSpecification {
+public enum StateTraceSpecification {
   /// The name of the root module to pass to the model checker.
   public static let module = "FastRaftTrace"
 

@@ -6,7 +6,7 @@ import TextFormats
 ///
 /// Values are compared exactly, so `expect not committed 2 [x]` holds even if x is committed. The mistake cannot be corrected
 /// automatically, because `[x]` is also a valid value.
-struct ClaimedValues {
+struct ExpectedValues {
   /// The strings of one kind that appear in the file's commands. The kinds are entry values, keys and stored values.
   private struct Known {
     var exact: Set<String> = []
@@ -18,7 +18,7 @@ struct ClaimedValues {
     }
 
     mutating func addLookalike(_ text: String, of value: String) {
-      let letters: String = ClaimedValues.letters(of: text)
+      let letters: String = ExpectedValues.letters(of: text)
       if !letters.isEmpty && byLetters[letters] == nil { byLetters[letters] = value }
     }
 
@@ -27,7 +27,7 @@ struct ClaimedValues {
       if exact.contains(typed) { return nil }
       // A value pasted from the screen may be followed by a term number and by `ok` (the ASCII replacement for a check mark), so also look
       // up the text without those suffixes.
-      let letters: String = ClaimedValues.letters(of: typed)
+      let letters: String = ExpectedValues.letters(of: typed)
       let forms: [String] =
         [letters]
         + ["", "t"].map { (termPrefix: String) -> String in
@@ -46,7 +46,7 @@ struct ClaimedValues {
   private var entries: Known = Known()
   private var keys: Known = Known()
   private var storedValues: Known = Known()
-  private var claims: [(line: Int, claim: Expectation)] = []
+  private var expectations: [(line: Int, expectation: Expectation)] = []
 
   init() { entries.add("no-op") }
 
@@ -55,8 +55,8 @@ struct ClaimedValues {
   /// - Parameter checksClaim: Whether to check the values in the command's expectation, if it has one.
   mutating func add(_ command: Command, line: Int, checksClaim: Bool) {
     switch command.request {
-    case .expect(let claim), .play(_, until: let claim?):
-      if checksClaim && command.valueByteCount > 0 { add(claim, line: line) }
+    case .expect(let expectation), .play(_, until: let expectation?):
+      if checksClaim && command.valueByteCount > 0 { add(expectation, line: line) }
     case .put(let key, let value):
       keys.add(key)
       storedValues.add(value)
@@ -77,13 +77,13 @@ struct ClaimedValues {
     }
   }
 
-  mutating func add(_ claim: Expectation, line: Int) { claims.append((line, claim)) }
+  mutating func add(_ expectation: Expectation, line: Int) { expectations.append((line, expectation)) }
 
   /// The warnings about suspicious values. Valid only once the whole file has been processed, because an expectation may refer to a value
   /// that is proposed later in the file.
   var warnings: [FileWarning] {
-    claims.compactMap { (line: Int, claim: Expectation) -> FileWarning? in
-      for (typed, known) in values(in: claim) {
+    expectations.compactMap { (line: Int, expectation: Expectation) -> FileWarning? in
+      for (typed, known) in values(in: expectation) {
         guard let doubt: String = known.doubt(about: typed) else { continue }
         return FileWarning(line: line, message: "no command in this file has the value \(SourceText.excerpt(typed)); \(doubt)")
       }
@@ -91,11 +91,11 @@ struct ClaimedValues {
     }
   }
 
-  private func values(in claim: Expectation) -> [(String, Known)] {
+  private func values(in expectation: Expectation) -> [(String, Known)] {
     func entry(_ tag: String) -> [(String, Known)] {
       PrintedForms.value(tag, is: EntryValue.noop.tag) || Self.isMembershipChange(tag) ? [] : [(tag, entries)]
     }
-    return switch claim {
+    return switch expectation {
     case .not(let inner): values(in: inner)
     case .committed(let commit): entry(commit.tag)
     case .slot(_, _, let tag?): entry(tag)
