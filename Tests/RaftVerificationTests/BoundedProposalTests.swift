@@ -88,6 +88,27 @@ import Testing
     #expect(SoakSeed(seed: 7_205_675, eventCount: 20, options: .tuned).failure == nil)
   }
 
+  @Test("A proposal that classic Raft's own rules lose is not a stall", arguments: [9_218_608, 9_226_030, 9_259_368, 9_282_536])
+  func classicLosses(seed: UInt64) {
+    #expect(SoakSeed(seed: seed, eventCount: 20, options: .tuned).failure == nil)
+  }
+
+  @Test("A former leader that knows no successor drops a forwarded proposal on either track", arguments: ["classic", "tuned window=2"])
+  func droppedByFormerLeader(settings: String) throws {
+    let election = "transfer 2; deliver 1>2 MsgTimeoutNow; deliver 2>1 MsgVote"
+    let cluster = try run("nodes=3 \(settings)", "\(election); propose 3 a; propose 3 b; propose 3 x; deliver all 3>1; play 600").cluster
+    #expect(cluster.leader == 2 && count("x", in: cluster) == 0)
+  }
+
+  @Test("A handover is lost on a cut link to the new leader, like a classic proposal made at that moment")
+  func handoverOnCutLink() throws {
+    let lines = "cut 2>3; transfer 2; settle; reconnect 2>3; cut 3>2; propose 3 x; play 300"
+    let classic = try run("nodes=3 classic", "\(lines); propose 3 y; play 300").cluster
+    #expect(count("x", in: classic) == 1 && count("y", in: classic) == 0)
+    let tuned = try run("nodes=3 tuned", lines).cluster
+    #expect(count("x", in: tuned) == 0 && tuned.running(3)?.replica.proposer.pendingCount == 0)
+  }
+
   @Test(
     "The comparison with classic Raft catches the mutants of rules E4 and E5",
     arguments: [

@@ -5,10 +5,14 @@ import RaftSimulation
 /// Runs the same random faults and proposals with and without the fast track, in simulated time. Whenever classic Raft commits a proposal,
 /// the fast-track cluster must also commit it, or report its outcome as unknown, at most one election timeout later.
 ///
-/// The faults are injected before the compared proposals and are not healed during the comparison. Two cases are not compared:
+/// The faults are injected before the compared proposals and are not healed during the comparison. These cases are not compared:
 /// - The clusters have different leaders, so the same faults have different effects.
 /// - The proposer cannot learn what is committed. A fast proposal may leave its index only after its proposer has learned that another
 ///   value took that index (rule L1), whereas a classic proposal needs no reply.
+/// - The fast-track cluster forwards the proposal to a former leader that knows no successor yet. Classic Raft drops such a proposal too,
+///   but the two clusters do not finish an election at the same moment.
+/// - The proposer is about to hear of a new leader to which its link is cut. It would hand a lost proposal to that leader (rule E4),
+///   whereas classic Raft forwarded the proposal earlier, through the former leader.
 ///
 /// With `boundsProposals` (rules E4, E5), some trials have a distant proposer or a steadily busy leader, and a proposer counts as informed
 /// if it can ask any node that follows the leader. The number of no-ops is bounded, and some trials end by checking that abandoned
@@ -71,10 +75,11 @@ public struct DifferentialTrial: Sendable {
     var compared: [String] = []
     for node in proposers {
       let believed: NodeID? = classic.cluster.running(node)?.replica.leader
-      let isInformed: Bool = leader.map { learnsOfCommits(node, from: $0) } ?? false
-      let isComparable: Bool = isInformed && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
+      let isComparable: Bool =
+        leader.map { learnsOfCommits(node, from: $0) && !isAboutToLoseRoute(from: node, to: $0) } == true
+        && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
       let value: String = propose(at: node)
-      if isComparable { compared.append(value) }
+      if isComparable && (fast.isOnFastTrack(value) || fast.canForward(from: node)) { compared.append(value) }
     }
     let values: [String] = compared
     classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
@@ -87,10 +92,16 @@ public struct DifferentialTrial: Sendable {
     failure = deadlines.first { fast.resolvedAt[$0.value] ?? .max > $0.time }.map { .stalled(value: $0.value) }
   }
 
+  private func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !fast.cluster.network.isCut(Link(from: from, to: to)) }
+
+  /// Whether a node still follows a former leader, and hears from the new one but cannot send to it.
+  private func isAboutToLoseRoute(from node: NodeID, to leader: NodeID) -> Bool {
+    fast.cluster.running(node)?.replica.leader != leader && reaches(leader, node) && !reaches(node, leader)
+  }
+
   /// Whether a node hears from the leader or, with `boundsProposals`, can ask another node that receives the leader's log.
   private func learnsOfCommits(_ node: NodeID, from leader: NodeID) -> Bool {
     let network: Network = fast.cluster.network
-    func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !network.isCut(Link(from: from, to: to)) }
     func isMember(_ other: NodeID, at viewer: NodeID) -> Bool { fast.cluster.running(viewer)?.replica.tracker.progress[other] != nil }
     if reaches(leader, node) { return true }
     return isBounded

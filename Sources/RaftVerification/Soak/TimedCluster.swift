@@ -24,6 +24,13 @@ struct TimedCluster: Sendable {
 
   var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }
 
+  func isOnFastTrack(_ value: String) -> Bool { values.values.contains(value) }
+
+  /// Whether a classic proposal gets from `node` to the leader, if each node forwards it to the leader that it knows now.
+  func canForward(from node: NodeID) -> Bool {
+    sequence(first: node) { [cluster] in cluster.running($0)?.replica.leader }.prefix(cluster.nodes.count).contains { $0 == cluster.leader }
+  }
+
   mutating func apply(_ input: Input) {
     inputs.append(input)
     let commitCount: Int = cluster.commits.records.count
