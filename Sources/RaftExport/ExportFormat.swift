@@ -34,11 +34,11 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   /// `first` is given.
   public func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
     switch self {
-    case .jsonl: ExportedText(ForeignRunExport(run, to: step).jsonLines)
-    case .shiviz: ExportedText(ForeignRunExport(run, to: step).shiViz)
-    case .mermaid: ForeignRunExport(run, to: step).mermaid(from: first)
-    case .html: ForeignRunPage.export(run, title: title, step: step)
-    case .trace: ExportedText(ForeignRunExport(run, to: step).sourceLines)
+    case .jsonl: ExportedText(JSONLinesExport.text(of: run, to: step))
+    case .shiviz: ExportedText(ShiVizExport.text(of: run, to: step))
+    case .mermaid: MermaidExport.export(run, from: first, to: step)
+    case .html: ExportedText(WebPageExport.text(of: run, title: title, at: step))
+    case .trace: ExportedText(TraceExport.text(of: run, to: step))
     }
   }
 }

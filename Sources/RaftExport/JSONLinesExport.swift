@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import TextFormats
 
 /// Writes a run as JSON Lines: a header, then one object for each event of the current branch.
@@ -23,6 +24,24 @@ public enum JSONLinesExport {
     ]
     if !run.settings.given.isEmpty { header.append(("given", JSONText.array(run.settings.given.lines.map { JSONText.string($0) }))) }
     return JSONText.object(header) + "\n" + body
+  }
+
+  /// Writes another program's trace, in which each event has one line of text and its place in the file.
+  static func text(of run: TraceRun, to last: Int) -> String {
+    let names: [String] = run.nodeNames
+    let header: String = JSONText.object([
+      ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray { $0.json }), ("events", "\(last)"),
+    ])
+    return (1..<last + 1).reduce(into: header + "\n") { (text: inout String, step: Int) in
+      let (line, place): (TraceEventLine, (file: String, line: Int)) = (run.line(of: step), run.location(of: step))
+      var members: [(String, String)] = [
+        ("event", "\(step)"), ("time", run.time(of: step).jsonOrNull { "\($0)" }), ("file", place.file.json), ("line", "\(place.line)"),
+        ("node", line.node.jsonOrNull { names[Int($0) - 1].json }), ("text", line.text.json),
+      ]
+      let broken: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation }
+      if !broken.isEmpty { members.append(("violations", broken.jsonArray { $0.rule.rawValue.json })) }
+      text += JSONText.object(members) + "\n"
+    }
   }
 
   private static func line(of event: RunReplay.Event) -> String {

@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import TextFormats
 
 /// Writes a run as a log that can be uploaded to ShiViz. Two lines of settings are followed by two lines per event:
@@ -15,57 +16,72 @@ import TextFormats
 public enum ShiVizExport {
   public static func text(of run: Run, names: MessageNames = .etcd) -> String {
     var replay: RunReplay = RunReplay(run)
-    var writer: ShiVizWriter = ShiVizWriter()
-    names.render { while let event = replay.next() { writer.write(event) } }
+    var writer: ShiVizWriter = ShiVizWriter { $0 == noNode ? "network" : nodeName($0) }
+    names.render {
+      while let event = replay.next() {
+        if case .delivered(let item)? = event.record.facts.first {
+          writer.receive(at: item.message.to, from: item.sender, sentIn: item.sentByEvent)
+        }
+        for group in groupedByHost(event.lines) { writer.write(group.text, at: group.host, event: event.record.number) }
+      }
+    }
     return writer.text
   }
-}
 
-private struct ShiVizWriter {
-  /// A vector clock, keyed by host. Host 0 is the network, and any other host is the node with that ID.
-  private typealias Clock = [Int: Int]
-
-  private(set) var text: String = ShiVizText.header
-  private var clocks: [Int: Clock] = [:]
-  /// For each host, its clock after each of its events.
-  private var history: [Int: [(event: Int, clock: Clock)]] = [:]
-
-  mutating func write(_ event: RunReplay.Event) {
-    for (position, group) in Self.groupedByHost(event.lines).enumerated() {
-      if position == 0, case .delivered(let item)? = event.record.facts.first { mergeSenderClock(of: item) }
-      var clock: Clock = clocks[group.host] ?? [:]
-      clock[group.host, default: 0] += 1
-      clocks[group.host] = clock
-      history[group.host, default: []].append((event.record.number, clock))
-      text += "\(ShiVizText.escaped(group.text))\n\(Self.name(group.host)) \(Self.json(clock))\n"
+  static func text(of run: TraceRun, to last: Int) -> String {
+    // ShiViz host names can't contain spaces. Replace unsuitable names with numbered ones, so that the hosts stay distinct.
+    let hosts: [String] = run.nodeNames.enumerated().map { (position: Int, name: String) -> String in
+      name.utf8.allSatisfy { ($0 | 0x20) &- 0x61 < 26 || $0 &- 0x30 < 10 || "-_.:".utf8.contains($0) } ? name : "(node\(position + 1))"
     }
+    var writer: ShiVizWriter = ShiVizWriter { $0 == noNode ? "(notes)" : hosts[Int($0) - 1] }
+    for step in 1..<last + 1 {
+      let line: TraceEventLine = run.line(of: step)
+      let sentIn: Int? = run.messageNumber(of: step).map(run.step(ofMessage:))
+      if let sentIn, sentIn < step { writer.receive(at: line.node ?? noNode, from: run.line(of: sentIn).node ?? noNode, sentIn: sentIn) }
+      writer.write(line.text, at: line.node ?? noNode, event: step, maySend: sentIn == step)
+    }
+    return writer.text
   }
 
   /// Merges an event's lines by host, so that everything a node did in the event becomes a single ShiViz event.
-  private static func groupedByHost(_ lines: [EventLine]) -> [(host: Int, text: String)] {
-    var groups: [(host: Int, text: String)] = []
+  private static func groupedByHost(_ lines: [EventLine]) -> [(host: NodeID, text: String)] {
+    var groups: [(host: NodeID, text: String)] = []
     for line in lines {
-      let host: Int = Int(line.node ?? 0)
-      if let known = groups.firstIndex(where: { $0.host == host }) {
+      if let known = groups.firstIndex(where: { $0.host == line.node ?? noNode }) {
         groups[known].text += "; " + line.text
       } else {
-        groups.append((host, line.text))
+        groups.append((line.node ?? noNode, line.text))
       }
     }
     return groups
   }
+}
 
-  private mutating func mergeSenderClock(of item: InFlightMessage) {
-    let receiver: Int = Int(item.message.to)
-    guard let sent = history[Int(item.sender)]?.last(where: { $0.event <= item.sentByEvent })?.clock else { return }
-    var clock = clocks[receiver, default: [:]]
-    for (node, count) in sent where node != receiver { clock[node] = max(clock[node] ?? count, count) }
-    clocks[receiver] = clock
+/// Keeps the hosts' vector clocks, and writes their events. Events that belong to no node are on the host `noNode`.
+private struct ShiVizWriter {
+  private typealias Clock = [NodeID: Int]
+
+  private(set) var text: String = ShiVizText.header
+  private let name: (NodeID) -> String
+  private var clocks: [NodeID: Clock] = [:]
+  /// For each host, its clock after each event in which it may have sent a message.
+  private var history: [NodeID: [(event: Int, clock: Clock)]] = [:]
+
+  init(name: @escaping (NodeID) -> String) { self.name = name }
+
+  mutating func write(_ line: String, at host: NodeID, event: Int, maySend: Bool = true) {
+    var clock: Clock = clocks[host] ?? [:]
+    clock[host, default: 0] += 1
+    clocks[host] = clock
+    if maySend { history[host, default: []].append((event, clock)) }
+    let counts: [String] = clock.sorted { $0.key < $1.key }.map { "\"\(name($0.key))\":\($0.value)" }
+    text += "\(ShiVizText.escaped(line))\n\(name(host)) {\(counts.joined(separator: ", "))}\n"
   }
 
-  private static func name(_ host: Int) -> String { host == 0 ? "network" : nodeName(NodeID(host)) }
-
-  private static func json(_ clock: Clock) -> String {
-    "{" + clock.sorted { $0.key < $1.key }.map { "\"\(name($0.key))\":\($0.value)" }.joined(separator: ", ") + "}"
+  mutating func receive(at receiver: NodeID, from sender: NodeID, sentIn event: Int) {
+    guard let sent: Clock = history[sender]?.last(where: { $0.event <= event })?.clock else { return }
+    var clock: Clock = clocks[receiver] ?? [:]
+    for (host, count) in sent where host != receiver { clock[host] = max(clock[host] ?? count, count) }
+    clocks[receiver] = clock
   }
 }

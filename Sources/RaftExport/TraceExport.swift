@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import TextFormats
 
 /// Writes a simulated run in the event format that `fastraft open` reads.
@@ -39,6 +40,16 @@ public struct TraceExport {
       export.add(record, run.cluster)
     }
     return export.text
+  }
+
+  /// Returns the original lines of another program's trace, merged into one file.
+  static func text(of run: TraceRun, to last: Int) -> String {
+    // A JSON escape leaves the value of a JSON string unchanged.
+    func printable(_ scalar: Unicode.Scalar) -> String {
+      "\t\"\\".unicodeScalars.contains(scalar) ? String(scalar) : String(String(scalar).json.unicodeScalars.dropFirst().dropLast())
+    }
+    let distinct: [Int] = (1..<last + 1).filter { $0 == 1 || run.location(of: $0) != run.location(of: $0 - 1) }
+    return distinct.map { run.sourceText(of: $0, length: TraceLimits.lineBytes).unicodeScalars.map(printable).joined() + "\n" }.joined()
   }
 
   private mutating func write(_ node: NodeID, _ event: String, _ members: [(String, String)] = []) {

@@ -11,7 +11,9 @@ package struct DiagramSource {
   let rows: [SequenceRow]
   package let firstEvent: Int
   package let times: [UInt64]
+}
 
+extension DiagramSource {
   /// Covers the events from `first` up to the cursor.
   package init(_ run: Run, from first: Int) {
     let first: Int = max(first, 1)

@@ -7,15 +7,14 @@ import TextFormats
 
 /// Replays a run and encodes each event for the page, with a bounded amount of work per event.
 package struct PageEvents {
-  private static let rowCount: Int = 12
+  private static let rowCount: Int = PageWriter.rowCount
   private static let pendingRowCountMax: Int = 24
   /// When more than this many messages are in flight, some events get no view of the cluster, because each message makes a view slower to
   /// build. For such an event, the page shows the most recent view, labelled with the event at which that view was built.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
-  private var encoder: ViewEncoder
-  private var logs: LogEncoder = LogEncoder()
+  private var writer: PageWriter
   private var logChanges: LogChanges = LogChanges()
   private var history: MessageHistory = MessageHistory()
   private var lastShown: Int = 0
@@ -27,40 +26,35 @@ package struct PageEvents {
   ///
   /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
   package static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
-    var page: PageEvents = PageEvents(run: run, encoder: ViewEncoder(names: names))
+    var page: PageEvents = PageEvents(run: run, writer: PageWriter(names: names))
     page.run.seek(to: 0)
     var milestones: ArraySlice<Milestone> = run.milestones[...]
-    var events: [String] = []
     names.render {
-      events.append(JSONText.object([("time", "0"), ("lines", "[]"), ("view", page.view(isRoutine: false))]))
+      page.writer.addEvent(time: 0, lines: [], view: page.view(isRoutine: false))
       while !page.run.isAtHead {
         let record: EventRecord = page.run.stepForward()
         milestones = milestones.drop { $0.event < record.number }
         let milestone: Milestone? = milestones.first?.event == record.number ? milestones.first : nil
-        events.append(page.json(of: record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number)))
+        page.add(record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number))
       }
     }
-    let diagram: TimeDiagram = TimeDiagram(page.run, from: 1, names: names)
-    return [
-      ("events", JSONText.array(events)), ("parts", JSONText.array(page.encoder.parts)), ("axis", diagram.axis.json),
-      ("diagram", diagram.json),
-    ] + page.logs.members
+    return page.writer.members(diagram: TimeDiagram(page.run, from: 1, names: names))
   }
 
-  private init(run: Run, encoder: ViewEncoder) {
+  private init(run: Run, writer: PageWriter) {
     self.run = run
-    self.encoder = encoder
+    self.writer = writer
   }
 
-  private mutating func json(of record: EventRecord, milestone: Milestone?, isRequired: Bool) -> String {
+  private mutating func add(_ record: EventRecord, milestone: Milestone?, isRequired: Bool) {
     let isRoutine: Bool = record.isRoutine
     logChanges.add(record)
     if !isRoutine {
       history.extend(from: record.number, in: run)
       history.trim(toMessageCount: (Self.rowCount + 4) * run.nodeIDs.count, inFlight: run.messagesInFlight)
     }
-    let lines: String = run.lines(of: record.number).jsonArray { line in ((line.node.map { nodeName($0) + " " } ?? "") + line.text).json }
-    var members: [(String, String)] = [("time", "\(record.time)"), ("lines", lines)]
+    let lines: [String] = run.lines(of: record.number).map { line in (line.node.map { nodeName($0) + " " } ?? "") + line.text }
+    var members: [(String, String)] = []
     if isRoutine { members.append(("routine", "true")) }
     if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
@@ -68,11 +62,11 @@ package struct PageEvents {
     // the average cost per event stays bounded.
     let load: Int = run.cluster.waitingCount / Self.busyMessageCount
     let distance: Int = record.number - lastShown
-    if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
-    return JSONText.object(members)
+    let shown: (ClusterView, Headline)? = isRequired || distance > 4 * load * load ? view(isRoutine: isRoutine && distance == 1) : nil
+    writer.addEvent(time: record.time, lines: lines, details: members, view: shown)
   }
 
-  private mutating func view(isRoutine: Bool) -> String {
+  private mutating func view(isRoutine: Bool) -> (ClusterView, Headline) {
     lastShown = run.cursor
     let isIdle: Bool = run.cluster.network.messages.allSatisfy { $0.isHeartbeat }
     // Most events of a long run are heartbeats, which don't change the sequence diagram, so reuse its rows.
@@ -81,7 +75,7 @@ package struct PageEvents {
     let changed: ClosedRange<LogIndex>? = logChanges.take(from: run)
     var view: ClusterView = run.clusterView(
       indexes: changed ?? last...last, history: kept == nil ? history : MessageHistory(), tallyCount: ViewEncoder.tallyCount)
-    if changed != nil { logs.add(view, event: run.cursor) }
+    if changed != nil { writer.logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
     // Don't cache the diagram's rows while a fast-track vote is undecided, because the message history is needed to distinguish the
@@ -91,7 +85,7 @@ package struct PageEvents {
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
     if restingRows != nil && kept == nil { forgetMessages(before: view.sequence) }
     view.sequence = Self.visible(SequenceRow.separatingLateArrivals(in: view.sequence))
-    return encoder.changes(in: view, headline: headline)
+    return (view, headline)
   }
 
   /// Drops the message history that is no longer visible. Keeping it would make every later view slower to build.
