@@ -113,6 +113,6 @@ struct ExploreTests {
   func cutShort() {
     let report = explore(small, statesMax: 100)
     #expect(!report.isExhausted)
-    #expect(report.knownCommit > 0)
+    #expect(report.frontier > 0)
   }
 }

@@ -31,7 +31,7 @@ struct SingleMessageTests {
   func faults() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2)
     let report = explore(bounds, coreCount: 2, statesMax: 3_000)
-    #expect(!report.isExhausted && report.counterexample == nil && report.knownCommit > 0)
+    #expect(!report.isExhausted && report.counterexample == nil && report.frontier > 0)
     for kind in [StepKind.restart, .compact] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 

@@ -1,6 +1,6 @@
 extension KeyHintSpec {
   /// Returns the hints for the keys that close an overlay, including the key that opened it.
-  static func close(_ label: String = "close", openingKey: Action? = nil) -> [KeyHintSpec] {
+  static func close(_ label: String = "close", openedBy action: Action? = nil) -> [KeyHintSpec] {
     [KeyHintSpec(.close, label: label)] + (action.map { [KeyHintSpec($0, label: "close", place: .help)] } ?? [])
       + [KeyHintSpec(.help, label: "help", place: .bar)]
   }

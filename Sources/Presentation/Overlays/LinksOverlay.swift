@@ -23,7 +23,7 @@ struct LinksOverlay: Component {
     KeyHintSpec(.hold, label: "hold", help: "Hold all messages on this link."),
     KeyHintSpec(.releaseLink, label: "release", help: "Release the held messages on this link."),
   ]
-  static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", openingKey: .links)
+  static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", openedBy: .links)
   static let bindings = [
     KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or heal both directions."),
     KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or heal one direction."),

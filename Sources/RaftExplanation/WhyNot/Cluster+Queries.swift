@@ -4,7 +4,6 @@ import RaftSimulation
 /// A node's state, read from memory while it is up and from its disk while it is down.
 extension SimulatedNode {
   var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
-  var knownCommit: LogIndex { raft?.knownCommit ?? disk.hardState.commit }
   var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
   var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   var lastLogPosition: EntryPosition {

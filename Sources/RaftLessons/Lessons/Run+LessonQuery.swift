@@ -10,19 +10,19 @@ extension Run {
   public func answer(_ query: LessonQuery) throws(CommandFailure) -> String {
     switch query {
     case .leader: return cluster.leader.map(nodeName) ?? "nobody"
-    case .term(let node): return "\(try lessonNode(node).disk.hardState.term)"
-    case .role(let node): return try lessonNode(node).raft?.replica.role.word ?? "down"
-    case .state(let node): return try lessonNode(node).isAlive ? "up" : "down"
-    case .log(let node): return cluster.logText(of: try lessonNode(node))
-    case .commit(let node): return "\(try lessonNode(node).raft?.replica.log.knownCommit ?? 0)"
-    case .applied(let node): return "\(try lessonNode(node).application.appliedIndex)"
-    case .commitIndexes(let node): return Self.commitIndexes(try lessonNode(node))
-    case .compacted(let node): return "\(try lessonNode(node).disk.firstIndex() - 1)"
-    case .timer(let node): return Self.timer(try lessonNode(node)) ?? "none"
-    case .value(let node, let key): return try lessonNode(node).application.value(of: key) ?? "nothing"
-    case .read(let node, let key): return try lastRead(node, key)
-    case .slot(let node, let index): return Self.slot(try lessonNode(node), index) ?? "nothing"
-    case .held(let node, let index): return Self.held(try lessonNode(node), index) ?? "nothing"
+    case .term(let node): return "\(try self.node(node).currentTerm)"
+    case .role(let node): return try self.node(node).raft?.replica.role.word ?? "down"
+    case .state(let node): return try self.node(node).isAlive ? "up" : "down"
+    case .log(let node): return cluster.logText(of: try self.node(node))
+    case .commit(let node): return "\(try self.node(node).raft?.replica.log.knownCommit ?? 0)"
+    case .applied(let node): return "\(try self.node(node).application.appliedIndex)"
+    case .commitIndexes(let node): return Self.commitIndexes(try self.node(node))
+    case .compacted(let node): return "\(try self.node(node).disk.firstIndex() - 1)"
+    case .timer(let node): return Self.timer(try self.node(node)) ?? "none"
+    case .value(let node, let key): return try self.node(node).application.value(of: key) ?? "nothing"
+    case .read(let node, let key): return lastRead(of: key, at: try known(node))?.value ?? "nothing"
+    case .slot(let node, let index): return try self.node(node).slotValue(at: index) ?? "nothing"
+    case .held(let node, let index): return Self.held(try self.node(node), index) ?? "nothing"
     case .messages(let pattern): return "\(try messages(matching: pattern).count)"
     case .voters: return "\(membership.voters.count)"
     case .members(let kind): return nodeNames(membership[kind])
@@ -40,11 +40,10 @@ extension Run {
     case .aware(let index):
       return nodeNames(cluster.nodes.filter { ($0.raft?.replica.log.knownCommit ?? 0) >= index }.map { $0.id })
     case .index(let tag): return cluster.commits.records.first { $0.tag == tag }.map { "\($0.index)" } ?? "nowhere"
-    case .delays(let isEverywhere): return delays(isEverywhere) ?? "unknown"
+    case .delays(let isEverywhere):
+      return newestProposalCommit.flatMap { delays(of: $0, isEverywhere: isEverywhere) }.map { "\($0)" } ?? "unknown"
     case .votes(let index, let tag): return "\(votes(index, tag))"
-    case .fastTrack:
-      let reason = cluster.leader.flatMap { cluster.running($0)?.fastStatus.closedReason }
-      return settings.fastPath && cluster.leader != nil && reason == nil ? "open" : "closed"
+    case .fastTrack: return isFastTrackOpen ? "open" : "closed"
     case .broken:
       let names = cluster.violations.map { $0.checker }
       return names.isEmpty ? "none" : Set(names).sorted().joined(separator: ", ")
@@ -77,21 +76,11 @@ extension Run {
     ]
   }
 
-  private func lessonNode(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
-    let id = try known(selector)
-    guard let node = cluster.node(id) else { throw CommandFailure(.impossible, "there is no \(nodeName(id))") }
-    return node
-  }
-
-  private static func slot(_ node: SimulatedNode, _ index: LogIndex) -> String? {
-    (node.raft?.replica.slots.entries ?? node.disk.slots).first { $0.index == index }.map { EntryValue($0).tag }
-  }
-
   private static func held(_ node: SimulatedNode, _ index: LogIndex) -> String? {
     let disk = node.disk
     let isApproved = index >= disk.firstIndex() && index <= disk.lastIndex()
     let approved = isApproved ? disk.entry(at: index) : nil
-    return approved.map { EntryValue($0).tag } ?? slot(node, index)
+    return approved.map { EntryValue($0).tag } ?? node.slotValue(at: index)
   }
 
   private static func commitIndexes(_ node: SimulatedNode) -> String {
@@ -109,22 +98,8 @@ extension Run {
     return "\(track == .fast ? QuorumSize.fast(voters: count) : QuorumSize.classic(voters: count))"
   }
 
-  private func lastRead(_ selector: NodeSelector, _ key: String) throws(CommandFailure) -> String {
-    let id = try known(selector)
-    return cluster.readAnswers.last { $0.request.node == id && $0.request.key == key }?.value ?? "nothing"
-  }
-
-  private func delays(_ isEverywhere: Bool) -> String? {
-    guard let request = cluster.requests.last,
-      let record = cluster.commits.records.last(where: { $0.request == request.id })
-    else { return nil }
-    let live = cluster.nodes.filter { $0.isAlive }.map { $0.id }
-    let found = isEverywhere ? cluster.commits.delays(of: record.index, at: live) : record.delaysAtLeader
-    return found.map { "\($0)" }
-  }
-
   private func votes(_ index: LogIndex, _ tag: String?) -> Int {
-    let tallies = cluster.leader.flatMap { cluster.running($0)?.fastStatus.tallies } ?? []
+    let tallies = leaderFastStatus?.tallies ?? []
     let candidates = tallies.first { $0.index == index }?.candidates ?? []
     return candidates.filter { tag == nil || EntryValue($0.entry).tag == tag }.reduce(0) { $0 + $1.voters.count }
   }
@@ -145,7 +120,7 @@ extension Run {
   func typeset(_ paragraph: Lesson.Paragraph) -> Lesson.Paragraph {
     var paragraph = paragraph
     for (position, span) in paragraph.spans.enumerated() {
-      guard case .log(let selector) = span.claim, let node = try? lessonNode(selector) else { continue }
+      guard case .log(let selector) = span.claim, let node = try? node(selector) else { continue }
       let text = PrintedForms.blocks(of: node, in: cluster)
       if !text.isEmpty { paragraph.spans[position].text = text }
     }

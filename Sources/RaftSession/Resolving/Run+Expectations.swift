@@ -52,8 +52,7 @@ extension Run {
   }
 
   private func checkTerm(_ selector: NodeSelector, _ term: Term) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try node(selector)
-    let found = node.raft?.replica.term ?? node.disk.hardState.term
+    let found = try node(selector).currentTerm
     return .when(found == term, "its term is \(found)")
   }
 
@@ -64,8 +63,7 @@ extension Run {
   }
 
   private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try node(selector)
-    let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
+    let found = try node(selector).classicCommit
     return .when(found == index, "its commit index is \(found)")
   }
 
@@ -73,12 +71,6 @@ extension Run {
     let node = try node(selector)
     let isWaiting = node.reads.contains { $0.key == key }
     return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "has a" : "has no") pending read of \(quoted(key))")
-  }
-
-  private func node(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
-    let id = try known(selector)
-    guard let node = cluster.node(id) else { throw CommandFailure(.impossible, "there is no \(nodeName(id))") }
-    return node
   }
 }
 
@@ -96,8 +88,7 @@ extension Run {
   }
 
   private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
-    let slots = node.raft?.replica.slots.entries ?? node.disk.slots
-    let found = slots.first { $0.index == index }.map { EntryValue($0).tag }
+    let found = node.slotValue(at: index)
     if let found, let tag, PrintedForms.value(tag, is: found) { return .holds("slot \(index) holds \(quoted(found))") }
     return checkFound(found, tag, "slot \(index) holds")
   }
@@ -108,17 +99,16 @@ extension Run {
 
   private func checkRead(_ selector: NodeSelector, _ key: String, _ value: String?) throws(CommandFailure) -> ExpectationOutcome {
     let id = try known(selector)
-    guard let answer = cluster.readAnswers.last(where: { $0.request.node == id && $0.request.key == key }) else {
+    guard let answer = lastRead(of: key, at: id) else {
       return .fails("\(nodeName(id)) has answered no read of \(quoted(key))")
     }
     return checkFound(answer.value, value, "it read")
   }
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
-    guard settings.fastPath else { return .when(!isOpen, "the fast track is off") }
-    let closure = raft.fastStatus.closedReason
-    return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
+    guard let status = leaderFastStatus else { return .fails("there is no leader") }
+    let seen = status.closedReason.map { "the fast track is closed: \($0.words)" } ?? "it is open"
+    return .when(isFastTrackOpen == isOpen, settings.fastPath ? seen : "the fast track is off")
   }
 
   private func checkViolation(_ name: String) -> ExpectationOutcome {
@@ -131,13 +121,11 @@ extension Run {
 
   private func checkDelays(_ count: Int64, _ isEverywhere: Bool) -> ExpectationOutcome {
     guard let request = cluster.requests.last else { return .fails("nothing was proposed") }
-    guard let record = cluster.commits.records.last(where: { $0.request == request.id }) else {
+    guard let record = newestProposalCommit else {
       return .fails("\(request.value.tag) is not committed")
     }
     let place = isEverywhere ? "everywhere" : "at the leader"
-    let found =
-      isEverywhere
-      ? cluster.commits.delays(of: record.index, at: cluster.nodes.filter { $0.isAlive }.map { $0.id }) : record.delaysAtLeader
+    let found = delays(of: record, isEverywhere: isEverywhere)
     guard let found else { return .fails("no unbroken chain of messages led from the proposal to the commit \(place)") }
     return .when(found == count, "\(record.tag) was committed \(place) after \(counted(found, "message delay"))")
   }
@@ -170,8 +158,7 @@ extension Run {
   }
 
   private func knows(_ node: SimulatedNode, _ index: LogIndex) -> Bool {
-    let knownCommit = node.raft?.replica.log.knownCommit ?? node.disk.hardState.commit
-    return max(knownCommit, node.application.appliedIndex) >= index
+    max(node.knownCommit, node.application.appliedIndex) >= index
   }
 
   private func seen(_ expectation: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {

@@ -4,7 +4,7 @@ import RaftSimulation
 extension Run {
   func impossible(_ reason: String) -> CommandFailure { CommandFailure(.impossible, reason) }
 
-  private func unknownNode(_ id: NodeID) -> CommandFailure {
+  func unknownNode(_ id: NodeID) -> CommandFailure {
     impossible("there is no \(nodeName(id)); there are \(nodeNames(cluster.nodes.map { $0.id }))")
   }
 
