@@ -67,6 +67,9 @@ bool terminal_open(const char *name) {
   curs_set(0);
   // Do the initial refresh now, while the screen is still empty, rather than implicitly on the first read.
   refresh();
+  // Until it has left and re-entered curses mode once, ncurses 6 flushes at every cursor movement, which tears frames.
+  endwin();
+  refresh();
   set_bracketed_paste(true);
   return true;
 }
