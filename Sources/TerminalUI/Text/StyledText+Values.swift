@@ -3,7 +3,11 @@ extension StyledText {
   var markingValues: StyledText {
     // Return early if no span can contain an opening quote (‘), whose last UTF-8 byte is 0x98. This check pays off because every line is
     // processed and few contain a quote.
-    guard spans.contains(where: { $0.style.role != .value && $0.text.utf8.contains(0x98) }) else { return self }
+    func mayHaveQuote(_ span: Span) -> Bool {
+      var text: String = span.text
+      return span.style.role != .value && text.withUTF8 { $0.contains(0x98) }
+    }
+    guard spans.contains(where: mayHaveQuote) else { return self }
     var result = StyledText()
     var isInside = false
     for span in spans {
