@@ -109,17 +109,16 @@ enum LessonSum {
 
   private static func isPart(_ word: LessonWord) -> Bool { word.isInDigits || ["+", "−", "="].contains(word.text) }
 
-  private static func total(_ words: ArraySlice<LessonWord>) -> Int? {
-    var sum = 0
-    var sign = 1
+  private static func total(_ words: ArraySlice<LessonWord>) -> Int64? {
+    var sum: Int64 = 0
+    var sign: Int64 = 1
     for word in words {
       switch word.text {
       case "+": sign = 1
       case "−": sign = -1
       default:
         guard let number = word.number else { return nil }
-        // Use wrapping arithmetic, because the numbers come from a file and could overflow.
-        sum &+= sign &* number
+        sum += sign * Int64(number)
       }
     }
     return sum

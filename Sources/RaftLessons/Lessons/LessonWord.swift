@@ -35,10 +35,12 @@ struct LessonWord {
   }
 
   /// The word's numeric value, if it is written in digits or is a number word up to twelve.
-  var number: Int? { Int(text) ?? Self.smallNumbers.firstIndex(of: text) }
-  var isInDigits: Bool { text.first?.isNumber == true && Int(text) != nil }
+  var number: Int? { Self.number(text) ?? Self.smallNumbers.firstIndex(of: text) }
+  var isInDigits: Bool { text.first?.isNumber == true && Self.number(text) != nil }
   /// All numbers in the word. For example, `2>4` contains 2 and 4.
-  var numbers: [Int] { number.map { [$0] } ?? text.split(whereSeparator: { !$0.isNumber }).compactMap { Int($0) } }
+  var numbers: [Int] { number.map { [$0] } ?? text.split(whereSeparator: { !$0.isNumber }).compactMap { Self.number(String($0)) } }
+  /// `Int` has 32 bits in a browser, and a lesson must get the same warnings there.
+  private static func number(_ digits: String) -> Int? { Int32(digits).map { Int($0) } }
   /// Whether the word can link a noun to a number, like `and` in `indexes 3 and 4` or `is` in `the next index is 5`.
   var joins: Bool { ["and", "or", "to", "is", "was"].contains(text) }
 
