@@ -30,9 +30,15 @@ public struct ValueLabels: Sendable {
     labels = Dictionary(uniqueKeysWithValues: zip(distinct, short).filter(!=))
   }
 
+  /// Shortens a value that need not be told apart from any other.
+  public static func label(of value: String, length: Int) -> String {
+    value.utf8.count <= length ? value : label(Array(value.prefix(length + 4)), differingAt: 0, length: length)
+  }
+
   public subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
 
   private static func clashes(in labels: [String]) -> [Int] {
+    if Set(labels).count == labels.count { return [] }
     let counts: [String: Int] = labels.reduce(into: [:]) { $0[$1, default: 0] += 1 }
     return labels.indices.filter { counts[labels[$0]] != 1 }
   }

@@ -1,3 +1,4 @@
+import ClusterView
 import RaftExplanation
 import RaftSession
 import TerminalUI
@@ -54,4 +55,6 @@ struct FrameCache: Sendable {
   var viewModel: CachedViewModel?
   var history = RecentHistory()
   var panes: PaneCache = PaneCache()
+  /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
+  var timeline: (position: CachedViewModel.Position, resolution: Int, hidesFuture: Bool, view: TimelineView)?
 }

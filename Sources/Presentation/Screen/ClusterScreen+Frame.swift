@@ -124,13 +124,22 @@ extension ClusterScreen {
   package mutating func clearCaches() { cache = FrameCache() }
 
   /// Draws everything outside the panes: the vote summary, the banner, the headline and the timeline.
-  private func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
+  private mutating func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
     canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
     let text: HeadlineText = HeadlineText(context)
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
     guard !layout.timeline.isEmpty else { return }
-    Timeline(view: context.source.timeline(resolution: layout.timeline.width - 2, hidesFuture: lesson.pane != nil))
-      .draw(in: layout.timeline, on: &canvas)
+    Timeline(view: timeline(of: context.source, resolution: layout.timeline.width - 2)).draw(in: layout.timeline, on: &canvas)
+  }
+
+  private mutating func timeline(of source: any EventSource, resolution: Int) -> TimelineView {
+    let (position, hidesFuture): (CachedViewModel.Position, Bool) = (CachedViewModel.Position(source), lesson.pane != nil)
+    if let known = cache.timeline, (known.position, known.resolution, known.hidesFuture) == (position, resolution, hidesFuture) {
+      return known.view
+    }
+    let view: TimelineView = source.timeline(resolution: resolution, hidesFuture: hidesFuture)
+    cache.timeline = (position, resolution, hidesFuture, view)
+    return view
   }
 }

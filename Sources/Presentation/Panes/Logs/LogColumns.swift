@@ -47,11 +47,12 @@ struct LogColumns {
       return
     }
     let last: Int = Self.densities.count - 1
-    let isCurrent: [Bool] = view.columns.indices.map { position in
-      position >= view.columns.count - Self.recentCount || view.nodes.contains { $0.cells[position].isNew }
+    // Start from the most compact form of all but the current columns, and keep as many columns as fit. An older entry that has just
+    // changed gets its value back, but not its term, or the columns would shift at almost every step.
+    var columns: [Column] = view.columns.indices.map { position in
+      if position >= view.columns.count - Self.recentCount { return builder.column(position, level: Self.unpadded + 1) }
+      return builder.column(position, level: view.nodes.contains { $0.cells[position].isNew } ? last - 1 : last)
     }
-    // Start from the most compact form of all but the current columns, and keep as many columns as fit.
-    var columns: [Column] = view.columns.indices.map { builder.column($0, level: isCurrent[$0] ? Self.unpadded + 1 : last) }
     while excess(columns) > 0 && columns.count > Self.recentCount { columns.removeFirst() }
     if excess(columns) > 0 { columns = columns.map { builder.column($0.position, level: last) } }
     while excess(columns) > 0 && columns.count > 1 { columns.removeFirst() }
@@ -72,26 +73,41 @@ struct LogColumns {
     /// The labels for each length, which are computed when first needed.
     var labels: [Int: ValueLabels] = [:]
 
+    private mutating func labels(length: Int) -> ValueLabels {
+      if let known: ValueLabels = labels[length] { return known }
+      var values: [String] = []
+      for position in view.columns.indices {
+        for node in view.nodes where node.cells[position].value != values.last { values.append(node.cells[position].value) }
+      }
+      let made = ValueLabels(values, length: length)
+      labels[length] = made
+      return made
+    }
+
     mutating func column(_ position: Int, level: Int) -> Column {
       let density: Density = densities[level]
-      let labels =
-        self.labels[density.valueLength] ?? ValueLabels(view.nodes.flatMap { $0.cells.map { $0.value } }, length: density.valueLength)
-      self.labels[density.valueLength] = labels
+      let labels: ValueLabels = labels(length: density.valueLength)
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
-      // Where space is short, an entry that was given by its term alone shows just that number, as in the Raft paper's figures.
       let index: LogIndex = view.columns[position].index
-      func bareTerm(_ cell: LogCell) -> String? {
-        density.isPadded ? nil : cell.term.flatMap { cell.value == "\(index).\($0)" ? "\($0)" : nil }
+      var column = Column(position: position, width: "\(index)".utf8.count, blocks: [])
+      var (hasBare, hasValue): (Bool, Bool) = (false, false)
+      for node in view.nodes {
+        let cell: LogCell = node.cells[position]
+        // Most nodes have the same entry, and measuring one is slow.
+        if let last: LogBlock = column.blocks.last, last.cell == cell {
+          column.blocks.append(last)
+          continue
+        }
+        // Where space is short, an entry that was given by its term alone shows just that number, as in the Raft paper's figures.
+        let bare: String? = density.isPadded ? nil : cell.term.flatMap { cell.value == "\(index).\($0)" ? "\($0)" : nil }
+        if cell.hasEntry { (hasBare, hasValue) = (hasBare || bare != nil, hasValue || bare == nil) }
+        let block = LogBlock(
+          cell: cell, label: bare ?? labels[cell.value], isPadded: density.isPadded, showsTerm: bare == nil && !isBrief, glyphs: glyphs)
+        column.blocks.append(block)
+        column.width = max(column.width, block.width(latestTerm: view.term))
       }
-      let entries: [LogCell] = view.nodes.map { $0.cells[position] }.filter { $0.hasEntry }
-      let isBare: Bool = !entries.isEmpty && entries.allSatisfy { bareTerm($0) != nil }
-      let blocks: [LogBlock] = view.nodes.map {
-        let cell: LogCell = $0.cells[position]
-        if let term: String = bareTerm(cell) { return LogBlock(cell: cell, label: term, isPadded: false, showsTerm: false, glyphs: glyphs) }
-        return LogBlock(cell: cell, label: labels[cell.value], isPadded: density.isPadded, showsTerm: !isBrief, glyphs: glyphs)
-      }
-      let least: Int = max(isBrief || isBare ? 3 : density.minimumWidth, "\(index)".count)
-      return Column(position: position, width: blocks.reduce(least) { max($0, $1.width(latestTerm: view.term)) }, blocks: blocks)
+      column.width = max(column.width, isBrief || hasBare && !hasValue ? 3 : density.minimumWidth)
+      return column
     }
   }
 

@@ -19,7 +19,7 @@ struct SequenceLabel {
     let prefersNames: Bool = prefersNames && !content.isForeign
     let number: String = isSingle ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)
-    var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
+    var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role)
     // A reply's message type doesn't show whether the request was accepted or rejected, so add the verb after the type name.
     head.append(
       prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
@@ -28,21 +28,22 @@ struct SequenceLabel {
     if group.messages[0].isLate { head.append(" (late)", .text) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
     let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
-    let moving: Int = group.messages.count { $0.status == .inFlight }
-    let briefs: [StyledText] = [self.status(of: group, among: [.inFlight]), moving > 0 ? " (\(moving) in flight)" : ""].map {
-      head + StyledText($0)
-    }
     let name: StyledText = StyledText(prefersNames || content.isForeign ? "" : "  " + kind, .dim)
-    let forms: [StyledText] = [
-      head + detail + status + name, isSingle ? head + status + name : head + detail + status, head + status,
-    ]
-    return (forms + briefs).lazy.map(glyphs.show).first { $0.columns <= width } ?? glyphs.show(head)
+    func fitting(_ form: StyledText) -> StyledText? {
+      let shown: StyledText = glyphs.show(form)
+      return shown.columns <= width ? shown : nil
+    }
+    let full: StyledText = head + detail + status
+    if let form = fitting(full + name) ?? fitting(isSingle ? head + status + name : full) ?? fitting(head + status) { return form }
+    let moving: Int = group.messages.count { $0.status == .inFlight }
+    return fitting(head + StyledText(self.status(of: group, among: [.inFlight])))
+      ?? fitting(head + StyledText(moving > 0 ? " (\(moving) in flight)" : "")) ?? glyphs.show(head)
   }
 
   /// Describes the messages that haven't arrived, such as ` (in flight)` or ` (S3 lost; S4,S5 in flight)`. Empty if all have arrived.
   private func status(of group: MessageGroup, among statuses: [MessageView.Status]) -> String {
     let parts: [String] = statuses.compactMap { status in
-      guard let some = group.filter({ $0.status == status }) else { return nil }
+      guard group.messages.contains(where: { $0.status == status }), let some = group.filter({ $0.status == status }) else { return nil }
       return some.messages.count == group.messages.count
         ? status.word : "\(view.list(some.messages.map(group.peer).sorted())) \(status.word)"
     }

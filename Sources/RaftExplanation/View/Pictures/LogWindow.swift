@@ -27,6 +27,8 @@ struct LogWindow {
     let wanted: ClosedRange<LogIndex> = wanted ?? 1...last
     let shown: ClosedRange<LogIndex> = wanted.overlaps(1...last) ? wanted.clamped(to: 1...last) : last...last
     indexes = shown
+    // Most nodes have the same entry at an index, so decode it once.
+    var decoded: [Held?] = shown.map { _ in nil }
     rows = cluster.nodes.map { node in
       let committed: LogIndex = max(node.knownCommit, node.application.appliedIndex)
       let (first, slots): (LogIndex, [Entry]) = (node.firstLogIndex, node.slotEntries)
@@ -34,7 +36,10 @@ struct LogWindow {
         if index < first { return nil }
         let logged: Entry? = node.logEntry(at: index)
         guard let entry = logged ?? slots.first(where: { $0.index == index }) else { return nil }
-        return Held(entry: entry, text: entry.displayValue, isSelfApproved: logged == nil, isCommitted: logged != nil && index <= committed)
+        let position: Int = Int(index - shown.lowerBound)
+        let text: String = decoded[position].flatMap { $0.entry == entry ? $0.text : nil } ?? entry.displayValue
+        decoded[position] = Held(entry: entry, text: text, isSelfApproved: logged == nil, isCommitted: logged != nil && index <= committed)
+        return decoded[position]
       }
     }
   }

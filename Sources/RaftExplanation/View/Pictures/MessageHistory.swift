@@ -76,6 +76,13 @@ public struct MessageHistory: Hashable, Sendable {
     notes += later.notes
   }
 
+  func part(_ events: ClosedRange<Int>) -> MessageHistory {
+    var part: MessageHistory = self
+    part.messages.removeAll { !events.contains($0.event) }
+    part.notes.removeAll { !events.contains($0.event) }
+    return part
+  }
+
   /// Forgets all but the most recent messages, and the notes that precede them. An older message stays if it shares a row with one of
   /// those or with one in flight, because the row would otherwise name too few nodes.
   public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {

@@ -159,7 +159,7 @@ extension QuorumCount {
       if agreeing.contains(voter) { return voter == counter ? .own : .counted }
       return opposing.contains(voter) ? .refused : uncounted(voter)
     }
-    return Dictionary(keepingFirst: halves.flatMap { $0.voters }.map { ($0, mark($0)) })
+    return halves.flatMap { $0.voters }.reduce(into: [:]) { $0[$1] = mark($1) }
   }
 
   /// One threshold for each half of the configuration.

@@ -5,17 +5,27 @@ import RaftSimulation
 /// were. Keep one between frames, because old events have to be replayed from a checkpoint.
 public struct RecentHistory: Sendable {
   private var branch: Branch.ID = 0
+  /// Whether a cut splits the network depends on the number of nodes.
+  private var nodeCount: Int = 0
   private var stretches: [(events: ClosedRange<Int>, history: MessageHistory)] = []
 
   public init() {}
 
   public mutating func history(of run: Run) -> MessageHistory {
-    let known: [(events: ClosedRange<Int>, history: MessageHistory)] = branch == run.branch ? stretches : []
-    branch = run.branch
+    let known: [(events: ClosedRange<Int>, history: MessageHistory)] =
+      (branch, nodeCount) == (run.branch, run.cluster.nodes.count) ? stretches : []
+    (branch, nodeCount) = (run.branch, run.cluster.nodes.count)
     stretches = run.cluster.activity.last(Run.eventsShownBefore).map { events in
       if let same = known.first(where: { $0.events == events }) { return same }
       var history = MessageHistory()
-      history.extend(from: events.lowerBound, through: events.upperBound, in: run)
+      var next: Int = events.lowerBound
+      // A step moves a stretch by one event, so most of it is already known.
+      if let old = known.first(where: { $0.events.overlaps(events) }) {
+        history.extend(from: next, through: old.events.lowerBound - 1, in: run)
+        history.append(old.history.part(events))
+        next = old.events.upperBound + 1
+      }
+      history.extend(from: next, through: events.upperBound, in: run)
       return (events, history)
     }
     return stretches.reduce(into: MessageHistory()) { $0.append($1.history) }

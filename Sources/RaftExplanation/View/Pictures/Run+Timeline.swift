@@ -27,7 +27,7 @@ extension Run {
       return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
     case .fastCommit, .classicCommit:
       guard let value = cluster.commits.last(madeIn: mark.event)?.value.displayText else { return "commit" }
-      return ValueLabels([value], length: 10)[value] + " committed"
+      return ValueLabels.label(of: value, length: 10) + " committed"
     case .fault, .heal:
       switch input(of: mark.event) {
       case .crash(let node, _)?: return "\(nodeName(node)) crashed"
