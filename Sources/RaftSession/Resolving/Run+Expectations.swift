@@ -9,13 +9,13 @@ extension Run {
 
   private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
-    case .not(let claim):
+    case .not(let expectation):
       // Let errors propagate, so that an expectation about a missing node fails even when it is negated.
-      switch try evaluate(claim) {
+      switch try evaluate(expectation) {
       case .holds(let seen): return .fails(seen)
       case .fails(let seen): return .holds(seen)
       }
-    case .committed(let claim): return try checkCommitted(claim)
+    case .committed(let expectation): return try checkCommitted(expectation)
     case .leader(let node): return try checkLeader(node)
     case .delays(let count, let isEverywhere): return checkDelays(count, isEverywhere)
     case .messages(let count, let pattern):
@@ -52,8 +52,7 @@ extension Run {
   }
 
   private func checkTerm(_ selector: NodeSelector, _ term: Term) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try node(selector)
-    let found = node.raft?.replica.term ?? node.disk.hardState.term
+    let found = try node(selector).currentTerm
     return .when(found == term, "its term is \(found)")
   }
 
@@ -64,8 +63,7 @@ extension Run {
   }
 
   private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try node(selector)
-    let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
+    let found = try node(selector).classicCommit
     return .when(found == index, "its commit index is \(found)")
   }
 
@@ -73,12 +71,6 @@ extension Run {
     let node = try node(selector)
     let isWaiting = node.reads.contains { $0.key == key }
     return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "has a" : "has no") pending read of \(quoted(key))")
-  }
-
-  private func node(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
-    let id = try known(selector)
-    guard let node = cluster.node(id) else { throw CommandFailure(.impossible, "there is no \(nodeName(id))") }
-    return node
   }
 }
 
@@ -96,29 +88,27 @@ extension Run {
   }
 
   private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
-    let slots = node.raft?.replica.slots.entries ?? node.disk.slots
-    let found = slots.first { $0.index == index }.map { EntryValue($0).tag }
+    let found = node.slotValue(at: index)
     if let found, let tag, PrintedForms.value(tag, is: found) { return .holds("slot \(index) holds \(quoted(found))") }
     return checkFound(found, tag, "slot \(index) holds")
   }
 
-  private func checkFound(_ found: String?, _ claimed: String?, _ verb: String) -> ExpectationOutcome {
-    .when(found == claimed, "\(verb) \(found.map(quoted) ?? "nothing")")
+  private func checkFound(_ found: String?, _ expected: String?, _ verb: String) -> ExpectationOutcome {
+    .when(found == expected, "\(verb) \(found.map(quoted) ?? "nothing")")
   }
 
   private func checkRead(_ selector: NodeSelector, _ key: String, _ value: String?) throws(CommandFailure) -> ExpectationOutcome {
     let id = try known(selector)
-    guard let answer = cluster.readAnswers.last(where: { $0.request.node == id && $0.request.key == key }) else {
+    guard let answer = lastRead(of: key, at: id) else {
       return .fails("\(nodeName(id)) has answered no read of \(quoted(key))")
     }
     return checkFound(answer.value, value, "it read")
   }
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
-    guard settings.fastPath else { return .when(!isOpen, "the fast track is off") }
-    let closure = raft.fastStatus.closedReason
-    return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
+    guard let status = leaderFastStatus else { return .fails("there is no leader") }
+    let seen = status.closedReason.map { "the fast track is closed: \($0.words)" } ?? "it is open"
+    return .when(isFastTrackOpen == isOpen, settings.fastPath ? seen : "the fast track is off")
   }
 
   private func checkViolation(_ name: String) -> ExpectationOutcome {
@@ -131,38 +121,36 @@ extension Run {
 
   private func checkDelays(_ count: Int64, _ isEverywhere: Bool) -> ExpectationOutcome {
     guard let request = cluster.requests.last else { return .fails("nothing was proposed") }
-    guard let record = cluster.commits.records.last(where: { $0.request == request.id }) else {
+    guard let record = newestProposalCommit else {
       return .fails("\(request.value.tag) is not committed")
     }
     let place = isEverywhere ? "everywhere" : "at the leader"
-    let found =
-      isEverywhere
-      ? cluster.commits.delays(of: record.index, at: cluster.nodes.filter { $0.isAlive }.map { $0.id }) : record.delaysAtLeader
+    let found = delays(of: record, isEverywhere: isEverywhere)
     guard let found else { return .fails("no unbroken chain of messages led from the proposal to the commit \(place)") }
     return .when(found == count, "\(record.tag) was committed \(place) after \(counted(found, "message delay"))")
   }
 }
 
 extension Run {
-  private func checkCommitted(_ claim: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
-    let nodes: [SimulatedNode] = try nodesThatMustKnow(claim)
+  private func checkCommitted(_ expectation: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
+    let nodes: [SimulatedNode] = try nodesThatMustKnow(expectation)
     func satisfies(_ record: CommitRecord) -> Bool {
-      PrintedForms.value(claim.tag, is: record.tag) && (claim.track == nil || record.track == claim.track)
+      PrintedForms.value(expectation.tag, is: record.tag) && (expectation.track == nil || record.track == expectation.track)
         && nodes.allSatisfy { knows($0, record.index) }
     }
     // A saved session has one expectation per commit, so scanning the whole history each time would be quadratic. Look up the index if it
     // is given, and otherwise search from the newest commit.
     let record: CommitRecord? =
-      if let index: LogIndex = claim.index {
+      if let index: LogIndex = expectation.index {
         cluster.commits[index]
       } else {
-        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(claim.tag, is: $0.tag) }
+        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(expectation.tag, is: $0.tag) }
       }
-    return .when((record.map(satisfies) ?? false) != claim.isNegated, seen(claim, record, nodes))
+    return .when((record.map(satisfies) ?? false) != expectation.isNegated, seen(expectation, record, nodes))
   }
 
-  private func nodesThatMustKnow(_ claim: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
-    switch claim.node {
+  private func nodesThatMustKnow(_ expectation: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
+    switch expectation.node {
     case nil: []
     case .all: cluster.nodes.filter { $0.isAlive }
     case .some(let selector): [try node(selector)]
@@ -170,13 +158,12 @@ extension Run {
   }
 
   private func knows(_ node: SimulatedNode, _ index: LogIndex) -> Bool {
-    let frontier = node.raft?.replica.log.frontier ?? node.disk.hardState.commit
-    return max(frontier, node.application.appliedIndex) >= index
+    max(node.knownCommit, node.application.appliedIndex) >= index
   }
 
-  private func seen(_ claim: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
+  private func seen(_ expectation: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
     guard let record else {
-      return claim.index.map { "nothing is committed at index \($0)" } ?? "\(claim.tag) is not committed"
+      return expectation.index.map { "nothing is committed at index \($0)" } ?? "\(expectation.tag) is not committed"
     }
     let unaware = nodes.filter { !knows($0, record.index) }.map { $0.id }
     let track = record.track == .fast ? "fast" : "classic"

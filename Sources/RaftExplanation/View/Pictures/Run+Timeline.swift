@@ -27,13 +27,13 @@ extension Run {
       return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
     case .fastCommit, .classicCommit:
       guard let value = cluster.commits.last(madeIn: mark.event)?.value.displayText else { return "commit" }
-      return ValueLabels([value], length: 10)[value] + " committed"
+      return ValueLabels.label(of: value, length: 10) + " committed"
     case .fault, .heal:
       switch input(of: mark.event) {
       case .crash(let node, _)?: return "\(nodeName(node)) crashed"
       case .cut(let links)?: return splitsCluster(links) ? "partition" : "link cut"
       case .restart(let node)?: return "\(nodeName(node)) restarted"
-      case .heal?, .mend?: return "healed"
+      case .heal?, .reconnect?: return "healed"
       default: return mark.kind == .fault ? "fault" : "repair"
       }
     case .membership: return "new members"
