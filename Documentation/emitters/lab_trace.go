@@ -396,13 +396,21 @@ func (rf *Raft) TracedCall(wrapped []byte, response *[]byte) {
 	*response = encoded.Bytes()
 }
 
-// traceNames maps other common names of a message's fields to the ones that fastraft reads.
-// It reads the paper's names too.
+// traceNames maps the common names of a message's fields to the ones that fastraft reads.
 var traceNames = map[string]string{
-	"leaderterm": "term", "candidateterm": "term", "followerterm": "term", "logs": "entries", "logentries": "entries",
-	"leadercommitindex": "commit", "committedindex": "commit", "prelogindex": "prevIndex", "prelogterm": "prevTerm",
-	"candidatelastlogindex": "lastIndex", "candidatelastlogterm": "lastTerm",
-	"lastincludedindex": "lastIndex", "lastincludedterm": "lastTerm",
+	"term": "term", "entries": "entries", "logs": "entries", "logentries": "entries",
+	"commit": "commit", "commitindex": "commit", "committedindex": "commit",
+	"prevlogindex": "prevIndex", "prevlogterm": "prevTerm", "prelogindex": "prevIndex", "prelogterm": "prevTerm",
+	"lastlogindex": "lastIndex", "lastlogterm": "lastTerm", "lastincludedindex": "lastIndex", "lastincludedterm": "lastTerm",
+}
+
+// traceName returns the name that fastraft reads for a field, or "". A field may begin with the
+// sender's role, as LeaderPrevLogIndex does.
+func traceName(lower string) string {
+	for _, role := range []string{"leader", "candidate", "follower"} {
+		lower = strings.TrimPrefix(lower, role)
+	}
+	return traceNames[lower]
 }
 
 // printSend prints a message with its numbers and flags, and the lengths of its slices.
@@ -414,11 +422,11 @@ func (n *traceNode) printSend(event traceFields, message interface{}) {
 	for i := 0; value.Kind() == reflect.Struct && i < value.NumField(); i++ {
 		name, field := value.Type().Field(i).Name, value.Field(i)
 		switch lower := strings.ToLower(name); {
-		case traceNames[lower] != "":
-			name = traceNames[lower]
 		case value.Type().Field(i).PkgPath != "":
 			// An RPC does not carry unexported fields.
 			continue
+		case traceName(lower) != "" && event[traceName(lower)] == nil:
+			name = traceName(lower)
 		case event[lower] != nil || lower == "node" || lower == "event" || lower == "time" || lower == "index":
 			name = "rpc" + name
 		}

@@ -1,3 +1,5 @@
+import Raft
+
 /// The stack traces that Go prints after a panic, or when a test times out.
 struct GoStacks {
   private struct Frame {
