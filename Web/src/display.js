@@ -1,8 +1,8 @@
 import { create, cssColor, element } from "./dom.js";
 import { chooseGrid } from "./grid.js";
 import { characterWidth, paintShapes, screenPNG } from "./picture.js";
-import { decodeRuns } from "./runs.js";
-import { isShape } from "./shapes.js";
+import { changedRuns, decodeRuns } from "./runs.js";
+import { TextRow } from "./text-row.js";
 
 /** Shows the module's frames: a canvas with the backgrounds and shapes, under rows of real text. */
 export class Display {
@@ -11,10 +11,11 @@ export class Display {
     this.onResize = onResize;
     this.text = element("text");
     this.canvas = element("shapes");
-    this.context = this.canvas.getContext("2d");
+    this.context = this.canvas.getContext("2d", { alpha: false });
     this.family = getComputedStyle(this.text).fontFamily;
     /** The runs of each row. */
     this.rows = [];
+    this.textRows = [];
     this.columns = 0;
     this.grid = null;
     this.measure();
@@ -66,9 +67,12 @@ export class Display {
     const isResized = columns !== this.columns || rowCount !== this.rows.length;
     this.columns = columns;
     this.rows.length = rowCount;
-    for (const [row, runs] of frame.rows) this.rows[row] = decodeRuns(runs);
+    for (const [row, runs] of frame.rows) {
+      const before = this.rows[row];
+      this.rows[row] = decodeRuns(runs);
+      if (!isResized) this.paint(row, before);
+    }
     if (isResized) this.paintAll();
-    else for (const [row] of frame.rows) this.paint(row);
     this.showGround(frame.ground);
     const cursor = element("cursor");
     cursor.hidden = !frame.cursor;
@@ -89,26 +93,16 @@ export class Display {
     const { cellWidth, cellHeight, scale } = this.grid;
     Object.assign(this.canvas, { width: this.columns * cellWidth, height: this.rows.length * cellHeight });
     Object.assign(this.canvas.style, { width: `${this.canvas.width / scale}px`, height: `${this.canvas.height / scale}px` });
-    this.text.replaceChildren(...this.rows.map(() => create("div")));
-    this.rows.forEach((_, row) => this.paint(row));
+    this.text.style.setProperty("--width", this.canvas.style.width);
+    this.textRows = this.rows.map(() => new TextRow(this.cell.width));
+    this.text.replaceChildren(...this.textRows.map((row) => row.element));
+    this.rows.forEach((_, row) => this.paint(row, []));
   }
 
-  paint(row) {
-    paintShapes(this.context, this.rows[row], row, this.grid);
-    this.text.children[row].replaceChildren(...this.rows[row].flatMap((run) => this.spans(run)));
-  }
-
-  /** A character outside ASCII may come from another font, so it gets a box of its own. */
-  spans(run) {
-    const span = (text, columns, color, className) => {
-      const node = create("span", { className: `${className}${run.isBold ? " bold" : ""}` }, text);
-      node.style.width = `${columns * this.cell.width}px`;
-      node.style.color = color;
-      return node;
-    };
-    if (run.isASCII) return [span(run.text, run.columns, run.color, "")];
-    if (isShape(run.text)) return [span(run.text.repeat(run.count), run.columns, "transparent", "")];
-    return Array.from({ length: run.count }, () => span(run.text, run.columns / run.count, run.color, "single"));
+  /** `before` are the runs that the row shows now. */
+  paint(row, before) {
+    paintShapes(this.context, changedRuns(this.rows[row], before), row, this.grid);
+    this.textRows[row].show(this.rows[row]);
   }
 
   /** The column and row under a pointer event, clamped to the grid. */

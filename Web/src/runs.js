@@ -21,3 +21,14 @@ export function decodeRuns(encoded) {
     };
   });
 }
+
+const FIELDS = ["column", "columns", "text", "color", "background", "isBold", "isUnderlined"];
+
+/** The runs of a row that were not there `before`. */
+export function changedRuns(runs, before) {
+  let position = 0;
+  return runs.filter((run) => {
+    while (position < before.length && before[position].column < run.column) position++;
+    return position === before.length || FIELDS.some((name) => before[position][name] !== run[name]);
+  });
+}

@@ -38,7 +38,7 @@ export const lightWidth = (cellWidth) => Math.max(1, Math.round(cellWidth / 10))
 
 /** The thickness of a line. All weights are odd or all are even, so that they share a centre. */
 function thickness(weight, cell) {
-  const light = lightWidth(cell.width);
+  const { light } = cell;
   return [0, light, light + 2 * Math.ceil(light / 2), light * 3][weight];
 }
 
@@ -140,16 +140,21 @@ const SHAPES = new Map([
   [QUADRANTS, drawQuadrants], [ARROWS, drawArrow], [MARKS, drawMark],
 ].flatMap(([table, draw]) => Object.entries(table).map(([character, shape]) => [character, { draw, shape }])));
 
+/** A row of these is drawn as one wide cell. */
+const STRETCHED = "─━═█";
+
 export const isShape = (text) => SHAPES.has(text);
 
 /** Draws a shape `count` times, starting in `cell`, which has an x, y, width, height, color, background and isBold. */
 export function drawShapes(context, character, count, cell) {
   const { draw, shape } = SHAPES.get(character);
+  const place = { ...cell, light: lightWidth(cell.width) };
   context.strokeStyle = cell.color;
-  context.lineWidth = thickness(1, cell);
+  context.lineWidth = place.light;
   context.lineJoin = "round";
-  for (let index = 0; index < count; index++) {
+  if (STRETCHED.includes(character)) place.width *= count;
+  for (; place.x < cell.x + count * cell.width; place.x += place.width) {
     context.fillStyle = cell.color;
-    draw(context, shape, { ...cell, x: cell.x + index * cell.width });
+    draw(context, shape, place);
   }
 }

@@ -41,6 +41,18 @@ function findJoins() {
   }));
 }
 
+/** Paints the screen from scratch, and returns the spans and the number of pixels that this changes. */
+function repaint() {
+  const canvas = document.getElementById("shapes");
+  const pixels = () => new Uint32Array(canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.buffer);
+  const spans = () => [...document.querySelectorAll("#text span")]
+    .map((span) => [span.textContent, span.className, span.style.color, span.offsetLeft, span.offsetWidth].join());
+  const before = { spans: spans(), pixels: pixels() };
+  canvas.dispatchEvent(new Event("contextrestored"));
+  const changedCount = pixels().filter((pixel, index) => pixel !== before.pixels[index]).length;
+  return { before: before.spans, after: spans(), changedCount };
+}
+
 const ground = (tab) => tab.run(() => getComputedStyle(document.body).backgroundColor);
 const spoken = (tab, part) => until(() => tab.run((wanted) => document.getElementById("spoken").textContent.includes(wanted), part),
   async () => `"${part}" in "${await tab.run(() => document.getElementById("spoken").textContent)}"`);
@@ -75,6 +87,16 @@ export const cases = {
       seen.add(fit.columns);
       assert.ok(fit.columns >= 80 && fit.rows >= 24 && fit.drift < 2, JSON.stringify(fit));
       assert.deepEqual(new Set(await tab.run(findJoins)), new Set([true]));
+    }
+  },
+
+  async "painting only what changed gives the same picture as painting everything"(open) {
+    const tab = await open();
+    for (const keys of ["Pllllllll", "llllllllllllllllllll", "Ktllllllllllllhhhh", "?", "?XGgL"]) {
+      await tab.press(...keys);
+      const { before, after, changedCount } = await tab.run(repaint);
+      assert.deepEqual(before, after);
+      assert.equal(changedCount, 0, keys);
     }
   },
 
