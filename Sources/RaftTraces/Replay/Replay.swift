@@ -6,6 +6,8 @@ struct Replay: Sendable {
   private(set) var messages: MessageTable
   private let numbers: [Symbol: Node]
   private(set) var nodes: [NodeHistory]
+  /// For each position, the node whose event is there, or -1. Every check walks the run, and this saves it a lookup per event.
+  let nodeAtPosition: [Node]
   private(set) var logs: LogTree = LogTree()
   private(set) var memberships: [Membership<Node>] = []
   /// The event kinds and fields that appear in the trace of at least one node.
@@ -31,6 +33,7 @@ struct Replay: Sendable {
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let roster: Roster = try Roster(events)
     (self.events, self.isComplete, numbers) = (events, isComplete, roster.numbers)
+    nodeAtPosition = events.map { $0.node.flatMap { roster.numbers[$0] } ?? -1 }
     messages = MessageTable(events: events, nodes: roster.numbers)
     reported = roster.reported.reduce([]) { $0.union($1) }
     nodes = roster.names.indices.map { (node: Int) -> NodeHistory in
@@ -42,12 +45,13 @@ struct Replay: Sendable {
     }
     var incarnations: [Incarnation] = nodes.map { _ in Incarnation() }
     for position in events.indices {
-      let event: TraceEvent = events[position]
+      let event: ParsedEvent = events[position]
       switch event.body {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
       default:
-        guard let node = node(of: event).map({ Int($0) }) else { continue }
+        let node: Int = Int(nodeAtPosition[position])
+        guard node >= 0 else { continue }
         guard admit(event, at: position, node: node, &incarnations[node]) else {
           if case .log = event.body { nodes[node].changesLogWhenDown = true }
           continue
@@ -65,7 +69,7 @@ struct Replay: Sendable {
     end = endOfTest
   }
 
-  func node(of event: TraceEvent) -> Node? { event.node.flatMap { numbers[$0] } }
+  func node(of event: ParsedEvent) -> Node? { event.node.flatMap { numbers[$0] } }
 
   subscript(node: Node) -> NodeHistory { nodes[Int(node)] }
 
@@ -79,7 +83,7 @@ struct Replay: Sendable {
   }
 
   /// Whether the event belongs to the node's current incarnation. Starts a new incarnation if the event implies a restart.
-  private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
+  private mutating func admit(_ event: ParsedEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
     if let new = event.incarnation, let current = incarnation.number, new < current { return false }
     let isDown: Bool = nodes[node].lines[nodes[node].lines.count - 1].state.isDown
     let isNewer: Bool = event.incarnation.map { $0 > incarnation.number ?? .max } ?? false
@@ -108,7 +112,7 @@ struct Replay: Sendable {
     }
   }
 
-  private mutating func apply(_ body: TraceEvent.Body, at position: Int, node: Int) {
+  private mutating func apply(_ body: ParsedEvent.Body, at position: Int, node: Int) {
     var line: NodeLine = NodeLine(state: nodes[node].lines[nodes[node].lines.count - 1].state, position: Int32(position), kind: .other)
     switch body {
     case .state(let report):
@@ -154,7 +158,7 @@ struct Replay: Sendable {
     return from == index
   }
 
-  private mutating func addGap(_ loss: TraceEvent.Loss, at position: Int, node: Node?) {
+  private mutating func addGap(_ loss: ParsedEvent.Loss, at position: Int, node: Node?) {
     guard loss != .clientOperation else { return }
     reported.insert(.gap)
     for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {
