@@ -28,14 +28,13 @@ public struct TraceExport {
   private var sentCount: Int = 0
   private var waiting: Set<RequestID> = []
 
-  /// - Parameter last: The last event to write. By default, the end of the branch.
-  public static func text(of run: Run, to last: Int? = nil, names: MessageNames = .etcd) -> String {
+  public static func text(of run: Run, names: MessageNames = .etcd) -> String {
     var run: Run = run
     run.seek(to: 0)
     var export: TraceExport = TraceExport(names: names)
     export.add(nil, run.cluster)
     if !run.settings.given.isEmpty { export.addGivenPast(of: run.cluster) }
-    while run.cursor < last ?? run.eventCount {
+    while !run.isAtHead {
       let record: EventRecord = run.stepForward()
       export.add(record, run.cluster)
     }

@@ -30,7 +30,19 @@ struct TraceRoundTripTests {
       }
       #expect(own.term == read.term && describe(own) == describe(read), "\(label), \(own.name)")
     }
+    expectSameClients(run, trace.clientHistory, label)
     return trace
+  }
+
+  private func expectSameClients(_ run: Run, _ read: ClientHistoryView, _ label: String) {
+    var replay = run
+    replay.seek(to: 0)
+    var calls = SimulatedCalls(start: replay.cluster)
+    while !replay.isAtHead { calls.add(replay.stepForward(), replay.cluster) }
+    func describe(_ view: ClientHistoryView) -> [String] {
+      view.operations.map { "\($0.client) \($0.text) \($0.end != nil) \($0.isCulprit)" }
+    }
+    #expect(describe(calls.view) == describe(read), "\(label)")
   }
 
   @Test("Built-in scenarios show the same logs and reach the same verdict", arguments: BuiltInScenario.all.map(\.name))

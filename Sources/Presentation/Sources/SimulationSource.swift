@@ -72,9 +72,12 @@ final class SimulationSource: EventSource {
   var subject: EventSubject? { nil }
   var milestoneNames: [String] { simulation.milestones.filter { $0.event == simulation.cursor }.map { $0.kind.name } }
 
-  /// Converts the run to a trace, so that simulations and traces share the linearizability check.
   var clientHistory: ClientHistoryView? {
-    (try? TraceReader.runs(in: TraceExport.text(of: simulation, to: simulation.cursor)))?.first?.clientHistory
+    var run: Run = simulation
+    run.seek(to: 0)
+    var calls = SimulatedCalls(start: run.cluster)
+    while run.cursor < simulation.cursor { calls.add(run.stepForward(), run.cluster) }
+    return calls.view
   }
 
   var recordedEvents: ClosedRange<Int> { 0...eventCount }

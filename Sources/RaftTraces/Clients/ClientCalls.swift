@@ -1,5 +1,4 @@
 import ClusterView
-import RaftSimulation
 
 /// The client operations of a run, and whether they are linearizable.
 struct ClientCalls: Sendable {
@@ -13,7 +12,6 @@ struct ClientCalls: Sendable {
 
   private var calls: [Call] = []
   private var culprits: Set<Int> = []
-  private var verdict: String = "The run has no call events."
   /// The reason why linearizability was not checked for some or all keys, or nil if it was fully checked.
   private(set) var skipReason: String?
 
@@ -37,7 +35,6 @@ struct ClientCalls: Sendable {
       // disagree.
       check(replay, certainty: isOneFile ? .violation : .warning, &findings)
     }
-    if let skipReason, culprits.isEmpty { verdict = "Linearizability is not fully checked: \(skipReason)." }
   }
 
   /// Pairs each `call` event with its `return` event. Returns false if a call is missing from the trace.
@@ -90,35 +87,14 @@ struct ClientCalls: Sendable {
       histories[key, default: []].append(
         KeyOperation(number: number, kind: kind, value: value.map(symbols.bytes) ?? [], start: call.start, end: call.end))
     }
-    var (budget, undecidedCount): (Int, Int) = (2_000_000 + 20 * calls.count, 0)
-    var earliest: [KeyOperation] = []
-    for key in histories.keys.sorted() where !unknown.contains(key) {
-      var history: [KeyOperation] = histories[key] ?? []
-      // Only the earliest violation is reported. Once one is found, check the remaining keys only up to the time of that violation.
-      if let end = earliest.compactMap({ $0.end }).max() {
-        history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end }
-      }
-      let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
-      switch verdict {
-      case .linearizable: break
-      case .undecided: undecidedCount += 1
-      case .violated:
-        earliest = CulpritSearch.culprits(in: history, time: time)
-        budget -= 500_000
-      }
-      budget = max(budget, -1)
-      if budget < 0 && !earliest.isEmpty { break }
-    }
+    let check: HistoryCheck = HistoryCheck(histories.keys.sorted().compactMap { unknown.contains($0) ? nil : histories[$0] })
+    let earliest: [KeyOperation] = check.culprits
     let unchecked: Int = unknown.count { histories[$0] != nil }
     if unchecked > 0 { skipReason = "keys with an operation other than get, put and append, or a write without a value: \(unchecked)" }
-    if undecidedCount > 0 { skipReason = "keys with too many concurrent operations: \(undecidedCount)" }
+    skipReason = check.skipReason ?? skipReason
     if histories.isEmpty { skipReason = "needs get, put or append with a value" }
-    verdict = "The history is linearizable."
     guard let last = earliest.filter({ $0.kind == .get }).compactMap({ $0.end }).max() else { return }
     culprits = Set(earliest.map { $0.number })
-    verdict =
-      earliest.count == 1
-      ? "No write explains the highlighted operation." : "The \(earliest.count) highlighted operations cannot be linearized."
     findings.add(.linearizable, certainty, at: Int32(last), node: nil) {
       let shown: [String] = earliest.suffix(8).map { (operation: KeyOperation) -> String in
         let call: Call = calls[operation.number]
@@ -149,7 +125,8 @@ struct ClientCalls: Sendable {
   /// Returns the operations for display, using event numbers as times. The caller adds markers for crashes, restarts and elections.
   func view(_ replay: Replay) -> ClientHistoryView {
     var view: ClientHistoryView = ClientHistoryView()
-    view.verdict = verdict
+    view.verdict =
+      calls.isEmpty ? "The run has no call events." : HistoryCheck.verdict(culpritCount: culprits.count, skipReason: skipReason)
     for (number, call) in calls.enumerated() {
       var operation: ClientHistoryView.Operation = ClientHistoryView.Operation(
         client: call.report.client.map(replay.text) ?? "?", text: Self.text(of: call, replay), start: call.start + 1,
