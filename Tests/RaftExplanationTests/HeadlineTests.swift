@@ -7,7 +7,7 @@ import Testing
   @Test(
     "A commit's headline does not understate how many voters have the value",
     arguments: [
-      (1, "", "It is the only voter."),
+      (1, "", "There is only one voter."),
       (2, "deliver all MsgApp\ndeliver 2>1 MsgAppResp", "Both voters have it; a majority is 2."),
       // S3 has the value too, but the leader does not know that yet.
       (3, "deliver all MsgApp\ndeliver 2>1 MsgAppResp", "At least 2 of 3 voters have it; a majority is 2."),

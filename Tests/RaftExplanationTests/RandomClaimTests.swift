@@ -8,7 +8,7 @@ import Testing
 
 /// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {
-  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals }
+  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals, given, limits }
 
   let kind: Kind
   private(set) var run: Run
@@ -30,11 +30,37 @@ struct RandomRun {
       guard settings.fastPath else { break }
       settings.options = FastTrackOptions(
         appendsEagerly: isOn[0], avoidsStalls: isOn[1], votesByContentID: isOn[2], mergesMessages: isOn[3], boundsProposals: isOn[4])
+    case .given: settings = Self.settingsWithGivenState(seed: seed)
+    case .limits:
+      let optional = [
+        "fast yields proposals=1", "fast tuned window=2", "classic inflight=1 message=0", "fast uncommitted=20 volatile",
+        "fast tuned slow-disks leads-when-removed", "classic bootstrap slow-disks", "fast tuned checkquorum lease-reads learners=1",
+      ]
+      settings = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(optional[Int(seed) % optional.count])") ?? settings
     case .joint: settings.learnerCount = 1
     case .slowDisks: settings.hasSlowDisks = true
     case .reads: settings.readsByLease = settings.checkQuorum
     }
     (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
+  }
+
+  private static func settings(_ text: String) -> ClusterSettings? { try? Scenario.parse(text, file: "random").settings }
+
+  /// Draws logs until they make a state that can occur.
+  private static func settingsWithGivenState(seed: UInt64) -> ClusterSettings {
+    let (count, protocolWords) = (3 + Int(seed % 3), ["fast", "classic", "fast tuned", "fast slow-disks prevote"][Int(seed % 4)])
+    var state = seed
+    func pick(_ choices: [String]) -> String {
+      state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+      return choices[Int(state >> 33) % choices.count]
+    }
+    while true {
+      let logs = (1...count).map { node in
+        "given log \(node) a t1 " + pick(["", "✓ "]) + pick(["", "", "[b t2] ", "[b t2] [c t2] ", "[d t1] ", "[e t3] "])
+          + (protocolWords == "classic" ? "" : pick(["", "(x)", "(x)", "(y)", "(x) (z)", ".. (z)"]))
+      }
+      if let found = settings((["cluster nodes=\(count) seed=\(seed) \(protocolWords)"] + logs).joined(separator: "\n")) { return found }
+    }
   }
 
   /// Applies one input. Most runs elect a leader before any faults are injected.
@@ -54,11 +80,13 @@ struct RandomRun {
       let changes = [MemberChange(kind: .add, node: 7), MemberChange(kind: turn % 4 == 0 ? .learner : .remove, node: node)]
       return .joint(JointChange(changes, transition: turn % 5 < 3 ? .jointExplicit : .auto))
     case .joint where event % 45 == 40: return .leaveJoint
-    case .removals where event % 50 == 31: return .member(MemberChange(kind: .remove, node: NodeID(2 + seed % 2)))
+    case .removals where event % 50 == 31, .limits where event % 50 == 31:
+      return .member(MemberChange(kind: .remove, node: NodeID(2 + seed % 2)))
     case .removals where event % 10 == 5: return .propose(node: NodeID(2 + seed % 2), value: "r\(event)")
-    case .reads where event % 7 == 3: return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
+    case .reads where event % 7 == 3, .limits where event % 14 == 3:
+      return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
     case _ where event % 23 == 9: break
-    case .joint, .slowDisks, .removals: return event % 2 == 0 ? run.nextStepInput() : nil
+    case .joint, .slowDisks, .removals, .given, .limits: return event % 2 == 0 ? run.nextStepInput() : nil
     default: return nil
     }
     let kinds: [MessageKind] = [.append, .appendResponse, .vote, .heartbeat, .fastVote, .voteResponse, .readIndexResponse]
@@ -66,8 +94,8 @@ struct RandomRun {
     case 0: .block([Link(from: node, to: other)], kinds[turn % kinds.count])
     case 1: .loseMessages([Link(from: node, to: other)], percent: turn % 2 == 0 ? 100 : 50)
     case 2: run.cluster.network.messages.first.map { .hold($0.number) }
-    case 3: kind == .slowDisks ? .stallDisk(node, true) : .crash(node, .now)
-    case 4: kind == .slowDisks ? .holdApplication(node, true) : .forgetLeader(node)
+    case 3: run.settings.hasSlowDisks ? .stallDisk(node, true) : .crash(node, .now)
+    case 4: run.settings.hasSlowDisks ? .holdApplication(node, true) : .forgetLeader(node)
     case 5, 6: .compact(node, nil)
     default: .transfer(to: node)
     }

@@ -51,10 +51,14 @@ extension HeadlineText {
     if context.ui.isPlaying { return "" }
     if !run.isAtHead { return run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
-      return "Press \(keys.name(of: .forward)) to deliver the next message."
+      let isWrite: Bool = if case .persist = run.nextStepInput() { true } else { false }
+      return "Press \(keys.name(of: .forward)) to \(isWrite ? "complete the next write" : "deliver the next message")."
     }
-    if run.cluster.node(context.ui.selectedNode)?.isAlive == false { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
-    if view.leader == nil { return "Press \(keys.name(of: .campaign)) to start an election at \(selected)." }
+    guard let node = run.cluster.running(context.ui.selectedNode) else { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
+    if view.leader == nil {
+      return node.role == .leader || node.replica.campaignRejectionReason() != nil
+        ? "Press \(keys.name(of: .playPause)) to let time pass." : "Press \(keys.name(of: .campaign)) to start an election at \(selected)."
+    }
     if !view.network.sides.isEmpty {
       return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
     }

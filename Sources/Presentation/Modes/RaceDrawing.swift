@@ -114,7 +114,8 @@ struct RaceDrawing {
       let leaders: [NodeID] = [mode.race.fast.leaderID, mode.race.classic.leaderID].compactMap { $0 }
       if leaders.count < 2 { return Banner(text: "Waiting for an election", role: .candidate) }
       return Banner(
-        text: leaders[0] == leaders[1] ? "\(nodeName(leaders[0])) is the new leader" : "Both clusters have a new leader", role: .leader)
+        text: leaders[0] == leaders[1] ? "\(nodeName(leaders[0])) is the new leader" : "The two clusters have different leaders",
+        role: .leader)
     }
     if let waitText = row.waitText { return Banner(text: "No winner: \(waitText)", role: .candidate) }
     guard let lead = RaceLead.latest(mode.race.rows, unit: mode.unit) else {

@@ -88,18 +88,19 @@ struct RecoveryOverlay: Component {
   }
 
   private static func grantLines(_ report: RecoveryReport) -> [StyledText] {
+    let count: String = "\(report.grantCount)" + (report.isJoint ? "" : " of \(report.quorum) needed")
+    let isReached: Bool = report.isJoint ? report.wonByEvent != nil : report.grantCount >= report.quorum
     var lines = [
-      StyledText("votes  ", .dim)
-        + StyledText("\(report.grantCount) of \(report.quorum) needed", report.grantCount >= report.quorum ? .reached : .shortfall, .bold)
-        + StyledText("   the candidate's log ends at index \(report.logEnd.index), term \(report.logEnd.term)", .dim)
+      StyledText("votes  ", .dim) + StyledText(count, isReached ? .reached : .shortfall, .bold)
+        + StyledText("   it campaigned with a log up to index \(report.logEnd.index), term \(report.logEnd.term)", .dim)
     ]
     for grant in report.grants {
-      let own = grant.messages.isEmpty ? "own vote" : grant.messages.map { "message \($0)" }.joined(separator: ", ")
-      let entries = grant.reportedCount == 1 ? "1 entry" : "\(grant.reportedCount) entries"
-      lines.append(
-        StyledText(
-          "  \(nodeName(grant.voter))  reports \(entries)   \(own), event \(grant.event)\(grant.isLate ? ", too late to count" : "")",
-          grant.isLate ? .dim : .text))
+      let source: String = grant.messages.isEmpty ? "own vote" : grant.messages.map { "message \($0)" }.joined(separator: ", ")
+      // The candidate's own entries are known only as far as they were recovered.
+      let reports: String =
+        report.isFastPath && !grant.messages.isEmpty ? ", reports \(counted(grant.reportedCount, "entry", "entries"))" : ""
+      let text: String = "  \(nodeName(grant.voter))  \(source), event \(grant.event)\(reports)\(grant.isLate ? ", too late to count" : "")"
+      lines.append(StyledText(text, grant.isLate ? .dim : .text))
     }
     for refusal in report.refusals {
       let message = refusal.message.map { "   message \($0), event \(refusal.event)" } ?? ", event \(refusal.event)"
@@ -109,17 +110,19 @@ struct RecoveryOverlay: Component {
   }
 
   private static func slotLines(_ report: RecoveryReport, _ glyphs: GlyphSet) -> [StyledText] {
-    var lines: [StyledText] = []
+    var lines: [StyledText] = report.isRunning ? [StyledText("If it could win with only these votes:", .dim)] : []
     for slot in report.slots {
       lines.append(
         StyledText("index \(slot.index)", .heading, .bold)
-          + StyledText("   a value must be chosen if \(report.majority) voters report it", .dim))
+          + StyledText("   a value must be chosen if \(counted(report.majority, "voter reports", "voters report")) it", .dim))
       lines += slot.reports.map { line(of: $0) }
       lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
       let verdict = slot.isByMajority ? "must be chosen" : "may be chosen"
       var choice = StyledText("  \(glyphs.arrowRight) ", .dim)
       choice.append(EntryValue.quoted(tag: slot.choice.tag), .leaderApproved, .bold)
-      choice.append("  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict); appended in term \(slot.newTerm)", .text)
+      choice.append(
+        "  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict)\(report.isRunning ? "" : "; appended in term \(slot.newTerm)")",
+        .text)
       lines += [choice, StyledText()]
     }
     if let end = report.endIndex { lines += endLines(report, end) }

@@ -66,7 +66,7 @@ struct WhyNotOverlay: Component {
     var lines: [StyledText] = [tabs, StyledText(), StyledText(subject.conclusion, .title, .bold) + StyledText(causes)]
     if let outlook = subject.outlook { lines.append(StyledText(outlook)) }
     if let advice = subject.advice { lines += Self.lines(of: advice, width: width - 4) }
-    let details: [String] = subject.needs.map { $0.text } + subject.obstacles.map { $0.sentence }
+    let details: [String] = subject.details
     if !details.isEmpty { lines += [StyledText()] + details.map { StyledText("  " + $0) } }
     if !waiting.texts.isEmpty { lines += [StyledText(), StyledText("Still waiting", .dim)] + waiting.texts.map { StyledText("  " + $0) } }
     if waiting.omittedCount > 0 { lines.append(StyledText("  and \(waiting.omittedCount) more", .dim)) }

@@ -99,7 +99,7 @@ extension LessonPane {
       lines += Self.packed([StyledText("Solution:", .title, .bold)] + commands.map { StyledText($0, .prompt) }, width: width)
       return lines + (progress.outcome == nil || task.conclusion.isEmpty ? [] : [StyledText(task.conclusion, .text)])
     }
-    lines += Self.packed(allowed(in: task, context.keys), width: width)
+    lines += Self.packed(allowed(in: task, context), width: width)
     guard let hint: Int = progress.hint else { return lines }
     return lines + [StyledText("Hint \(hint + 1) of \(task.hints.count): ", .title, .bold) + StyledText(task.hints[hint], .explanation)]
   }
@@ -113,13 +113,16 @@ extension LessonPane {
   }
 
   /// Lists the allowed verbs, each with its key or as a palette command.
-  private func allowed(in task: LessonTask, _ keys: KeyMap) -> [StyledText] {
+  private func allowed(in task: LessonTask, _ context: RenderContext) -> [StyledText] {
+    let keys: KeyMap = context.keys
     func item(_ key: String, _ verb: String) -> StyledText { StyledText(key, .text, .bold) + StyledText(verb, .dim) }
     var items: [StyledText] = task.allowed.filter { Self.messageActions[$0] == nil }.map { verb in
       Self.actions.first { $0.verb == verb }.map { item(keys.name(of: $0.action) + " ", verb) } ?? item(":", verb)
     }
     let onMessages: [StyledText] = task.allowed.compactMap { verb in Self.messageActions[verb].map { item(keys.name(of: $0) + " ", verb) } }
-    if !onMessages.isEmpty { items += [StyledText("in Messages (\(keys.name(of: .nextPane))):", .dim)] + onMessages }
+    // The logs come between this pane and the messages.
+    let way: String = context.ui.isFocused ? " (\(keys.name(of: .nextPane)) twice)" : ""
+    if !onMessages.isEmpty { items += [StyledText("in Messages\(way):", .dim)] + onMessages }
     return items.isEmpty ? [] : [StyledText("Allowed:", .title, .bold)] + items
   }
 

@@ -35,8 +35,8 @@ extension Explainer {
     let values: String = valuesAt(message.entries.map { ($0.index, value(of: $0).phrase) })
     guard message.reject else { return "\(values), term \(message.term)" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
-    let state: String = message.entries.isEmpty ? "index \(message.index) is taken" : "the leader has already put \(values)"
-    return "a rejection, because \(state). The next free index is \(message.rejectHint)"
+    let what: String = message.entries.isEmpty ? " for index \(message.index)" : ", because the leader has already put \(values)"
+    return "a rejection\(what). The next free index is \(message.rejectHint)"
   }
 
   private func grant(_ message: Message) -> String {

@@ -154,6 +154,16 @@ extension QuorumCount {
 }
 
 extension VoteRefusal {
+  var rule: Rule {
+    switch self {
+    case .votedFor, .leaderKnown: .oneVote
+    case .logNotUpToDate: .r8
+    case .belowCompacted: .r12
+    case .leaseNotExpired: .leaderLease
+    case .staleTerm: .terms
+    }
+  }
+
   func phrase(voter: NodeID, candidate: NodeID, _ candidateLast: EntryPosition, _ ownLast: EntryPosition) -> String {
     switch self {
     case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"

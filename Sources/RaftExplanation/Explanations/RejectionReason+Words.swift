@@ -11,23 +11,23 @@ extension RejectionReason {
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
     switch self {
     case .noLeader(let term):
-      let principle: String = "Proposals and reads go through the leader. A node does not queue them, so the client has to retry later."
+      let principle: String = "This request has to go through a leader, so the client has to retry later."
       return ("drops the request: it does not know of a leader in term \(term)", .throughLeader, principle)
     case .handingOver(let successor):
       let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
       return ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
     case .removed:
       let principle: String = "A removed leader leads only until another one is elected, and appends no new entries."
-      return ("drops the proposal: it is still the leader but has been removed from the cluster", .oneChange, principle)
+      return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, principle)
     case .tailFull(let bytes, let committed, _, let proposed, let limit):
       let state: String = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
       let cause: String =
         bytes + proposed > limit
         ? "\(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(limit)"
         : "its self-approved entries must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
-      return ("drops the proposal: \(cause)", .flowControl, "Entries use memory until they are applied. The client may retry later.")
+      return ("drops the proposal: \(cause)", nil, "Entries use memory until they are applied. The client may retry later.")
     case .leads(let term):
-      return ("does not campaign: it is already the leader of term \(term)", .oneVote, "A leader has no reason to start an election.")
+      return ("does not campaign: it is already the leader of term \(term)", nil, "A leader has no reason to start an election.")
     case .promotionUnapplied(let leader):
       let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
       return (text, .oneChange, unapplied)
@@ -37,9 +37,9 @@ extension RejectionReason {
       return (text, .oneChange, unapplied)
     case .learner(node): return ("cannot campaign: it is a learner", .learners, learners)
     case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, learners)
-    case .stranger(node): return ("cannot campaign: it is not a member of the cluster", .majority, members)
-    case .stranger(let other): return ("ignores the message: \(nodeName(other)) is not in its configuration", .majority, members)
-    case .successorUnknown(let other): return ("remains the leader: \(nodeName(other)) is not in its configuration", .majority, members)
+    case .stranger(node): return ("cannot campaign: it is not in its own configuration", nil, members)
+    case .stranger(let other): return ("ignores the message: \(nodeName(other)) is not in its configuration", nil, members)
+    case .successorUnknown(let other): return ("remains the leader: \(nodeName(other)) is not in its configuration", nil, members)
     case .installing:
       let principle: String = "A snapshot replaces the log once it is on disk. Until then, a node cannot tell voters where its log ends."
       return ("cannot campaign: it is still writing a snapshot to disk", .snapshots, principle)
@@ -48,8 +48,8 @@ extension RejectionReason {
     case .underWay(let successor):
       return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "A second request changes nothing.")
     case .cannotForgetSelf(let term):
-      return ("has no leader to forget: it is the leader of term \(term) itself", .oneVote, "A leader does not follow another node.")
-    case .noLeaderToForget: return ("has no leader to forget", .terms, "A node learns of a leader only from that leader's messages.")
+      return ("has no leader to forget: it is the leader of term \(term) itself", nil, "A leader does not follow another node.")
+    case .noLeaderToForget: return ("has no leader to forget", nil, "A node learns of a leader only from that leader's messages.")
     case .leaseHolds:
       let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
       return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)
@@ -57,7 +57,7 @@ extension RejectionReason {
       return ("already has a snapshot at index \(index) and has applied nothing since", .snapshots, "A new snapshot would be identical.")
     case .noVoterLeft(let index):
       let principle: String = "Without voters the cluster could never elect a leader or commit again. To shut it down, stop its nodes."
-      return ("keeps its configuration: the committed change at index \(index) would leave no voters", .majority, principle)
+      return ("keeps its configuration: the committed change at index \(index) would leave no voters", nil, principle)
     case .halted: return ("does nothing: it has halted", nil, "A node halts when it detects a broken rule or lost data.")
     case .logLost(let commit, let last, let fault?):
       return (
@@ -66,7 +66,7 @@ extension RejectionReason {
           + "Only a new leader would check this log again."
       )
     case .logLost(let commit, let last, nil):
-      return ("rejects commit index \(commit): its own log ends at index \(last)", .r15, "A node commits only entries that it has.")
+      return ("rejects commit index \(commit): its own log ends at index \(last)", .commitIndex, "A node commits only entries that it has.")
     case .committedDiffers(let index, let leader, let faults):
       return (
         "rejects the entries from \(nodeName(leader)): it has a different entry committed at index \(index)\(blaming(faults))",

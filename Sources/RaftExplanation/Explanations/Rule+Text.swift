@@ -29,7 +29,7 @@ extension Rule {
     case .r4:
       Text(
         "R4", "choosing a value",
-        "once a classic quorum has voted, the leader appends the value with the most votes. It chooses only once per index and term.")
+        "the leader appends the value with the most votes so far. It chooses only once per index and term.")
     case .r5:
       Text(
         "R5", "fast commit",
@@ -41,8 +41,7 @@ extension Rule {
     case .r7:
       Text(
         "R7", "appending",
-        "logs are matched by index and term. Appended entries replace self-approved ones. A follower keeps any entries that it truncates "
-          + "as self-approved."
+        "logs are matched by index and term. A leader's entry replaces a self-approved or conflicting one at the same index."
       )
     case .r8: Text("R8", "comparing logs", "logs are compared by their last leader-approved entry; self-approved entries do not count.")
     case .r9:
@@ -159,7 +158,8 @@ extension Rule {
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
     case .throughLeader:
       Text(
-        "through the leader", "Raft paper §8", "proposals and reads go to the leader; a node with no known leader drops them.",
+        "through the leader", "Raft paper §8",
+        "a follower forwards the requests that only a leader can serve, or drops them if it knows of no leader.",
         "Raft paper §8; thesis 6.2; etcd/raft raft.go, stepFollower")
     case .leaderAppendOnly:
       Text(

@@ -81,8 +81,10 @@ public struct RecoveryReport: Hashable, Sendable {
   /// The granted votes, in order of arrival.
   public var grants: [Grant]
   public var refusals: [Refusal]
-  /// How many votes are needed to win.
+  /// How many votes are needed to win. If ``isJoint``, this is the number needed from the new voters.
   public var quorum: Int
+  /// Whether the candidate needs a majority of both the old and the new voters.
+  public var isJoint: Bool = false
   /// How many of the counted voters must report the same value to form a majority.
   public var majority: Int
   /// The indexes at which at least one voter reported an entry, in ascending order.

@@ -19,7 +19,7 @@ struct RecoveryReporter {
         let answer = election.answers.first { $0.voter == voter && !$0.isGrant }
         return RecoveryReport.Refusal(voter: voter, message: answer?.message, event: answer?.event ?? election.event)
       },
-      quorum: election.quorum, majority: QuorumSize.reports(grants: counted), slots: slots,
+      quorum: election.quorum, isJoint: isJoint(election), majority: QuorumSize.reports(grants: counted), slots: slots,
       lateReports: lateReports(of: election), endIndex: found.1, needsMajority: cluster.settings.boundsProposals,
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
@@ -91,9 +91,15 @@ struct RecoveryReporter {
       event: source?.event)
   }
 
+  private func isJoint(_ election: Election) -> Bool {
+    election.count.map { $0.outgoing != nil } ?? (cluster.replica(of: election.candidate)?.tracker.config.voters.isJoint == true)
+  }
+
   private func headline(of election: Election, grantCount: Int, slotCount: Int) -> String {
     let name = nodeName(election.candidate)
     switch election.outcome {
+    case .running where isJoint(election):
+      return "\(name) is a candidate in term \(election.term), and needs a majority of both the old and the new voters"
     case .running:
       return "\(name) is a candidate in term \(election.term) and has \(grantCount) of the \(counted(election.quorum, "vote")) it needs"
     case .lost(_, let reason): return "\(name) did not win term \(election.term): \(Self.words(for: reason))"

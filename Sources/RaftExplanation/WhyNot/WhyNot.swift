@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
 public struct WhyNot: Hashable, Sendable {
@@ -137,7 +138,12 @@ extension WhyNot {
       claims += search.claims(about: findings.goal)
       advice = Advice(search, goal: findings.goal, in: run)
       if search.ways.isEmpty, let wait = search.wait {
-        outlook = wording.sentences([.wait(goal: findings.goal, wait: wait)]) + "."
+        // Waiting may fill the index without committing the value that the user has in mind.
+        if case .commit(_, nil) = subject, expected == nil, advice != nil {
+          outlook = nil
+        } else {
+          outlook = wording.sentences([.wait(goal: findings.goal, wait: wait)]) + "."
+        }
       } else if advice == nil {
         outlook = search.isComplete ? "The search found no commands that would help." : "The search gave up before it found a way forward."
       }
@@ -145,11 +151,23 @@ extension WhyNot {
     statements = claims.map { $0.flatStatement.saying(wording.sentences([$0])) }
   }
 
-  /// The whole answer as plain text.
-  public var lines: [String] {
-    [headline] + needs.map { "  \($0.text)" } + obstacles.map { "  \($0.sentence)" }
-      + [outlook, advice?.text, rule?.citation].compactMap { $0 }
+  /// The needs and the obstacles as sentences. Nodes that would respond alike share one.
+  public var details: [String] {
+    var groups: [(nodes: [NodeID], first: Obstacle)] = []
+    for obstacle in obstacles {
+      let isShared: Bool = obstacle.startsWithVerb && obstacle.text.hasPrefix("would ") && !obstacle.text.contains(text: ". ")
+      if isShared, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
+        groups[position].nodes.append(obstacle.node)
+      } else {
+        groups.append(([obstacle.node], obstacle))
+      }
+    }
+    return needs.map { $0.text }
+      + groups.map { $0.nodes.count == 1 ? $0.first.sentence : "Each of \(nodeNames($0.nodes)) \($0.first.text)" }
   }
+
+  /// The whole answer as plain text.
+  public var lines: [String] { [headline] + details.map { "  " + $0 } + [outlook, advice?.text, rule?.citation].compactMap { $0 } }
 }
 
 extension WhyNot.Need {

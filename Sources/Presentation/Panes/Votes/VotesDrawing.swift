@@ -78,7 +78,7 @@ struct VotesDrawing {
   var key: [StyledText] {
     let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
-      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "cut off"),
+      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "unreachable"),
     ]
     return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
   }

@@ -23,7 +23,7 @@ struct EventAnalysis {
       case .was, .leaderLastIndex:
         prefix.append(fact)
         continue
-      case .committedConflictingValue, .decision(_, .classicProposed(nil, .noLeader)): break
+      case .committedConflictingValue, .decision(_, .classicProposed(nil, _)): break
       // Don't report a queued write that contains only the commit index, because no message has to wait for it.
       case .writeWaits(_, let write, _) where !write.isReliedOn: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
@@ -80,12 +80,13 @@ struct EventAnalysis {
       for case .decision(node, .fastVoteCounted(index, _, _, _, let votes, _)) in record.facts[..<position] { count = votes }
       return count == 0 ? [] : [.votesWithoutValue(leader: node, index: index, count: count)]
     case .decision(let node, .slotFilled), .decision(let node, .slotTaken): return nonVoter(node)
-    case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from)
+    case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from, orReplaced: true)
+    case .lost(let item, .cutOff): return [.afterwards(.fault(fault: fault(stopping: item)))]
     case .denied(let node, .leads): return replaced(node)
     case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
     case .decision(_, .entriesCut(let leader, _, _)), .decision(_, .slotReplaced(_, _, let leader)),
       .decision(_, .frontiersLearned(let leader, _, _)):
-      return formerLeader(leader)
+      return formerLeader(leader, orReplaced: true)
     case .decision(let node, .confChangeApplied): return [.configured(node: node, source: source(at: position, of: node))]
     case .decision(let node, .appendAccepted(_, _, let last, 1...)):
       let isChanged: Bool = record.facts.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
@@ -101,7 +102,11 @@ struct EventAnalysis {
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map { $0.link.to }
       let counts: [NodeID: Int] = receivers.counts()
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
-      return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
+      let only: NodeID? = attempt > 1 && most.count == 1 ? most[0] : nil
+      let omitsSome: Bool = only == nil && run.nodeIDs.contains { $0 != node && counts[$0] == nil && context.summary(of: $0) != nil }
+      guard !receivers.isEmpty else { return [] }
+      return [.proposalSent(node: node, index: index, only: only)]
+        + (omitsSome ? [.sent(node: node, kind: .fastProposal, to: counts.keys.sorted())] : [])
     case .decision(let node, .fastVoteSent(let leader, _, _, _)) where leader != node && !run.settings.isRecorded:
       return context.sent.contains { $0.kind == .fastVote && $0.link.from == node }
         ? nonVoter(node) : [.voteNotSent(node: node)] + nonVoter(node)
@@ -128,8 +133,6 @@ struct EventAnalysis {
   private func remarks(on fact: Fact) -> [EventClaim] {
     switch fact {
     case .ticked: return sent
-    case .lost(let item, .cutOff):
-      return run.at(record.number).cluster.faults(on: item.link, [item.message.kind]).prefix(1).map { .afterwards(.fault(fault: $0)) }
     case .decision(let node, .fastProposed(let index, let content, _)) where !run.settings.isRecorded:
       return prospects(of: content, at: index, proposer: node).map { .afterwards($0) }
     case .delivered(let item):
@@ -188,9 +191,21 @@ struct EventAnalysis {
     context.successor(of: node).map { [.replaced(node: node, by: $0.node, term: $0.term)] } ?? []
   }
 
-  private func formerLeader(_ node: NodeID) -> [EventClaim] {
+  private func formerLeader(_ node: NodeID, orReplaced: Bool = false) -> [EventClaim] {
     guard let term = record.delivered?.message.term, record.delivered?.sender == node else { return [] }
-    return context.summary(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
+    guard context.summary(of: node).map({ $0.role == .leader && $0.term == term }) == true else {
+      return [.formerLeader(node: node, term: term)]
+    }
+    return orReplaced ? replaced(node) : []
+  }
+
+  /// The record does not say whether a link was cut or blocked. Replaying is slow, so do it only if this kind was ever blocked there.
+  private func fault(stopping item: InFlightMessage) -> Fault {
+    let wasBlocked: Bool = run.milestones.contains { milestone in
+      guard milestone.kind == .fault, case .block(let links, item.message.kind)? = run.input(of: milestone.event) else { return false }
+      return links.contains(item.link)
+    }
+    return wasBlocked && !run.at(record.number).cluster.network.isCut(item.link) ? .blocked(item.link, item.message.kind) : .cut(item.link)
   }
 
   /// Claims that describe the messages sent during the event, one for each combination of sender and message kind.

@@ -10,8 +10,8 @@ extension EventWording {
     case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader)
     case .campaignStarted(let term, let preVote, let last):
       let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
-      return line(node, text, .election, preVote ? .preVote : .r8).about(preVote ? nil : .campaign)
-        .because("\(causeOfElection(name)) Each voter compares the candidate's \(explainer.log) with its own.")
+      return line(node, text, .election, preVote ? .preVote : facts.hasTick ? .electionTimeout : nil).about(preVote ? nil : .campaign)
+        .because(causeOfElection(name))
     case .voteGranted(let candidate, let term, let preVote, let last, let ownLast, let hints):
       return voteGranted(node, candidate, term, preVote, last, ownLast, hints)
     case .voteRefused(let candidate, let term, let preVote, let reason, let last, let ownLast):
@@ -34,7 +34,7 @@ extension EventWording {
       if let rejection = reason.rejection(of: to) { return rejected(node, rejection) }
       return reason == .noLeader
         ? line(node, "drops the transfer request: it does not know of a leader", .refused, .throughLeader)
-        : line(node, "is already the leader, so there is nothing to transfer", .refused, .leadershipTransfer)
+        : line(node, "is already the leader, so there is nothing to transfer", .refused)
 
     // MARK: Replication
 
@@ -69,17 +69,18 @@ extension EventWording {
       let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
       let reported: LogIndex = max(commit, fast > commit ? 0 : message?.commit ?? 0)
       let limit: String = ", so \(name) stops at index \(commit)"
-      return line(node, "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)", .leaderApproved, .r15)
+      let text: String = "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)"
+      return line(node, text, .leaderApproved, fast > commit ? .r15 : .commitIndex)
         .because("\(leading(leader)), and reported that the log is committed up to index \(max(reported, fast)).")
         .inGeneral("A follower commits only entries that are known to match the leader's log\(reported > commit ? limit : "").")
     case .snapshotRestored(let position, rebased: true):
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
       for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
-      return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
+      return line(node, text, .leaderApproved, .snapshots)
         .because("\(name) needs entries that the leader has compacted. The snapshot covers the log up to index \(position.index).")
     case .snapshotRestored(let position, _):
       let text: String = "keeps its log: it already has every entry in the snapshot at \(logPosition(position))"
-      return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
+      return line(node, text, .leaderApproved, .snapshots)
     case .snapshotSent(let to, let position):
       let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)) in place of entries that it has compacted"
       return line(node, text, .neutral, .r12)
@@ -104,15 +105,12 @@ extension EventWording {
       let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
       let text: String = "discards its self-approved \(explainer.quoted(content)) at index \(index): \(winner) another value for that index"
       return line(node, text, .selfApproved, .r7)
-        .because("\(leading(leader)). A leader's entry replaces a self-approved one.")
+        .because("A leader's entry replaces a self-approved one.")
     case .demoted(let index, let content, let term):
       let text: String =
         "truncates \(explainer.quoted(content)) (term \(term)) from its log after a conflict, but keeps a self-approved copy at index \(index)"
       return line(node, text, .selfApproved, .r7)
-        .because(
-          "\(name) must truncate the entry, but a fast commit may have relied on this copy, so \(name) keeps it outside the log."
-        )
-        .inGeneral("When a node votes in an election, it reports such entries to the candidate.")
+        .because("A fast commit may have relied on this copy, so \(name) keeps it to report to the next candidate.")
     case .fastVoteSent(let leader, _, let first, let last):
       let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
       guard isVoter else {
@@ -120,8 +118,9 @@ extension EventWording {
           nonVoting(node))
       }
       let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
-      return line(node, "\(text) for \(indexRange(first, last))\(leader == node ? "" : " to \(nodeName(leader))")", .selfApproved, .l4)
-        .because("A fast vote tells the leader which value \(name) has stored at an index. The leader counts the votes for each value.")
+      let receiver: String = leader == node ? "" : " to \(nodeName(leader))"
+      return line(node, "\(text) for \(indexRange(first, last))\(receiver)", .selfApproved, first < last ? .l4 : .r2)
+        .because("A fast vote tells the leader which value \(name) has stored at an index.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
     case .fastVoteIgnored(let voter, let index, let reason):
@@ -148,8 +147,7 @@ extension EventWording {
         explainer.isOff(.recoveryStopsWithoutMajority)
         ? ", where its no-op will go" : ": no node reported a value for that index, so it appends its no-op there"
       return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
-        .inGeneral(
-          "None of the nodes that elected \(name) had a value at index \(index), so nothing can have been committed there.")
+        .inGeneral("The nodes that elected \(name) would have reported any value that was committed at index \(index).")
     case .fastTrackOpened(let commit, let barrier):
       let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
@@ -173,12 +171,11 @@ extension EventWording {
           "an earlier change may still be pending, since it has applied index \(applied) but not yet index \(index)"
         case .jointConfiguration: "it has to leave the joint configuration first"
         case .notJoint: "the configuration is not joint, so there is nothing to leave"
-        case .noopUncommitted: reason.description
+        case .noopUncommitted: "it has not committed its own no-op yet"
         }
-      let refusal: Line = line(node, "replaces the membership change with a no-op: \(cause)", .refused, .oneChange)
-      if case .notJoint = reason { return refusal }
-      return refusal.because(
-        "A leader makes one change at a time, because two concurrent changes could produce quorums that do not overlap.")
+      let text: String = "replaces the membership change with a no-op: \(cause)"
+      if case .notJoint = reason { return line(node, text, .refused) }
+      return line(node, text, .refused, .r14).because("Two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
       let why: String = "The read can be answered once index \(index) is applied."
@@ -275,10 +272,8 @@ extension EventWording {
       "\(QuorumSize.classic(voters: voters.count)) of \(counted(voters.count, noun))"
     }
     let isJoint: Bool = !state.votersOutgoing.isEmpty
-    var rule: Rule? = nil
-    for case .configured(_, let source) in claims.details { rule = source == .change ? .r14 : source == .snapshot ? .snapshots : nil }
     let text: String = "now uses \(isJoint ? "" : "a configuration with ")\(Explainer.words(for: state))"
-    return line(node, text, .membership, isJoint ? .jointQuorums : rule)
+    return line(node, text, .membership, isJoint ? .jointQuorums : nil)
       .because(claims.details.map { sentence($0) + "." }.joined())
       .inGeneral(
         "An election or a \(settings.fastPath ? "classic " : "")commit needs "

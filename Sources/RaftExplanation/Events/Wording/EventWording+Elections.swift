@@ -8,7 +8,7 @@ extension EventWording {
     case .campaignAsked?: "\(name) was asked to start an election."
     case .ticked?: "\(name) has not heard from a leader for an election timeout."
     case .delivered(let item)? where item.message.kind == .timeoutNow:
-      "\(nodeName(item.sender)) is transferring leadership and told \(name) to start an election."
+      "\(nodeName(item.sender)) told \(name) to start an election, in order to transfer leadership."
     case .delivered?, .persisted?: "\(name) has won the pre-vote."
     default: "\(name) starts an election."
     }
@@ -21,7 +21,7 @@ extension EventWording {
       line(node, "becomes the leader of term \(term)", .election, .r1).about(.newLeader)
         .inGeneral("A quorum voted for \(name) in term \(term), so no other node can win that term.")
     case .candidate:
-      line(node, "becomes a candidate in term \(term)", .election, .oneVote)
+      line(node, "becomes a candidate in term \(term)", .election)
         .because("\(causeOfElection(name)) It moves to term \(term) and votes for itself.")
     case .preCandidate:
       line(node, "becomes a pre-candidate and stays in term \(term)", .election, .preVote)
@@ -51,13 +51,14 @@ extension EventWording {
         .comparing(was.term < term ? ["\(term) > \(was.term)"] : [])
     }
     let refused: String = "So many voters refused \(name) that it cannot reach a quorum."
+    let hasLostQuorum: Bool = facts.contains { if case .decision(node, .quorumLost) = $0 { true } else { false } }
     return switch was.role {
+    case .leader where hasLostQuorum:
+      line(node, "steps down as leader of term \(term): it has not heard from a quorum", .election, .checkQuorum)
+        .because("The others may have elected a new leader.")
     case .leader:
-      line(
-        node, "steps down as leader of term \(term): it \(was.isVoter ? "has not heard from a quorum" : "is no longer a voter")", .election
-      )
-      .because(
-        was.isVoter ? "The others may have elected a new leader." : "It has applied a membership change that removes it as a voter.")
+      line(node, "steps down as leader of term \(term): it is no longer a voter", .election)
+        .because("It has applied a membership change that removes it as a voter.")
     case .candidate: line(node, "loses the election for term \(term)", .election, .r1).because("\(refused) It becomes a follower again.")
     case .preCandidate:
       line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
@@ -96,19 +97,14 @@ extension EventWording {
     var text: String =
       "refuses \(nodeName(candidate))'s \(preVote ? "pre-vote" : "vote") request for term \(term): "
       + reason.phrase(voter: node, candidate: candidate, last, own)
+    let refusal: Line = line(node, text, .refused, reason.rule)
     switch reason {
-    case .votedFor: return line(node, text, .refused, .oneVote).because("A node votes once per term.")
-    case .leaderKnown:
-      return line(node, text, .refused, .oneVote)
-        .because("Term \(term) already has a leader, so another vote is pointless.")
-    case .staleTerm: return line(node, text, .refused, .terms).because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
+    case .votedFor, .leaderKnown: return refusal.because("A node votes once per term, and not in a term whose leader it knows.")
+    case .staleTerm: return refusal.because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
     case .logNotUpToDate:
-      return line(node, text, .refused, .r8)
-        .because("The candidate's log is less up to date and may lack committed entries.")
-        .comparing([Self.compare(last, own)])
+      return refusal.because("The candidate's log is less up to date and may lack committed entries.").comparing([Self.compare(last, own)])
     case .belowCompacted(let index):
-      return line(node, text, .refused, .r12)
-        .because("\(nodeName(node)) has compacted entries that the candidate lacks, so it cannot report them.")
+      return refusal.because("\(nodeName(node)) has compacted entries that the candidate lacks, so it cannot report them.")
         .comparing([comparison(last.index, index)])
     case .leaseNotExpired(let ticks):
       text =
@@ -169,7 +165,7 @@ extension EventWording {
     let needed: String = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
     let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
     return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
-      .because("Too few votes are left for a quorum. The next timeout starts a new term, and random timeouts make another split unlikely.")
+      .because("Too few votes are left for a quorum. Election timeouts are random, which makes another split unlikely.")
   }
 }
 

@@ -9,8 +9,8 @@ extension EventWording {
     func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
     func messageFault(_ text: String, _ kind: LineKind = .fault) -> Line { network(text, kind).about(.messageFault) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
-    func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
-      line(node, text, kind, rule).because("This simulates a fault or its repair, and is not a step of the protocol.")
+    func host(_ node: NodeID, _ text: String, _ kind: LineKind) -> Line {
+      line(node, text, kind).because("This simulates a fault or its repair, and is not a step of the protocol.")
     }
     func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link.phrase)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
@@ -35,7 +35,7 @@ extension EventWording {
     case .configured(let node, let setting, let isUp):
       return admin(node, "will run with \(setting.text) \(isUp ? "after a restart" : "when it starts")", .neutral)
     case .fastProposalsSwitched where !settings.fastPath:
-      return line(nil, "nothing changes: this cluster has no fast track", .refused, .throughLeader)
+      return line(nil, "nothing changes: this cluster has no fast track", .refused)
     case .fastProposalsSwitched(let isOn):
       let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
       return external("an operator's action", nil, "new proposals \(text)", .neutral, .r17)
@@ -57,12 +57,12 @@ extension EventWording {
     // MARK: The network and the clocks
 
     case .delivered(let item): return delivered(item)
-    case .dropped(let item):
-      return lost(item, "\(name(item)) is dropped. Contents: \(explainer.text(of: item.message))", "A network may lose any message.")
-    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) was down", "")
-    case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
+    case .dropped(let item): return lost(item, "\(name(item)) is dropped. Contents: \(explainer.text(of: item.message))")
+    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) was down")
+    case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy")
     case .lost(let item, _):
-      return lost(item, "\(name(item)) is lost on a blocked link", "")
+      let isCut: Bool = claims.details.contains(.afterwards(.fault(fault: .cut(item.link))))
+      return lost(item, "\(name(item)) is lost: the link \(isCut ? "is cut" : "blocks \(item.message.kind)")")
     case .duplicated(let item):
       return messageFault("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
     case .held(let item): return messageFault("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
@@ -85,7 +85,7 @@ extension EventWording {
       return line(node, node == nil ? "all clocks tick" : "advances its clock by one tick")
         .because("Ticks drive the timers: a leader sends heartbeats, and a voter that hears from no leader for too long campaigns.")
     case .clockSet(let node, 100): return host(node, "runs its clock at normal speed again", .heal)
-    case .clockSet(let node, let percent): return host(node, "now runs its clock at \(percent)% of normal speed", .fault, .electionTimeout)
+    case .clockSet(let node, let percent): return host(node, "now runs its clock at \(percent)% of normal speed", .fault)
     case .clockRan(let node, let ticks):
       return line(node, ticks == 0 ? "skips this tick, because its clock is slow" : "ticks \(ticks) times, because its clock is fast")
         .inGeneral("An inaccurate clock makes elections start too early or too late. It affects the safety of lease reads only.")
@@ -101,7 +101,6 @@ extension EventWording {
         .inGeneral(Self.durability)
     case .restarted(let node, let applied):
       return line(node, "restarts from its disk\(applied == 0 ? "" : ", with entries applied up to index \(applied)")", .heal)
-        .because("\(nodeName(node)) starts as a follower and waits to hear from a leader.")
         .inGeneral("A node keeps its term, vote and log across a restart.")
     case .joined(let node):
       return line(node, "starts with an empty log", .membership).because("\(nodeName(node)) is new and has to get the log from the leader.")
@@ -111,20 +110,17 @@ extension EventWording {
         "queues a disk write of \(write.phrase(at: node))\(count > 1 ? ", behind \(counted(count - 1, "other write"))" : "")"
         + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
-        .because(
-          "\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued."
-        )
         .inGeneral("A crash would lose this write, so every message that depends on it waits until it is on disk.")
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
-    case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault, .r11)
-    case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
+    case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault)
+    case .diskStalled(let node, false): return host(node, "has a working disk again", .heal)
     case .diskCopySaved(let node, true):
-      return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault, .r11)
+      return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault)
     case .diskCopySaved(let node, false): return admin(node, "backs up its disk", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault):
       return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)
-        .because("Other nodes rely on what \(nodeName(fault.node)) has acknowledged. Now it may vote twice or elect a stale leader.")
+        .because("A node that forgets its writes may vote twice, or help to elect a leader that lacks committed entries.")
 
     // MARK: Applications, snapshots and reads
 
@@ -140,7 +136,7 @@ extension EventWording {
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
     case .snapshotTaken(let node, let index, .command), .snapshotTaken(let node, let index, .compaction):
       return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
-        .because("The snapshot holds the state as of index \(index), so \(nodeName(node)) can now compact its log up to that index.")
+        .because("The snapshot holds the state as of index \(index).")
     case .snapshotTaken(let node, let index, let cause):
       let reason: String = cause == .members ? "the membership has changed" : "a node has joined since the last snapshot"
       return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
@@ -170,10 +166,10 @@ extension EventWording {
       return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .readIndex)
         .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
         .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
-    case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read, .throughLeader)
+    case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read)
     case .readsLost(let node, let reads):
       let text: String = "loses the pending \(reads.count == 1 ? "read" : "reads") of \(list(reads.map { "‘\($0.key)’" }))"
-      return line(node, text, .fault, .throughLeader)
+      return line(node, text, .fault)
         .because("Pending reads are kept only in memory. The clients have to retry, which is safe because a read changes nothing.")
     case .leaseOverrun(let overrun): return leaseOverrun(overrun)
 
@@ -185,17 +181,17 @@ extension EventWording {
       let mode: String =
         switch to.state {
         case .probe: "\(name) probes \(who)'s log: it sends one append at a time until one is accepted."
-        case .replicate: "\(name) can now stream new entries to \(who), starting at index \(to.next), without waiting for each reply."
+        case .replicate: from.state == .replicate ? "" : "\(name) has found where \(who)'s log matches its own, so it stops probing."
         case .snapshot: "\(who) needs entries that \(name) has compacted, so \(name) sends a snapshot and pauses replication."
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
         .because(mode)
         .inGeneral(
-          to.match > 0 ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : ""
+          to.match > from.match ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : ""
         )
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
-      return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)
+      return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election)
         .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send proposals and reads.")
     case .forgot(let node, let leader, let ticks?):
       return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
@@ -235,9 +231,7 @@ extension EventWording {
       case .beforeWrite: "crashes before writing to disk: the write is lost, and no message is sent"
       case .afterWrite: "crashes after writing to disk: the write survives, but no message is sent"
       }
-    return line(node, text, .fault)
-      .because("The crash erases \(nodeName(node))'s memory, but not what is on its disk.")
-      .inGeneral(Self.durability)
+    return line(node, text, .fault).inGeneral(Self.durability)
   }
 
   private func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> Line {
@@ -247,10 +241,8 @@ extension EventWording {
         .because("\(nodeName(node)) crashes before the write completes.")
     }
     if write.isEmpty {
-      return line(node, "has nothing more to write, so it releases the replies that were waiting for the disk", .neutral, .r11)
-        .because(
-          "Some replies wait until all earlier writes are on disk. The node also waits for those writes before it counts its own vote or acknowledgement."
-        )
+      return line(node, "releases the replies that were waiting for its earlier writes\(rest)", .neutral, .r11)
+        .because("Replies go through the disk's queue even if there is nothing to write. So do a node's own vote and acknowledgement.")
     }
     if claims.details.contains(.lyingDisk(node: node)) {
       let text: String = "believes it has written \(write.phrase(at: node)), but its disk only pretended to\(rest)"
@@ -262,7 +254,7 @@ extension EventWording {
       : write.hardState?.incarnation ?? 0 > 0
         ? "A node increments this number each time it starts and includes it in every content ID, so that no ID is reused after a crash."
         : "No other node depends on this write."
-    return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, .r11)
+    return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, write.isReliedOn ? .r11 : nil)
       .because(why)
       .inGeneral(write.isReliedOn ? "Messages that depend on a write are sent only after it completes." : "")
   }

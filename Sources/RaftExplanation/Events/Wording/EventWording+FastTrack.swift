@@ -7,29 +7,22 @@ extension EventWording {
   func nonVoting(_ node: NodeID) -> String { "\(nodeName(node)) is not a voter in its own configuration, and a leader counts only voters." }
 
   func fastProposed(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ attempt: Int) -> Line {
-    var (value, receivers, route): (String, String, String) = (explainer.quoted(content), "", "")
+    var (value, receivers): (String, String) = (explainer.quoted(content), "")
     // With a safety rule disabled, two values may share a content ID, so take the value from the client's request.
     for case .requested(_, let asked) in facts where attempt == 1 && !settings.mutants.isEmpty { value = asked.phrase }
-    for case .proposalSent(_, _, let only) in claims.details {
-      receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? "all nodes")
-      if only == nil { route = " Votes go straight to the leader." }
-    }
+    for case .proposalSent(_, _, let only) in claims.details { receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? everyone) }
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
       .because(
-        (attempt > 1
+        attempt > 1
           ? "Another value won the index that \(nodeName(node)) tried before."
           : "A proposer picks the first index that it believes to be free.")
-          + route
-      )
   }
 
   func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
     let what: String =
-      leader.map { $0 == node ? "uses the classic track" : "forwards the proposal to \(nodeName($0)) on the classic track" }
-      ?? "cannot propose"
-    let (cause, rule): (String, Rule?) = reason.words
-    return line(node, "\(what): \(cause)", leader == nil ? .refused : .neutral, rule)
+      leader.flatMap { $0 == node ? nil : "forwards the proposal to \(nodeName($0)) on the classic track" } ?? "uses the classic track"
+    return line(node, "\(what): \(reason.words.text)", .neutral, reason.words.rule)
       .because("On the classic track, the leader appends a proposal and replicates it.")
   }
 
@@ -80,7 +73,7 @@ extension EventWording {
       ? "has already self-approved \(value) at index \(index)\(votes ? " and repeats its vote" : "")"
       : "rejects \(explainer.quoted(proposed)): it already has \(value) at index \(index)\(votes ? ", so it votes for \(value)" : "")"
     return line(node, text, .selfApproved, held == proposed && votes ? .l4 : .r2)
-      .inGeneral("A later proposal never replaces the first one, because a node that changed its vote could be counted twice.")
+      .inGeneral(held == proposed ? "" : "A later proposal never replaces the first one, because a changed vote could be counted twice.")
   }
 
   func slotRefused(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reason: SlotRefusal) -> Line {
@@ -98,8 +91,8 @@ extension EventWording {
       .because("A proposal never replaces an entry from a leader.")
       .comparing(["\(index) ≤ \(last)"])
     case .gateClosed(let lastTerm, let term):
-      line(node, "\(what): its log ends in term \(lastTerm), so it has no entry from the leader of term \(term) yet", .refused, .r2)
-        .because("\(nodeName(node)) may lack entries that the leader has, so it must not vote until the classic track has caught it up.")
+      line(node, "\(what): it has no entry from term \(term) yet", .refused, .r2)
+        .because("Until a leader of that term has sent it one, \(nodeName(node))'s log may be out of date, so it must not vote.")
         .comparing(["\(lastTerm) ≠ \(term)"])
     case .beyondWindow(let last):
       line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
@@ -129,6 +122,8 @@ extension EventWording {
     var rule: Rule? = .r4
     if settings.appendsEagerly { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
     var progress: String = share > toCommit ? " (\(share) votes, \(toCommit) needed)" : " (\(share) of the \(toCommit) needed)"
+    // The leader counts for whichever value it chooses, even if it voted for another.
+    if share + voters - votes + 1 < toCommit { progress = ", but too many have voted otherwise for it to commit on the fast track" }
     var (blocker, isClosed): (String?, Bool) = (nil, false)
     for claim in claims.details {
       switch claim {
@@ -147,7 +142,7 @@ extension EventWording {
     let text: String = "counts \(whose(voter, at: node)) vote for \(value) at index \(index)\(progress)\(blocker.map { "; \($0)" } ?? "")"
     return line(node, text, .selfApproved, rule)
       .because(
-        "Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted so far. \(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
+        "Of the \(counted(voters, "voter")), \(votes) \(votes == 1 ? "has" : "have") voted so far. \(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
       )
       .comparing(math)
   }
@@ -235,7 +230,7 @@ extension EventWording {
           + "\(votes < holders.count ? " and from its own log" : ""). A fast quorum is \(quorum) of the \(voters) voters.\(isSafe ? "" : " \(argument)")"
       )
       .inGeneral(isSafe ? "All earlier indexes are already committed. \(argument)" : "")
-      .comparing([comparison(holders.count, quorum), "2·\(witnesses) \(isSafe ? ">" : "≤") \(classic)"])
+      .comparing([comparison(holders.count, quorum)])
   }
 
   func recovered(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool)

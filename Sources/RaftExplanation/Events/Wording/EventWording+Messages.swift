@@ -53,17 +53,18 @@ extension EventWording {
     case .propose: "\(from) forwarded its client's proposal, because only the leader appends to the log."
     case .readIndex: "\(from) asked for the index at which it may serve its client's read."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
-    case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
+    case .fastProposal where message.context.isEmpty: "\(from) broadcast this proposal instead of sending it through the leader."
     case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
-      message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) reported the first value that it stored at each index."
+      message.reject
+        ? "This is not a vote, but a reply to \(to)'s proposal." : "\(from) reported the first value that it stored at each index."
     default: "\(from) sent it to \(to)."
     }
   }
 
-  func lost(_ item: InFlightMessage, _ text: String, _ cause: String) -> Line {
+  func lost(_ item: InFlightMessage, _ text: String) -> Line {
     let (sender, receiver): (String, String) = (nodeName(item.sender), nodeName(item.message.to))
     let isReported: Bool =
       item.message.kind == .snapshot && facts.contains(.snapshotReported(item.sender, to: item.message.to, succeeded: false))
@@ -77,14 +78,13 @@ extension EventWording {
       case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
       case .appendResponse, .heartbeat, .heartbeatResponse: "The message is not resent, because the next one of its kind supersedes it."
-      case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
+      case .readIndex, .readIndexResponse: "The client retries a read that has had no reply."
       case .fastProposal:
         "A proposer resends its value until it knows what is committed at that index"
           + (settings.boundsProposals ? ", for at most two election timeouts." : ".")
-      case .fastVote: item.message.reject ? "" : "A node repeats its vote if it receives the proposal again."
-      default: "Anything important is resent or superseded by a later message."
+      default: ""
       }
-    return line(nil, text, .fault).about(.messageFault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
+    return line(nil, text, .fault).about(.messageFault).because(report).inGeneral(remedy)
   }
 
   func rejected(_ node: NodeID, _ reason: RejectionReason) -> Line {
@@ -93,7 +93,7 @@ extension EventWording {
       guard case .leads(let term) = reason else { break }
       let text: String =
         "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName(other)) was elected in term \(newer)"
-      return line(node, text, .refused, .terms).because("\(nodeName(node)) still believes that it is the leader.").inGeneral(principle)
+      return line(node, text, .refused).inGeneral(principle)
     }
     // A rejection cites the durability rule (R11) only if a disk fault caused it, so show such a rejection as a fault.
     return line(node, text, rule == .r11 ? .fault : .refused, rule).inGeneral(principle)
@@ -107,7 +107,7 @@ extension EventWording {
       if role == .candidate && !isPreVote && parts > 1 {
         let text: String =
           "has received part \((message?.hintPart ?? 0) + 1) of \(voter)'s \(parts)-part reply; the vote counts once all parts have arrived"
-        return line(node, text, .refused, .majority)
+        return line(node, text, .refused, .r9)
           .because(
             "\(voter)'s reply lists more entries than fit in one message, and a new leader may need all of them to recover committed entries."
           )
@@ -119,14 +119,14 @@ extension EventWording {
         case .preCandidate: "it is a duplicate or belongs to an earlier election or pre-vote"
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
         }
-      return line(node, "ignores the reply: \(cause)", .refused, .majority)
+      return line(node, "ignores the reply: \(cause)", .refused)
         .because("Each reply counts once, and only until the election or pre-vote is decided.")
     case .acknowledgement(_, let term, let hasLed):
       let text: String = "ignores the reply: it is \(hasLed ? "no longer" : "not") the leader of term \(term)"
       return line(node, text, .refused, hasLed ? nil : .terms)
         .because("Only a leader uses these replies, to learn which nodes are up and which entries they have.")
     case .membership:
-      return line(node, "already has that configuration: the change goes through the log but has no effect", .membership, .oneChange)
+      return line(node, "already has that configuration: the change goes through the log but has no effect", .membership)
     case .entries(let commit):
       return line(node, "ignores the entries: it has already committed up to index \(commit)", .neutral, .logMatching)
         .because("The append starts within the committed entries, which never change, so the reply only reports the commit index.")

@@ -60,16 +60,18 @@ struct EventWording {
 
   func whose(_ voter: NodeID, at node: NodeID) -> String { voter == node ? "its own" : "\(nodeName(voter))'s" }
 
-  /// How to refer to the sender of the message: `the leader`, or `the former leader of term 1` if it no longer leads.
-  var leaderTitle: String {
-    for case .formerLeader(_, let term) in claims.details { return "the former leader of term \(term)" }
-    return "the leader"
+  /// The receivers of a broadcast. The details name them if a node was left out, which happens after a membership change.
+  var everyone: String {
+    for case .sent(_, _, let receivers) in claims.details { return nodeNames(receivers) }
+    return "all nodes"
   }
 
-  /// Returns a clause such as `S1 is the leader` or, if the node no longer leads, `S1 was the leader of term 1 when it sent this`.
+  /// How to refer to the sender of the message. It is a former leader if it no longer leads or has a successor.
+  var leaderTitle: String { claims.details.isEmpty ? "the leader" : "the former leader of term \(message?.term ?? 0)" }
+
+  /// Returns a clause such as `S1 is the leader` or, for a former leader, `S1 was the leader of term 1 when it sent this`.
   func leading(_ leader: NodeID) -> String {
-    for case .formerLeader(let node, let term) in claims.details { return sentence(.formerLeader(node: node, term: term)) }
-    return "\(nodeName(leader)) is the leader"
+    claims.details.isEmpty ? "\(nodeName(leader)) is the leader" : sentence(.formerLeader(node: leader, term: message?.term ?? 0))
   }
 
   /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
@@ -116,7 +118,7 @@ struct EventWording {
     case .configured(let node, .snapshot): "\(nodeName(node)) took its configuration from the snapshot that it restored"
     case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
     case .nothingSent: "This event sends no messages"
-    case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
+    case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? everyone)"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .repeatedVote(let candidate, let voter): "\(nodeName(candidate)) has already counted a reply from \(nodeName(voter))"
     case .votesWithoutValue(_, _, let count): "It has \(counted(count, "vote")), but only with the ID of a value that it has not received"

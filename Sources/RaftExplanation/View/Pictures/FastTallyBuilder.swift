@@ -62,13 +62,15 @@ struct FastTallyBuilder {
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]
     }
-    if isOpen && !hasFastQuorum {
+    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
+    if isOpen && !hasFastQuorum && !isSplit {
       let count: Int =
         (record.decided == nil ? record.candidates.first : record.candidates.first { $0.content == record.decided })?.voters.count ?? 0
       tally.thresholds.append(VoteTally.Threshold(count, of: record.fastQuorum, "equal vote", to: "commit fast", isReached: false))
     }
     let notes: [String] = [
       record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
+      isOpen && isSplit ? "the votes are too split to commit fast" : nil,
       hasFastQuorum && record.index > leader.log.knownCommit + 1 ? "index \(leader.log.knownCommit + 1) has to commit first" : nil,
     ].compactMap { $0 }
     tally.note = notes.isEmpty ? nil : notes.joined(separator: "; ")

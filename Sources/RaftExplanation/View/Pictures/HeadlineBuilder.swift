@@ -7,6 +7,8 @@ struct HeadlineBuilder {
   let cluster: Cluster
   let view: ClusterView
   let record: EventRecord
+  /// Returns the event's lines in the event log.
+  let lines: () -> [EventLine]
 
   /// The event's headline. Nil for less common events, for which the caller shows a line from the event log instead.
   var headline: Headline? {
@@ -15,7 +17,8 @@ struct HeadlineBuilder {
     }
     if let elected = first(election) { return elected }
     if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
-    for fact in record.facts {
+    // A crash that follows a request is the news, so look at the last fact first.
+    for fact in record.facts.reversed() {
       if let headline = headline(for: fact) { return headline }
     }
     return first(decisive) ?? first(routine)
@@ -36,7 +39,7 @@ struct HeadlineBuilder {
       let half: QuorumCount.Half = count.incoming
       let size: Int = isFast ? QuorumSize.fast(voters: half.voters.count) : QuorumSize.classic(voters: half.voters.count)
       let quorum: String = isFast ? "a fast quorum" : "a majority"
-      sentences.append(half.voters.count == 1 ? "It is the only voter." : "\(holders(half)) have it; \(quorum) is \(size).")
+      sentences.append(half.voters.count == 1 ? "There is only one voter." : "\(holders(half)) have it; \(quorum) is \(size).")
     }
     if let delays = commit.delaysAtLeader {
       let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
@@ -83,24 +86,25 @@ struct HeadlineBuilder {
     case .linksHealed where cluster.network.cutLinks.isEmpty && cluster.network.blocked.isEmpty && !cluster.network.isImpaired:
       return Headline(.neutral, "The network is healed.")
     case .requested(let request, let value):
-      return Headline(.neutral, "A client proposes \(label(value)) at \(nodeName(request.client)).", first(route)?.lead ?? "")
+      return Headline(.neutral, "A client proposes \(label(value)) at \(nodeName(request.client)).", route)
     default: return nil
     }
   }
 
-  /// Describes how a node handles a new proposal: by broadcasting it, appending it or forwarding it to the leader.
-  private func route(_ node: NodeID, _ decision: Decision) -> Headline? {
-    switch decision {
-    case .fastProposed(let index, _, _):
-      let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map { $0.to }
-      guard !receivers.isEmpty else { return nil }
+  /// Says what a node does with a new proposal: it drops, broadcasts, appends or forwards it.
+  private var route: String {
+    if let refusal = lines().last(where: { $0.kind == .refused }) { return Headline(refusal).lead }
+    for case .decision(let node, .fastProposed(let index, _, _)) in record.facts {
+      let receivers: [NodeID] = Set(record.context.sent.filter { $0.kind == .fastProposal }.map { $0.link.to }).sorted()
+      guard !receivers.isEmpty else { break }
       let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
-      return Headline(.neutral, "\(nodeName(node)) sends it to \(names) for index \(index).")
-    case .appended(let index, _, _, .proposal): return Headline(.neutral, "As the leader, \(nodeName(node)) appends it at index \(index).")
-    default:
-      let forward: MessageView? = view.messages.first { $0.sentIn == record.number && $0.content.kind == .propose }
-      return forward.map { Headline(.neutral, "\(nodeName($0.from)) forwards it to \(nodeName($0.to)), its leader.") }
+      return "\(nodeName(node)) sends it to \(names) for index \(index)."
     }
+    for case .decision(let node, .appended(let index, _, _, .proposal)) in record.facts {
+      return "As the leader, \(nodeName(node)) appends it at index \(index)."
+    }
+    let forward: Link? = record.context.sent.first { $0.kind == .propose }?.link
+    return forward.map { "\(nodeName($0.from)) forwards it to \(nodeName($0.to)), its leader." } ?? ""
   }
 
   private func decisive(_ node: NodeID, _ decision: Decision) -> Headline? {
@@ -113,7 +117,7 @@ struct HeadlineBuilder {
       let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not to commit it" : ""
       return Headline(
         .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
-        "\(votes) nodes have voted (\(votesForValue == votes ? "all" : "\(votesForValue)") for this value), "
+        "\(counted(votes, "node has", "nodes have")) voted (\(votesForValue == votes ? "all" : "\(votesForValue)") for this value), "
           + "enough to choose a value\(rest).")
     case .entriesCut(let leader, let positions, _):
       return positions.first.map {
@@ -127,7 +131,7 @@ struct HeadlineBuilder {
   private func routine(_ node: NodeID, _ decision: Decision) -> Headline? {
     let name: String = nodeName(node)
     switch decision {
-    case .slotFilled(let index, _, _, _, _):
+    case .slotFilled(let index, _, _, _, _) where cluster.node(node)?.logEntry(at: index) == nil:
       return Headline(
         .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).",
         "The entry is self-approved: it came from a proposer, not from the leader's log.")
@@ -136,7 +140,8 @@ struct HeadlineBuilder {
       let needed: Int = QuorumSize.fast(voters: voters, broken: cluster.settings.mutants.broken)
       // If the vote cannot lead to a fast commit, the line of the event log says why.
       guard let entry, cluster.commits[index] == nil, let leader = cluster.running(node), leader.fastStatus.closedReason == nil,
-        leader.replica.log.entry(at: index)?.content ?? content == content, votesForValue < needed
+        leader.replica.log.entry(at: index)?.content ?? content == content, votesForValue < needed,
+        !cluster.isFastVoteSplit(at: index, of: node)
       else { return nil }
       return Headline(
         .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(Explainer(cluster).value(of: entry))) at index \(index).",
@@ -155,6 +160,7 @@ struct HeadlineBuilder {
 
   private func label(_ value: EntryValue) -> String {
     if value == .noop { return "a no-op" }
+    if case .membership = value { return value.phrase }
     return "‘" + ValueLabels([value.tag], length: 2 * ValueNames.labelLength)[value.tag] + "’"
   }
 }

@@ -40,7 +40,10 @@ private struct InspectorViewBuilder {
     rows += [
       .field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"), .field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown"),
       .field("commit index", commitText(state.commit, fast?.fast ?? 0)), .field("applied", "\(node.application.appliedIndex)"),
-      .field("log", "\(node.firstLogIndex)…\(node.lastLogIndex)" + fastOnly(" leader-approved")),
+      .field(
+        "log",
+        (node.firstLogIndex > node.lastLogIndex ? "no entries" : "\(node.firstLogIndex)…\(node.lastLogIndex)")
+          + fastOnly(" leader-approved")),
     ]
     if node.disk.snapshot().index > 1 { rows.append(.field("snapshot", "index \(node.disk.snapshot().index)")) }
     if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader {

@@ -60,7 +60,7 @@ public struct MessageHistory: Hashable, Sendable {
       index -= 1
     }
     for record in run.records(max(first, 1)...last) {
-      var found: [Note] = record.facts.compactMap { Self.note(for: $0, in: run) }
+      var found: [Note] = record.facts.compactMap { Self.note(for: $0, of: record.input, in: run) }
       found += commits[record.number].map(Self.notes) ?? []
       found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
       for var note in found {
@@ -107,7 +107,7 @@ public struct MessageHistory: Hashable, Sendable {
     }
   }
 
-  private static func note(for fact: Fact, in run: Run) -> Note? {
+  private static func note(for fact: Fact, of input: Input, in run: Run) -> Note? {
     switch fact {
     case .requested(let request, let value): proposal(value, at: request.client)
     case .recorded(let node, .proposed(let values)): values.first.map { proposal($0, at: node) }
@@ -119,10 +119,17 @@ public struct MessageHistory: Hashable, Sendable {
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
-    case .linksHealed(let links): Note(kind: .heal, text: "links are healed", links: links)
+    case .linksHealed(let links): Note(kind: .heal, text: input == .heal ? "links are healed" : reconnection(of: links), links: links)
+    case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) knows no leader and drops it")
+    case .diskFailed(let fault):
+      Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
     case .decision(let node, let decision): note(for: decision, at: node)
     default: nil
     }
+  }
+
+  private static func reconnection(of links: [Link]) -> String {
+    links.count > 4 ? "some links are restored" : "restored: " + Explainer.words(for: links)
   }
 
   private static func proposal(_ value: EntryValue, at node: NodeID) -> Note {

@@ -42,9 +42,7 @@ struct QuorumTallyBuilder {
   }
 
   /// The leader's uncommitted entries, grouped by which voters have acknowledged them.
-  ///
-  /// - Parameter voted: The indexes for which the leader also counts fast votes.
-  func entries(voted: [LogIndex]) -> [VoteTally] {
+  var entries: [VoteTally] {
     guard let replica = cluster.leaderNode?.raft?.replica else { return [] }
     func copies(of index: LogIndex) -> QuorumCount {
       replica.count { voter in replica.tracker.progress[voter].map { $0.match >= index } == true ? true : nil }
@@ -71,10 +69,6 @@ struct QuorumTallyBuilder {
       tally.thresholds = copies(of: counted).thresholds("copy" + of, "copies" + of, to: "commit")
       if counted != last {
         tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
-      } else if let index = voted.first(where: range.contains), replica.fastTrackClosedReason == nil, cluster.hasFastQuorum(at: replica.id),
-        !cluster.isFastVoteSplit(at: index, of: replica.id)
-      {
-        tally.note = "either the votes or the copies can commit it"
       }
       return tally
     }
@@ -128,7 +122,7 @@ struct QuorumTallyBuilder {
       tally.outcome = .reached("elected")
       return (event, tally)
     case .lost(let event, let reason):
-      (tally.outcome, tally.note) = (.failed("lost"), Self.words(for: reason))
+      (tally.outcome, tally.thresholds, tally.note) = (.failed("lost"), [], RecoveryReporter.words(for: reason))
       return (event, tally)
     }
   }
@@ -138,16 +132,6 @@ struct QuorumTallyBuilder {
     tally.options = [VoteTally.Option(label: values.label(request.key), marks: marks)]
     tally.thresholds = count.thresholds("ack", "acks", to: "confirm the read")
     return tally
-  }
-
-  private static func words(for defeat: Election.LossReason) -> String {
-    switch defeat {
-    case .higherTerm(let term): "term \(term) has started"
-    case .otherLeader(let node): "\(nodeName(node)) leads"
-    case .refused: "too many voters refused"
-    case .campaignedAgain: "it campaigned again"
-    case .crashed: "it crashed"
-    }
   }
 }
 

@@ -7,10 +7,8 @@ extension Run {
   /// Returns a summary of the event at the cursor, or nil at the start of the run.
   public func headline(_ view: ClusterView) -> Headline? {
     guard let record = record(of: cursor) else { return nil }
-    guard var headline = HeadlineBuilder(cluster: cluster, view: view, record: record).headline ?? mainLine(of: cursor).map(Headline.init)
-    else {
-      return nil
-    }
+    let builder: HeadlineBuilder = HeadlineBuilder(cluster: cluster, view: view, record: record) { lines(of: record) }
+    guard var headline = builder.headline ?? mainLine(of: cursor).map(Headline.init) else { return nil }
     if headline.tone != .violation, let stale = view.nodes.first(where: { $0.role == .staleLeader }) {
       headline.detail +=
         (headline.detail.isEmpty ? "" : " ") + "\(stale.name) is stale: it still acts as leader of term \(stale.term)."

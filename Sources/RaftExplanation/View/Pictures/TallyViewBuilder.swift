@@ -20,7 +20,7 @@ struct TallyViewBuilder {
       position < countMax ? votes?.tally(record) : VoteTally(title: "index \(record.index)", purpose: .fastTrack)
     }
     let room: Int = min(countMax - fast.count, Self.recentCommitCount)
-    let others: [VoteTally] = builder.reads + builder.entries(voted: records.map { $0.index })
+    let others: [VoteTally] = builder.reads + builder.entries
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.

@@ -133,6 +133,9 @@ indirect enum Claim: Hashable, Sendable {
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)
   case remedy(goal: Goal, remedy: Remedy)
+
+  /// The claim without the inputs that lead to it.
+  var predicted: Claim { if case .after(_, let claim) = self { claim } else { self } }
 }
 
 /// How a node responds to a request.

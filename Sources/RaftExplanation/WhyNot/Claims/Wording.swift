@@ -26,8 +26,7 @@ struct Wording {
   /// Renders the claims about one node as a single row. Preconditions such as "after `campaign 2`" are omitted, because the quorum count
   /// above the rows already states them.
   func row(_ claims: [Claim], of node: NodeID) -> (text: String, startsWithVerb: Bool) {
-    let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
-    let phrases: [Phrase] = phrases(inner)
+    let phrases: [Phrase] = phrases(claims.map { $0.predicted })
     let first: [String] = phrases.prefix(1).map { $0.node == node ? $0.text : Self.clause($0) }
     return ((first + Self.sentences(phrases).dropFirst()).joined(separator: ". "), phrases.first?.node == node)
   }
@@ -218,7 +217,7 @@ struct Wording {
           + (overtaking == nil ? "" : " if the vote request arrived before the messages now in flight")
       )
     case .wouldRespondLater(let node, let verdict):
-      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node))")
+      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node, isLater: true))")
     case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
@@ -303,11 +302,12 @@ extension Wording {
     return "\(message.kind) #\(item.number) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
   }
 
-  private static func response(_ verdict: Verdict, of node: NodeID) -> String {
+  private static func response(_ verdict: Verdict, of node: NodeID, isLater: Bool = false) -> String {
     switch verdict {
     case .grants(let candidate, let term, let isPreVote):
       "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
     case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
+    case .refuses(_, _, .logNotUpToDate, _, _) where isLater: "would refuse, because its own log would be more up to date"
     case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
       "would refuse, because \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
     case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"

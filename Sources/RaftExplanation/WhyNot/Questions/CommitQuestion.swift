@@ -24,8 +24,9 @@ struct CommitQuestion: Question {
     }
     findings.search = goal.search(in: cluster, candidates: steps)
     let isAppended: Bool = index <= replica.log.lastIndex
-    if isAppended { findings.rule = .r6 }
     let isVoting: Bool = addFastTrack(at: leader, to: &findings)
+    // Once the entry is in the log and votes cannot commit it, only the classic rule decides.
+    if isAppended && (!isVoting || findings.rule == nil || cluster.isFastVoteSplit(at: index, of: leader)) { findings.rule = .r6 }
     if let content, let entry = replica.log.entry(at: index), entry.content != content {
       findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
       findings.rule = .r4
@@ -158,10 +159,13 @@ struct CommitQuestion: Question {
     let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
     findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.votesToChoose))
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
-    for item in cluster.network.messages where item.message.kind == .fastProposal && item.message.carries(index: index) {
-      if voters.contains(item.message.to), !voted.contains(item.message.to), cluster.node(item.message.to)?.entry(at: index) == nil {
-        findings.add(claims(about: item), to: item.message.to)
+    // A node stores only the first proposal that it receives.
+    for voter in voters where !voted.contains(voter) && cluster.node(voter)?.entry(at: index) == nil {
+      let proposals: [InFlightMessage] = cluster.network.messages.filter {
+        $0.message.kind == .fastProposal && $0.message.to == voter && $0.message.carries(index: index)
       }
+      let first: InFlightMessage? = proposals.first { cluster.network.linkStatus(of: $0) == .inFlight } ?? proposals.first
+      findings.add(first.map(claims(about:)) ?? [], to: voter)
     }
     return findings
   }

@@ -32,8 +32,20 @@ struct ElectQuestion: Question {
     findings.search = safestSearch(opening.inputs)
     addPrediction(to: &findings)
     addBallots(to: &findings)
-    if findings.search.opening.contains(.transfer(to: id)) && findings.rule != .jointQuorums { findings.rule = .leadershipTransfer }
+    let isLosing: Bool = findings.summary.contains { $0.predicted == .wouldWin(candidates: [id], winner: nil) }
+    if isLosing, let rule = findings.stateClaims.lazy.compactMap(Self.rule).first { findings.rule = rule }
     return findings
+  }
+
+  /// The rule under which a voter withholds its vote.
+  private static func rule(behind claim: Claim) -> Rule? {
+    switch claim.predicted {
+    case .wouldRespond(_, .refuses(_, _, let reason, _, _), _), .wouldRespondLater(_, .refuses(_, _, let reason, _, _)): reason.rule
+    case .newerLog: .r8
+    case .lease: .leaderLease
+    case .votedFor: .oneVote
+    default: nil
+    }
   }
 
   func action(in state: Cluster) -> Input? {

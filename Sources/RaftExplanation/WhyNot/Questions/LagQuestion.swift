@@ -45,12 +45,11 @@ struct LagQuestion: Question {
     if node.lastLogPosition == leading.lastLogPosition && !node.hasWrittenLog {
       findings.summary += pendingWrites(of: id) + facts(.fault(fault: .stalledDisk(id)))
       findings.rule = .durability
-    } else if findings.rule == nil && progress.isPaused {
-      findings.rule = .flowControl
     }
     findings.needs =
       [.progress(leader: leader, node: id, state: progress.state, match: progress.match, next: progress.next, isPaused: progress.isPaused)]
       + facts(.windowFull(leader: leader, node: id, messages: progress.inflights.count, bytes: progress.inflights.bytes))
+    if findings.rule == nil && progress.isPaused && node.isAlive && node.lastLogIndex < last { findings.rule = .flowControl }
     if progress.state == .snapshot || !addMissingSnapshot(from: leading, to: &findings) {
       findings.search = goal.search(in: cluster) { steps(in: $0, leader: leader) }
     }

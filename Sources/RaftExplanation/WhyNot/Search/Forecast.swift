@@ -42,10 +42,10 @@ struct Forecast {
     }
   }
 
-  /// Returns the node's predicted responses. A response to a vote request is left out if the node crashes before sending it.
+  /// Returns the node's predicted responses. A response to a vote request is left out if a crash or a stalled disk keeps it from being sent.
   func verdicts(of node: NodeID) -> [Verdict] {
     let verdicts: [Verdict] = facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
-    if end.node(node)?.isAlive == true { return verdicts }
+    if end.node(node).map({ $0.isAlive && !$0.isDiskStalled }) == true { return verdicts }
     return verdicts.filter {
       switch $0 {
       case .refuses(_, _, .leaseNotExpired, _, _): true
