@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test("The diagram shows a wipe, and a changed partition is not called healed") func notes() throws {
-    let run = try Self.run("nodes=3 classic", "partition 1; partition 1 2; crash 3; wipe 3")
+    let run = try Self.run("nodes=3 classic", "partition 1; reconnect 1 2; cut 2 3; crash 3; wipe 3")
     let notes = run.messageHistory(from: 1).notes.suffix(4).map(\.text)
     #expect(notes.contains("restored: S1-S2") && notes.last == "S3's disk is wiped", "\(notes)")
   }
@@ -85,6 +85,13 @@ import Testing
     let claims = try Self.run("nodes=3 classic slow-disks", "stall 3 on").whyNot(.elect(2)).claims.map(\.predicted)
     let granting: [NodeID] = claims.compactMap { if case .wouldRespond(let node, .grants, _) = $0 { node } else { nil } }
     #expect(granting == [1])
+  }
+
+  @Test("A lease that has not begun is not given as a present reason") func laterLease() throws {
+    let lines = "transfer 2; deliver 1>2; deliver all MsgVote"
+    let claims = try Self.run("nodes=3 classic checkquorum", lines).whyNot(.elect(3)).claims.map(\.predicted)
+    #expect(!claims.contains { if case .wouldRespond(_, .refuses(_, _, .leaseNotExpired, _, _), _) = $0 { true } else { false } })
+    #expect(claims.contains { if case .wouldRespondLater(2, .refuses(_, _, .leaseNotExpired, _, _)) = $0 { true } else { false } })
   }
 
   @Test("Split votes no longer ask for a fast quorum") func split() throws {

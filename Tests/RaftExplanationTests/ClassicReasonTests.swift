@@ -200,8 +200,8 @@ import Testing
     #expect(run.cluster.commits[2]?.tag == "x")
   }
 
-  @Test("A commit that waits for the leader's no-op cites rule R3, not the membership rule") func closedByNoop() throws {
+  @Test("A fast track that waits for the leader's no-op cites rule R3, not the membership rule") func closedByNoop() throws {
     let run = try run("nodes=3 fast", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp\npropose 1 x")
-    #expect(run.whyNot(.commit(index: 2, content: nil)).rule == .r3)
+    #expect(run.whyNot(.fastTrack).rule == .r3 && run.whyNot(.commit(index: 2, content: nil)).rule == .r6)
   }
 }

@@ -48,7 +48,7 @@ import Testing
     Case("nodes=3 fast", "remove 3; settle; propose 3 x", "", "S3 self-approves ‘x’ at index 3 and reports it to the leader"),
     Case(
       "nodes=3 fast", "joint add 4 remove 3 explicit; settle; propose 2 x", "",
-      "Votes go straight to the leader. The fast track is closed at S1: the configuration is joint."),
+      "The fast track is closed at S1: the configuration is joint."),
     Case("nodes=3 fast", "propose 2 x", "", "If all messages were delivered in order, ‘x’ commits at index 2 on the fast track."),
     Case(
       "nodes=4 seed=92 fast votes-by-id prevote",

@@ -106,7 +106,7 @@ import Testing
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
     let lie = try why(story, "S2's disk lost writes that it had acknowledged (see event \(accepted.event - 1));")
-    #expect(lie.paragraph.hasPrefix("Other nodes rely on what S2 has acknowledged"))
+    #expect(lie.paragraph.hasPrefix("A node that forgets its writes may vote twice"))
     let crash = try why(story, "crashes and loses its memory, along with the writes that its disk only pretended to make")
     #expect(!crash.paragraph.contains("no other node relies"))
   }

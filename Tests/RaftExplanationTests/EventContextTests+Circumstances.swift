@@ -22,7 +22,7 @@ extension EventContextTests {
       present: ["S3 is not a member, as far as it knows, so it does not start elections."], absent: ["timeout"]),
     Case(
       lines: "campaign 1; settle; joint add 4 remove 3 explicit; settle; crash 3; restart 3", line: "restarts",
-      present: ["waits to hear from a leader"], absent: ["does not start elections"]),
+      present: ["keeps its term, vote and log"], absent: ["does not start elections"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; tick 1; deliver 1>4", line: "receives MsgHeartbeat",
       present: ["S4 is a learner, so it does not start elections."], absent: ["resets its election timer"]),
@@ -37,7 +37,7 @@ extension EventContextTests {
     // A leader that does not know of its successor yet.
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; campaign 1", line: "does not campaign",
-      present: ["unaware that S2 was elected in term 2", "still believes that it is the leader"], absent: ["it is already the leader"]),
+      present: ["unaware that S2 was elected in term 2"], absent: ["it is already the leader"]),
     Case(
       lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; campaign 1", line: "does not campaign",
       present: ["unaware that S2 was elected in term 2"]),
@@ -73,7 +73,7 @@ extension EventContextTests {
     // A node is told to forget its leader, with and without a lease.
     Case(
       lines: "campaign 1; settle; forget-leader 2", line: "forgets that S1 is the leader",
-      present: ["It only forgets where to send proposals and reads"], absent: ["lease expired", "may vote"]),
+      present: ["It only forgets where to send its messages"], absent: ["lease expired", "may vote"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 3; forget-leader 2", line: "forgets that S1 is the leader",
       present: ["may now vote for another", "until S1's lease expired in "]),
@@ -94,7 +94,7 @@ extension EventContextTests {
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "writes ‘x’ at index 2",
       present: ["As the leader, S1 now counts its own copy of the entries up to index 2 toward a quorum."]),
-    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its own vote", present: ["S1 can now count its own vote."]),
+    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its own vote", present: ["S1 sends MsgVote to S2 and S3."]),
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
       present: ["the next crash will lose the data"],

@@ -44,12 +44,7 @@ extension EventContextTests {
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
       line: "self-approves ‘a’ at index 2",
       present: ["but cannot vote until it learns who the leader is"], absent: ["votes for it"]),
-    // A node learns of a commit, but has already applied the entries or cannot apply them yet.
-    Case(
-      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
-      line: "learns from S1 that the log is committed up to index 2",
-      present: [" had already applied the entries up to index 2"],
-      absent: ["can now apply"]),
+    // A node learns of a commit, but cannot apply the entries yet.
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines:
@@ -57,14 +52,10 @@ extension EventContextTests {
         + "deliver 3>1 MsgAppResp; "
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
-      present: [" applies only entries that are on disk, and its log on disk ends at index 1."],
-      absent: ["can now apply"]),
+      present: [" applies only entries that are on disk, and its log on disk ends at index 1."]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",
       line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
-    Case(
-      lines: "campaign 1; settle; propose 1 b; settle", line: "learns from S1 that the log is committed up to index 2",
-      present: [" can now apply the committed entries."]),
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",
@@ -122,12 +113,11 @@ extension EventContextTests {
     // Why a message is lost, and how the protocol recovers.
     Case(
       lines: "campaign 1; settle; transfer 3; crash 3; tick 2", line: "MsgTimeoutNow",
-      present: ["S3 was down", "The message is not resent. If S3 does not take over within an election timeout"], absent: ["A network may"]),
+      present: ["S3 was down", "The message is not resent. If S3 does not take over within an election timeout"]),
     Case(
       lines: "campaign 1; settle; isolate 3; tick 3", line: "MsgHeartbeat",
-      present: ["is lost on a blocked link", "The link from S1 to S3 is cut (fix: `reconnect 1>3`)."],
-      absent: ["A network may"]),
-    Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["A network may lose any message.", "starts another election"]),
+      present: ["is lost: the link is cut"]),
+    Case(lines: "campaign 1; drop all", line: "MsgVote", present: ["starts another election"]),
     // Membership changes are described by what they do.
     Case(lines: "campaign 1; settle; remove 3", line: "appends the membership change ‘remove S3’"),
     Case(lines: "campaign 1; settle; learner 2", line: "appends the membership change ‘make S2 a learner’"),

@@ -64,7 +64,7 @@ import Testing
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
-      line: "discards its self-approved ‘b’ at index 2", present: ["S1 is the leader"]),
+      line: "discards its self-approved ‘b’ at index 2", present: ["S1, the leader, has chosen"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
       line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at index 2 is lost"], absent: ["last log index"]),

@@ -20,7 +20,7 @@ import Testing
       paragraph: "has not heard from a leader for an election timeout. It moves to term 1"),
     Case(
       lines: "campaign 1\nsettle\ntransfer 2\ndeliver 1>2 MsgTimeoutNow", line: "campaigns for term 2",
-      paragraph: "S1 is transferring leadership and told S2 to start an election."),
+      paragraph: "S1 told S2 to start an election, in order to transfer leadership."),
     Case(
       lines: "campaign 2\nsettle", line: "becomes a candidate in term 1", paragraph: "S2 has won the pre-vote",
       cluster: "nodes=3 classic prevote"),
@@ -40,8 +40,8 @@ import Testing
       line: "MsgSnap", paragraph: "the transport reports the failure to S1"),
     Case(lines: "campaign 1\nsettle\npropose 1 a\ndrop 1>3 MsgApp", line: "MsgApp", paragraph: "S1 is not notified."),
     Case(
-      lines: "campaign 1\npersist 1", line: "has nothing more to write, so it releases the replies",
-      paragraph: "wait until all earlier writes are on disk",
+      lines: "campaign 1\npersist 1", line: "releases the replies that were waiting",
+      paragraph: "go through the disk's queue",
       cluster: "nodes=3 classic slow-disks prevote"),
     Case(
       lines: "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", line: "remains the leader: S3 is not in its configuration",

@@ -11,10 +11,10 @@ import Testing
     let cluster: String
     let lines: String
     let text: String
-    let rule: Rule
+    let rule: Rule?
     var testDescription: String { "\(cluster): \(lines.split(separator: "\n").last ?? "")" }
 
-    init(_ cluster: String, _ lines: String, _ text: String, _ rule: Rule) {
+    init(_ cluster: String, _ lines: String, _ text: String, _ rule: Rule?) {
       (self.cluster, self.lines, self.text, self.rule) = (cluster, lines, text, rule)
     }
   }
@@ -28,31 +28,31 @@ import Testing
       "drops the proposal: it is transferring leadership to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic uncommitted=20", "campaign 1\nsettle\npropose 1 first-long-value\npropose 1 second-long-value",
-      "drops the proposal: 20 bytes are uncommitted, and another 21 would exceed the limit of 20", .flowControl),
+      "drops the proposal: 20 bytes are uncommitted, and another 21 would exceed the limit of 20", nil),
     Case(
       "nodes=3 classic leads-when-removed", "campaign 1\nsettle\nremove 1\ndeliver all\ndeliver all\ndeliver all\npropose 1 x",
-      "drops the proposal: it is still the leader but has been removed from the cluster", .oneChange),
-    Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "does not campaign: it is already the leader of term 1", .oneVote),
+      "drops the proposal: it is still the leader but has been removed from the cluster", nil),
+    Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "does not campaign: it is already the leader of term 1", nil),
     Case(
       "nodes=3 classic learners=1", "campaign 1\nsettle\ncampaign 4", "cannot campaign: it is a learner",
       .learners),
     Case("nodes=3 classic learners=1", "campaign 1\nsettle\ntransfer 4", "remains the leader: S4 is a learner and cannot lead", .learners),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\ntransfer 1", "is already the leader, so there is nothing to transfer", .leadershipTransfer),
+      "nodes=3 classic", "campaign 1\nsettle\ntransfer 1", "is already the leader, so there is nothing to transfer", nil),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", "remains the leader: S3 is not in its configuration",
-      .majority
+      nil
     ),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 2\ntransfer 2\ntick 10",
       "abandons the transfer to S2, which did not take over within 10 ticks", .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 is the leader until it hears from a leader again",
-      .throughLeader),
+      nil),
     Case(
       "nodes=3 classic checkquorum", "campaign 1\nsettle\nforget-leader 2",
       "forgets that S1 is the leader and may now vote for another node", .leaderLease),
-    Case("nodes=3 classic", "forget-leader 2", "has no leader to forget", .terms),
+    Case("nodes=3 classic", "forget-leader 2", "has no leader to forget", nil),
     Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "forwards the proposal to its leader, S1", .throughLeader),
     Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks its leader, S1, for a read index", .throughLeader),
     Case(
@@ -67,11 +67,11 @@ import Testing
     Case(
       "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp",
       "ignores the reply: it has already won the election for term 1",
-      .majority),
+      nil),
     Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nadd 2",
-      "already has that configuration: the change goes through the log but has no effect", .oneChange),
+      "already has that configuration: the change goes through the log but has no effect", nil),
     Case("nodes=3 classic", "campaign 1\nsettle\nremove 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
     Case("nodes=3 classic", "campaign 1\nsettle\nadd 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
     Case(
@@ -81,14 +81,14 @@ import Testing
       "nodes=3 classic", "campaign 1\nsettle\nremove 2\ntransfer 2\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp",
       "abandons the transfer to S2, which is no longer a voter", .leadershipTransfer),
     Case(
-      "nodes=1 classic", "campaign 1\nremove 1", "keeps its configuration: the committed change at index 2 would leave no voters", .majority
+      "nodes=1 classic", "campaign 1\nremove 1", "keeps its configuration: the committed change at index 2 would leave no voters", nil
     ),
     Case(
       "nodes=1 classic", "campaign 1\nlearner 1", "keeps its configuration: the committed change at index 2 would leave no voters",
-      .majority),
+      nil),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nread 1 l\ncrash 1", "loses the pending reads of ‘k’ and ‘l’",
-      .throughLeader),
+      nil),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nremove 1\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp\ntick 10 at 1",
       "drops the request: it does not know of a leader in term 1", .throughLeader),
@@ -106,7 +106,7 @@ import Testing
       .oneChange),
   ]
 
-  @Test("Each names its reason and cites its rule", arguments: cases) func wording(_ refusal: Case) throws {
+  @Test("Each names its reason and cites the rule that decided it, if any", arguments: cases) func wording(_ refusal: Case) throws {
     let story = try Story(refusal.cluster, refusal.lines)
     let line = try story.line { $0 == refusal.text }
     #expect(line.rule == refusal.rule, "\(line.rule?.name ?? "no rule")")

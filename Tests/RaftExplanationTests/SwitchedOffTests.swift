@@ -58,7 +58,7 @@ import Testing
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
         "This run has an injected bug: voters do not report their entries to the candidate. That breaks rule R9.",
-        "What follows is true of a correct cluster, but may not be true here. None of the nodes that elected S4",
+        "What follows is true of a correct cluster, but may not be true here. The nodes that elected S4",
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
@@ -150,7 +150,7 @@ import Testing
   }
 }
 
-/// Re-evaluates a comparison such as `2·2 > 3`, `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (old voters)`.
+/// Re-evaluates a comparison such as `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (old voters)`.
 enum Comparison {
   /// Whether the comparison in `text` is true. Text without a comparison counts as true.
   static func holds(_ text: String) -> Bool {
@@ -171,10 +171,9 @@ enum Comparison {
     return true
   }
 
-  /// Returns the numbers on one side of a comparison, with products and sums evaluated.
+  /// Returns the numbers on one side of a comparison, with sums evaluated.
   private static func numbers(_ side: String) -> [Int] {
     let numbers = side.matches(of: /\d+/).compactMap { Int($0.0) }
-    if side.contains("·") { return [numbers.reduce(1, *)] }
     return side.contains("+") ? [numbers.reduce(0, +)] : numbers
   }
 }

@@ -169,7 +169,7 @@ import Testing
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
-    #expect(commit.ticks != nil && commit.outlook == "Waiting is enough.", "\(text(commit))")
+    #expect(commit.ticks != nil && commit.advice?.outcome.hasPrefix("‘b’ commits at index 2") == true, "\(text(commit))")
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 

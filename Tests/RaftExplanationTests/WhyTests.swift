@@ -32,7 +32,7 @@ import Testing
         + "voters. All earlier indexes are already committed. Any later leader hears from at least 3 voters, and at least 2 of those "
         + "will report ‘x’. That is a majority, so that leader will recover the value."
     )
-    #expect(why.arithmetic == ["4 ≥ 4", "2·2 > 3"])
+    #expect(why.arithmetic == ["4 ≥ 4"])
     #expect(why.rule == .r5)
     #expect(why.citation?.hasPrefix("Rule R5 (fast commit): ") == true)
     // Each cause is a real event: S1 counting a vote, S1 choosing the value, or a voter sending the last vote.

@@ -139,11 +139,8 @@ extension WhyNot {
       advice = Advice(search, goal: findings.goal, in: run)
       if search.ways.isEmpty, let wait = search.wait {
         // Waiting may fill the index without committing the value that the user has in mind.
-        if case .commit(_, nil) = subject, expected == nil, advice != nil {
-          outlook = nil
-        } else {
-          outlook = wording.sentences([.wait(goal: findings.goal, wait: wait)]) + "."
-        }
+        let isVague: Bool = if case .commit(_, nil) = subject { expected == nil && advice != nil } else { false }
+        outlook = isVague ? nil : wording.sentences([.wait(goal: findings.goal, wait: wait)]) + "."
       } else if advice == nil {
         outlook = search.isComplete ? "The search found no commands that would help." : "The search gave up before it found a way forward."
       }
@@ -155,7 +152,9 @@ extension WhyNot {
   public var details: [String] {
     var groups: [(nodes: [NodeID], first: Obstacle)] = []
     for obstacle in obstacles {
-      let isShared: Bool = obstacle.startsWithVerb && obstacle.text.hasPrefix("would ") && !obstacle.text.contains(text: ". ")
+      let isShared: Bool =
+        obstacle.startsWithVerb && ["would grant", "would ignore", "would refuse"].contains(where: obstacle.text.hasPrefix)
+        && !obstacle.text.contains(text: ". ")
       if isShared, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
         groups[position].nodes.append(obstacle.node)
       } else {

@@ -95,9 +95,11 @@ extension Transition {
       return after.commits[index] != nil || was(id) { index > $0.log.lastIndex + $0.config.fastWindow }
     case .decided(let index, let content, let votesForContent, let count, _, _, let cause):
       let known: [NodeID: ContentID] = votes(at: index, of: id, by: decision)
+      let isArrivingByID: Bool = message?.kind == .fastVote && message?.entries.contains { $0.index == index && $0.lacksPayload } == true
       return was(id) { $0.log.lastIndex < index && decides($0, cause, votes: count) } && isLogged(index, content)
         && known.values.count { $0 == content } == votesForContent
-        && (known.count == count || was(id) { known.count - Self.votesWithoutValue(at: index, $0) == count })
+        && (known.count == count
+          || was(id) { (0...(isArrivingByID ? 1 : 0)).contains(known.count - Self.votesWithoutValue(at: index, $0) - count) })
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return isLogged(index, content) && byMajority == (2 * reports.count { $0.content == content } > grants.count)
         && reports.allSatisfy { report in

@@ -127,7 +127,7 @@ struct ClusterDrawing {
       case .crashed: ["CRASHED"]
       case .preCandidate: ["pre-vote"]
       case .unreported: ["role unknown", "role ?"]
-      case .nonMember: ["non-member", "removed"]
+      case .nonMember: ["non-member", "outside"]
       default: [node.role.rawValue]
       }
     let word: String = (words.first { $0.count <= inside.width } ?? "").padded(toColumns: inside.width, .center)

@@ -181,7 +181,8 @@ extension EventWording {
       let mode: String =
         switch to.state {
         case .probe: "\(name) probes \(who)'s log: it sends one append at a time until one is accepted."
-        case .replicate: from.state == .replicate ? "" : "\(name) has found where \(who)'s log matches its own, so it stops probing."
+        case .replicate:
+          from.state == .replicate ? "" : "\(name) has found where \(who)'s log matches its own, and sends entries from there on."
         case .snapshot: "\(who) needs entries that \(name) has compacted, so \(name) sends a snapshot and pauses replication."
         }
       return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
@@ -192,7 +193,7 @@ extension EventWording {
         .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election)
-        .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send proposals and reads.")
+        .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send its messages.")
     case .forgot(let node, let leader, let ticks?):
       return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
         .because("It would have ignored vote requests until \(nodeName(leader))'s lease expired in \(counted(ticks, "tick")).")

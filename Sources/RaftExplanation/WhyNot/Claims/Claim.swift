@@ -124,7 +124,6 @@ indirect enum Claim: Hashable, Sendable {
   /// The leader has reached its limit of uncommitted bytes.
   case wouldDropProposal(leader: NodeID)
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
-  case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.
@@ -168,6 +167,7 @@ enum Verdict: Hashable, Sendable {
       case .refuses(_, let term, .leaderKnown(let leader), _, _): voter?.term == term && voter?.leader == leader
       case .refuses(_, let term, .staleTerm, _, _): voter?.term ?? 0 > term
       case .refuses(_, _, .logNotUpToDate, _, let last): voter?.log.lastPosition == last
+      case .refuses(_, _, .leaseNotExpired, _, _): voter.flatMap { NodeStateSummary($0).leaseTicks } != nil
       case .refusesProposal(_, .gateClosed(_, let term)): voter?.term == term
       default: true
       }

@@ -82,7 +82,7 @@ struct Wording {
         nodes.count == 1 ? nodes[0] : nil,
         "\(nodes.count == 1 ? "has" : "\(nodeNames(nodes)) have") started \(isPreVote ? "a pre-vote" : "an election")"
       )
-    case .notCampaigning(let node): (node, "has not started an election")
+    case .notCampaigning(let node): (node, "is not campaigning")
     case .cannotCampaign(let node, let denial): (node, denial.words(at: node).text)
     case .cannotWin(let node, let term, let others):
       (node, "cannot win term \(term): \(subject(others, "is", "are")) no longer free to vote for it")
@@ -181,7 +181,7 @@ struct Wording {
     case .readDropped(_, let ticks):
       (
         nil,
-        "no leader has queued it, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
+        "no leader has it in its queue, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
       )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
@@ -207,7 +207,6 @@ struct Wording {
       (leader, "cannot commit index \(index) on the fast track: too many nodes have voted for different values")
 
     case .after(let inputs, .count(_, let count)): (nil, "\(count.title) after \(commands(inputs)): \(count.progress)")
-    case .after(_, .wouldCommit(let entry, let commits)): phrase(.wouldCommit(entry: entry, commits: commits))
     case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
@@ -224,11 +223,6 @@ struct Wording {
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
     case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
     case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
-    case .wouldCommit(let entry, let commits):
-      (
-        nil,
-        "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
-      )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
     case .noFastCommit(_, let voters, let needed):
       (

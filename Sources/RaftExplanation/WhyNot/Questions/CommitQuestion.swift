@@ -26,7 +26,7 @@ struct CommitQuestion: Question {
     let isAppended: Bool = index <= replica.log.lastIndex
     let isVoting: Bool = addFastTrack(at: leader, to: &findings)
     // Once the entry is in the log and votes cannot commit it, only the classic rule decides.
-    if isAppended && (!isVoting || findings.rule == nil || cluster.isFastVoteSplit(at: index, of: leader)) { findings.rule = .r6 }
+    if isAppended && (findings.rule == nil || cluster.isFastVoteSplit(at: index, of: leader)) { findings.rule = .r6 }
     if let content, let entry = replica.log.entry(at: index), entry.content != content {
       findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
       findings.rule = .r4
@@ -194,7 +194,6 @@ struct CommitQuestion: Question {
     guard cluster.settings.fastPath else { return false }
     if let closure = cluster.running(leader)?.fastStatus.closedReason {
       findings.needs.append(.fastTrack(leader: leader, closure: closure))
-      findings.rule = closure.rule
       return false
     }
     let candidates: [FastTally.Candidate] = cluster.tally(at: index, of: leader)?.candidates ?? []
