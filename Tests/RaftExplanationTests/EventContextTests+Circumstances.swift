@@ -160,7 +160,7 @@ extension EventContextTests {
       cluster: "nodes=3 classic message=0 prevote",
       lines: "campaign 1; settle; isolate 3; propose 1 x; settle; heal; campaign 3; deliver all; deliver all",
       line: "receives MsgPreVoteResp",
-      present: ["pre-vote request"], absent: ["'s vote request"]),
+      present: ["pre-vote refused in term 1"]),
   ]
 
   /// Changes of membership that end with the configuration that they began with.

@@ -32,11 +32,11 @@ import Testing
     // An append response commits a membership change that removes the response's sender or receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
-      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
+      present: ["acknowledgement of index 2"], absent: ["ignores"]),
     Case(
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
-      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
+      present: ["acknowledgement of index 2"], absent: ["ignores"]),
     // A pre-candidate ignores MsgTimeoutNow because it is already campaigning, not because of a snapshot.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",

@@ -159,11 +159,11 @@ extension RaceLane {
   func progress(of submission: Submission) -> RaceProgress {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
     let outcome: ProposalResult = result(of: submission)
-    let inFlight: Int = cluster.network.messages.filter { $0.request == first.request }.map { $0.delay }.max() ?? 1
+    let inFlight: Int? = cluster.network.messages.filter { $0.request == first.request }.map { $0.delay }.max()
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
     let wait: RaceWait? = wait(of: submission, outcome)
     return RaceProgress(
-      isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : max(inFlight - 1, 0),
+      isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : inFlight.map { max($0 - 1, 0) },
       microseconds: outcome.microseconds ?? elapsed, retryCount: submission.attempts.count - 1, wait: wait,
       isWaiting: wait == .link || wait == .election && !outcome.isCommitted && leaderTerm == nil)
   }

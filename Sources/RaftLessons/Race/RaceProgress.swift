@@ -2,7 +2,7 @@
 public struct RaceProgress: Hashable, Sendable {
   public var isCommitted: Bool
   /// The number of message delays (network hops) from the proposal until its commit, or until now if it is uncommitted. Nil if the client
-  /// had to retry, or if a tick or another request triggered the commit instead of this proposal's own messages.
+  /// had to retry, if a tick or another request triggered the commit, or if none of the uncommitted proposal's messages is in flight.
   public var delays: Int?
   /// The time from the proposal until its commit, or until now if it is uncommitted.
   public var microseconds: UInt64

@@ -109,10 +109,8 @@ extension Lane {
       cluster.network.messages.contains { $0.message.kind == .fastVote && $0.message.from == voter && !losses.contains($0.number) }
     }
     if own + waiting.count < quorum {
-      return FallBack(
-        kind: .missingVotes,
-        text: "\(came); messages to or from \(nodeNames(missing.filter { !waiting.contains($0) })) were lost or late",
-        event: record.event)
+      let silent: String = nodeNames(missing.filter { !waiting.contains($0) })
+      return FallBack(kind: .missingVotes, text: "\(came), and none was in flight from \(silent)", event: record.event)
     }
     return FallBack(
       kind: .acknowledgedFirst, text: "\(came) when the classic track committed it", event: record.event)

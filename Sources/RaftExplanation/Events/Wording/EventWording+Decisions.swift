@@ -60,9 +60,7 @@ extension EventWording {
         ownTerm == 0
         ? "its log has no entry \(previous.index)" : "its own entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
       let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) to \(start)"
-      return line(node, text, .refused, .r7)
-        .because("\(nodeName(leader))'s append requires an entry at \(logPosition(previous)), and \(name) does not have that entry.")
-        .comparing(ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
+      return line(node, text, .refused, .r7).because("An append is accepted only if the entry before it matches.")
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
     case .frontiersLearned(let leader, let commit, let fast):
@@ -153,9 +151,7 @@ extension EventWording {
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
       let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " (commit index \(commit))")"
       return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
-        .because("\(name)'s commit index is \(commit).")
         .inGeneral("A majority has replicated \(name)'s no-op and no membership change is under way, so fast votes can now commit entries.")
-        .comparing(barrier == 0 ? [] : [comparison(commit, barrier)])
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
         .because(
@@ -185,10 +181,9 @@ extension EventWording {
         : line(node, text, .read, .readIndex)
           .because(why)
           .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every earlier commit.")
-    case .readPostponed(let noop, let commit):
+    case .readPostponed(let noop, _):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
-        .comparing([comparison(commit, noop)])
     case .messageIgnored(let kind, let from, let reason):
       let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
       let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
@@ -196,7 +191,6 @@ extension EventWording {
         .because(isStale ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
     case .readFailed(let what, let error, let ticks):
       return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
-        .because("The error may be temporary.")
     case .halted(let reason):
       return line(node, "halts: \(withNodeNames(reason))", .violation)
         .because(

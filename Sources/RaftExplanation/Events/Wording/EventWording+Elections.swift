@@ -48,14 +48,12 @@ extension EventWording {
           "\(name) was \(was.phrase) and received a message from term \(term).\(was.term < term ? " It adopts the higher term." : "")"
         )
         .inGeneral(leader == nil ? "" : "Only a leader sends this kind of message, and each term has at most one leader.")
-        .comparing(was.term < term ? ["\(term) > \(was.term)"] : [])
     }
     let refused: String = "So many voters refused \(name) that it cannot reach a quorum."
     let hasLostQuorum: Bool = facts.contains { if case .decision(node, .quorumLost) = $0 { true } else { false } }
     return switch was.role {
     case .leader where hasLostQuorum:
       line(node, "steps down as leader of term \(term): it has not heard from a quorum", .election, .checkQuorum)
-        .because("The others may have elected a new leader.")
     case .leader:
       line(node, "steps down as leader of term \(term): it is no longer a voter", .election)
         .because("It has applied a membership change that removes it as a voter.")
@@ -80,10 +78,9 @@ extension EventWording {
       hints > 0
       ? " \(name)'s reply lists its entries after index \(last.index), including self-approved ones, because they may be committed."
       : ""
-    let voterEnd: String = last == own ? "and so \(last.index == 0 ? "is" : "does") \(name)'s" : "and \(name)'s \(logEnd(own))"
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
-      .because("\(who)'s \(explainer.log) \(logEnd(last)), \(voterEnd). The candidate's log \(verdict).")
+      .because("The candidate's \(explainer.log) \(verdict).")
       .inGeneral(
         preVote
           ? "A pre-vote is not binding." : "A node votes once per term, and never for a candidate whose log is behind its own.\(report)"
@@ -103,9 +100,8 @@ extension EventWording {
     case .staleTerm: return refusal.because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
     case .logNotUpToDate:
       return refusal.because("The candidate's log is less up to date and may lack committed entries.").comparing([Self.compare(last, own)])
-    case .belowCompacted(let index):
+    case .belowCompacted:
       return refusal.because("\(nodeName(node)) has compacted entries that the candidate lacks, so it cannot report them.")
-        .comparing([comparison(last.index, index)])
     case .leaseNotExpired(let ticks):
       text =
         before?.leader == node

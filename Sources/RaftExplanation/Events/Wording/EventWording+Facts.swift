@@ -136,7 +136,6 @@ extension EventWording {
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
     case .snapshotTaken(let node, let index, .command), .snapshotTaken(let node, let index, .compaction):
       return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
-        .because("The snapshot holds the state as of index \(index).")
     case .snapshotTaken(let node, let index, let cause):
       let reason: String = cause == .members ? "the membership has changed" : "a node has joined since the last snapshot"
       return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
@@ -190,7 +189,6 @@ extension EventWording {
         .inGeneral(
           to.match > from.match ? "A node acknowledges only what it has on disk, so \(who) has stored the log up to index \(to.match)." : ""
         )
-        .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election)
         .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send its messages.")

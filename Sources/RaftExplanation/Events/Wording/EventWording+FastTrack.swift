@@ -63,7 +63,6 @@ extension EventWording {
     return line(node, "self-approves \(explainer.quoted(content)) at index \(index)\(vote)", .selfApproved, .r2)
       .because((isVoter ? nodeName(node) : nonVoting(node) + " It") + " is in term \(term), and \(log).")
       .inGeneral(prefix + "A node keeps the first proposal that it receives for an index.")
-      .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
   }
 
   func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
@@ -79,27 +78,23 @@ extension EventWording {
   func slotRefused(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reason: SlotRefusal) -> Line {
     let what: String = "rejects \(explainer.quoted(content)) for index \(index)"
     return switch reason {
-    case .covered(let last, content):
+    case .covered(_, content):
       line(node, "already has \(explainer.quoted(content)) at index \(index) from the leader", .leaderApproved, .r2)
         .because("The proposal is late, so there is nothing to store or vote for.")
-        .comparing(["\(index) ≤ \(last)"])
     case .covered(let last, let other):
       line(
         node, "\(what): \(other.isNone ? "its log already reaches index \(last)" : "its log already has \(explainer.quoted(other)) there")",
         .refused, .r2
       )
       .because("A proposal never replaces an entry from a leader.")
-      .comparing(["\(index) ≤ \(last)"])
-    case .gateClosed(let lastTerm, let term):
+    case .gateClosed(_, let term):
       line(node, "\(what): it has no entry from term \(term) yet", .refused, .r2)
         .because("Until a leader of that term has sent it one, \(nodeName(node))'s log may be out of date, so it must not vote.")
-        .comparing(["\(lastTerm) ≠ \(term)"])
     case .beyondWindow(let last):
       line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
         .because(
           "A node accepts proposals only within a fixed window past the end of its log, so that self-approved entries cannot pile up."
         )
-        .comparing(["\(index) > \(last)"])
     }
   }
 

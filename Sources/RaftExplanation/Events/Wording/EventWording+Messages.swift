@@ -43,15 +43,9 @@ extension EventWording {
           ? "This append starts at the beginning of the log." : "This append starts right after index \(message.index).")
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
     case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) that the current term is \(message.term)."
-    case .appendResponse: "\(from) acknowledged \(to)'s entries up to index \(message.index)."
-    case .vote: "\(from) asked for \(to)'s vote in term \(message.term)."
-    case .preVote: "\(from) asked whether \(to) would vote for it in term \(message.term)."
-    case .voteResponse: "\(from) replied to \(to)'s vote request."
-    case .preVoteResponse: "\(from) replied to \(to)'s pre-vote request."
     case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
     case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election immediately."
     case .propose: "\(from) forwarded its client's proposal, because only the leader appends to the log."
-    case .readIndex: "\(from) asked for the index at which it may serve its client's read."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) broadcast this proposal instead of sending it through the leader."
     case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
@@ -60,7 +54,7 @@ extension EventWording {
     case .fastVote:
       message.reject
         ? "This is not a vote, but a reply to \(to)'s proposal." : "\(from) reported the first value that it stored at each index."
-    default: "\(from) sent it to \(to)."
+    default: ""
     }
   }
 
@@ -135,7 +129,6 @@ extension EventWording {
       return line(node, text, .refused, .flowControl)
         .because("The leader treats the rejection as stale, because it never resends entries that were acknowledged.")
         .inGeneral("A node keeps the entries that it has acknowledged, unless a newer leader replaces them.")
-        .comparing(["\(index) ≤ \(progress.match)"])
     case .refusal(_, let follower, let progress):
       let cause: String =
         progress.state == .snapshot ? "it is already sending \(nodeName(follower)) a snapshot" : "it has sent a newer append since"
