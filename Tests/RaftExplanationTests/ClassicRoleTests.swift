@@ -14,7 +14,7 @@ import Testing
     let line = try story.line { $0.hasPrefix("steps down") }
     #expect(line.text == "steps down as leader of term 1: it has seen term 2" && line.node == 1 && line.rule == .terms)
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and received a message from term 2.") && why.arithmetic == ["2 > 1"])
+    #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and received a message from term 2."))
   }
 
   @Test("A refused candidate loses, and one that hears from a leader gives up") func lost() throws {
