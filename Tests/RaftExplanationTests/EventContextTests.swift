@@ -32,11 +32,11 @@ import Testing
     // An append response commits a membership change that removes the response's sender or receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
-      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
+      present: ["acknowledgement of index 2"], absent: ["ignores"]),
     Case(
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
-      present: ["S2 acknowledged S1's entries up to index 2"], absent: ["ignores"]),
+      present: ["acknowledgement of index 2"], absent: ["ignores"]),
     // A pre-candidate ignores MsgTimeoutNow because it is already campaigning, not because of a snapshot.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
@@ -64,7 +64,7 @@ import Testing
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
-      line: "discards its self-approved ‘b’ at index 2", present: ["S1 is the leader"]),
+      line: "discards its self-approved ‘b’ at index 2", present: ["S1, the leader, has chosen"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
       line: "S3's disk lost writes", present: ["its fast vote for ‘x’ at index 2 is lost"], absent: ["last log index"]),

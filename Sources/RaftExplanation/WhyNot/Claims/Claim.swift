@@ -124,7 +124,6 @@ indirect enum Claim: Hashable, Sendable {
   /// The leader has reached its limit of uncommitted bytes.
   case wouldDropProposal(leader: NodeID)
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
-  case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.
@@ -133,6 +132,9 @@ indirect enum Claim: Hashable, Sendable {
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)
   case remedy(goal: Goal, remedy: Remedy)
+
+  /// The claim without the inputs that lead to it.
+  var predicted: Claim { if case .after(_, let claim) = self { claim } else { self } }
 }
 
 /// How a node responds to a request.
@@ -165,6 +167,7 @@ enum Verdict: Hashable, Sendable {
       case .refuses(_, let term, .leaderKnown(let leader), _, _): voter?.term == term && voter?.leader == leader
       case .refuses(_, let term, .staleTerm, _, _): voter?.term ?? 0 > term
       case .refuses(_, _, .logNotUpToDate, _, let last): voter?.log.lastPosition == last
+      case .refuses(_, _, .leaseNotExpired, _, _): voter.flatMap { NodeStateSummary($0).leaseTicks } != nil
       case .refusesProposal(_, .gateClosed(_, let term)): voter?.term == term
       default: true
       }

@@ -26,8 +26,7 @@ struct Wording {
   /// Renders the claims about one node as a single row. Preconditions such as "after `campaign 2`" are omitted, because the quorum count
   /// above the rows already states them.
   func row(_ claims: [Claim], of node: NodeID) -> (text: String, startsWithVerb: Bool) {
-    let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
-    let phrases: [Phrase] = phrases(inner)
+    let phrases: [Phrase] = phrases(claims.map { $0.predicted })
     let first: [String] = phrases.prefix(1).map { $0.node == node ? $0.text : Self.clause($0) }
     return ((first + Self.sentences(phrases).dropFirst()).joined(separator: ". "), phrases.first?.node == node)
   }
@@ -83,7 +82,7 @@ struct Wording {
         nodes.count == 1 ? nodes[0] : nil,
         "\(nodes.count == 1 ? "has" : "\(nodeNames(nodes)) have") started \(isPreVote ? "a pre-vote" : "an election")"
       )
-    case .notCampaigning(let node): (node, "has not started an election")
+    case .notCampaigning(let node): (node, "is not campaigning")
     case .cannotCampaign(let node, let denial): (node, denial.words(at: node).text)
     case .cannotWin(let node, let term, let others):
       (node, "cannot win term \(term): \(subject(others, "is", "are")) no longer free to vote for it")
@@ -182,7 +181,7 @@ struct Wording {
     case .readDropped(_, let ticks):
       (
         nil,
-        "no leader has queued it, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
+        "no leader has it in its queue, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
       )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
@@ -208,7 +207,6 @@ struct Wording {
       (leader, "cannot commit index \(index) on the fast track: too many nodes have voted for different values")
 
     case .after(let inputs, .count(_, let count)): (nil, "\(count.title) after \(commands(inputs)): \(count.progress)")
-    case .after(_, .wouldCommit(let entry, let commits)): phrase(.wouldCommit(entry: entry, commits: commits))
     case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
@@ -218,18 +216,13 @@ struct Wording {
           + (overtaking == nil ? "" : " if the vote request arrived before the messages now in flight")
       )
     case .wouldRespondLater(let node, let verdict):
-      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node))")
+      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node, isLater: true))")
     case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
     case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
     case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
-    case .wouldCommit(let entry, let commits):
-      (
-        nil,
-        "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
-      )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
     case .noFastCommit(_, let voters, let needed):
       (
@@ -303,11 +296,12 @@ extension Wording {
     return "\(message.kind) #\(item.number) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
   }
 
-  private static func response(_ verdict: Verdict, of node: NodeID) -> String {
+  private static func response(_ verdict: Verdict, of node: NodeID, isLater: Bool = false) -> String {
     switch verdict {
     case .grants(let candidate, let term, let isPreVote):
       "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
     case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
+    case .refuses(_, _, .logNotUpToDate, _, _) where isLater: "would refuse, because its own log would be more up to date"
     case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
       "would refuse, because \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
     case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"

@@ -32,8 +32,20 @@ struct ElectQuestion: Question {
     findings.search = safestSearch(opening.inputs)
     addPrediction(to: &findings)
     addBallots(to: &findings)
-    if findings.search.opening.contains(.transfer(to: id)) && findings.rule != .jointQuorums { findings.rule = .leadershipTransfer }
+    let isLosing: Bool = findings.summary.contains { $0.predicted == .wouldWin(candidates: [id], winner: nil) }
+    if isLosing, let rule = findings.stateClaims.lazy.compactMap(Self.rule).first { findings.rule = rule }
     return findings
+  }
+
+  /// The rule under which a voter withholds its vote.
+  private static func rule(behind claim: Claim) -> Rule? {
+    switch claim.predicted {
+    case .wouldRespond(_, .refuses(_, _, let reason, _, _), _), .wouldRespondLater(_, .refuses(_, _, let reason, _, _)): reason.rule
+    case .newerLog: .r8
+    case .lease: .leaderLease
+    case .votedFor: .oneVote
+    default: nil
+    }
   }
 
   func action(in state: Cluster) -> Input? {
@@ -112,15 +124,8 @@ struct ElectQuestion: Question {
     }
     // A successful campaign can overwrite entries that the candidate lacks.
     if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
-      return findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
+      findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
-    guard !isRunning, let leader = cluster.actingLeader.flatMap(cluster.node), let node = cluster.node(id),
-      let entry = leader.logEntries(from: cluster.commits.lastIndex + 1).first(where: {
-        !$0.data.isEmpty && node.entry(at: $0.index)?.data != $0.data
-      }),
-      let commits = forecast.commits(entry)
-    else { return }
-    findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
 
   /// Adds the candidate's vote count to `findings`, and how each remaining voter would respond to a vote request. If the node is still a

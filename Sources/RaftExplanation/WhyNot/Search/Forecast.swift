@@ -42,10 +42,10 @@ struct Forecast {
     }
   }
 
-  /// Returns the node's predicted responses. A response to a vote request is left out if the node crashes before sending it.
+  /// Returns the node's predicted responses. A response to a vote request is left out if a crash or a stalled disk keeps it from being sent.
   func verdicts(of node: NodeID) -> [Verdict] {
     let verdicts: [Verdict] = facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
-    if end.node(node)?.isAlive == true { return verdicts }
+    if end.node(node).map({ $0.isAlive && !$0.isDiskStalled }) == true { return verdicts }
     return verdicts.filter {
       switch $0 {
       case .refuses(_, _, .leaseNotExpired, _, _): true
@@ -61,14 +61,6 @@ struct Forecast {
   func winner(among candidates: [NodeID]) -> NodeID? {
     for case .decision(let node, .roleChanged(.leader, _, _)) in facts where candidates.contains(node) { return node }
     return nil
-  }
-
-  /// Keeps the cluster running past the end of the forecast, and returns whether `entry` is the value committed at its index. Returns nil
-  /// if the forecast is incomplete or nothing is committed at that index.
-  func commits(_ entry: Entry) -> Bool? {
-    var state: Cluster = end
-    guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
-    return state.commits[entry.index]?.entry.data == entry.data
   }
 }
 
