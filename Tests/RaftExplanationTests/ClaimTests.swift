@@ -39,6 +39,7 @@ import Testing
       ),
       (.leads(node: 1, term: 1), .noLeader),
       (.votedFor(node: 2, candidate: 1, term: 1), .higherTerm(node: 2, term: 2, than: 1)),
+      (.wouldCommit(entry: entry, commits: true), .wouldCommit(entry: entry, commits: false)),
       (
         .wouldCount(node: 2, receiver: 1, quorum: .acknowledgements(index: 2)),
         .wouldCount(node: 3, receiver: 1, quorum: .acknowledgements(index: 2))

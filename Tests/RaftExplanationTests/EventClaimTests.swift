@@ -49,6 +49,7 @@ import Testing
         ),
         (.sent(node: 2, kind: .appendResponse, to: [1]), .sent(node: 2, kind: .appendResponse, to: [1, 3])),
         (.afterwards(.leads(node: 1, term: 1)), .formerLeader(node: 1, term: 1)),
+        (.appliedBefore(node: 2, index: 1), .appliesNow(node: 2, index: 2)),
         (.alreadyCommitted(index: 1), .alreadyCommitted(index: 2)),
         (.resetsTimer(node: 2), .resetsTimer(node: 1)),
       ])

@@ -94,7 +94,7 @@ extension EventContextTests {
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "writes ‘x’ at index 2",
       present: ["As the leader, S1 now counts its own copy of the entries up to index 2 toward a quorum."]),
-    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its own vote", present: ["S1 sends MsgVote to S2 and S3."]),
+    Case(cluster: slow, lines: "campaign 1; persist 1", line: "writes its own vote", present: ["S1 can now count its own vote."]),
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
       present: ["the next crash will lose the data"],

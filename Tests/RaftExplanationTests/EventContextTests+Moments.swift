@@ -44,7 +44,12 @@ extension EventContextTests {
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 3; restart 3; propose 2 a; deliver 2>3 MsgFastProp",
       line: "self-approves ‘a’ at index 2",
       present: ["but cannot vote until it learns who the leader is"], absent: ["votes for it"]),
-    // A node learns of a commit, but cannot apply the entries yet.
+    // A node learns of a commit, but has already applied the entries or cannot apply them yet.
+    Case(
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; deliver all; deliver all; deliver all; deliver all; deliver all",
+      line: "learns from S1 that the log is committed up to index 2",
+      present: [" had already applied the entries up to index 2"],
+      absent: ["can now apply"]),
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines:
@@ -52,10 +57,14 @@ extension EventContextTests {
         + "deliver 3>1 MsgAppResp; "
         + "deliver 1>2 MsgApp",
       line: "learns from S1 that the log is committed up to index 2",
-      present: [" applies only entries that are on disk, and its log on disk ends at index 1."]),
+      present: [" applies only entries that are on disk, and its log on disk ends at index 1."],
+      absent: ["can now apply"]),
     Case(
       cluster: "nodes=2 classic slow-disks", lines: "campaign 1; settle; apply 2 off; propose 1 b; settle",
       line: "learns from S1 that the log is committed up to index 2", present: ["S2 has stopped applying entries"]),
+    Case(
+      lines: "campaign 1; settle; propose 1 b; settle", line: "learns from S1 that the log is committed up to index 2",
+      present: [" can now apply the committed entries."]),
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",

@@ -51,13 +51,19 @@ extension TextWitness {
 
   /// Checks that text such as `learns from S1 that the log is committed up to index 2` is right about which entries the node has applied.
   private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard why.headline.hasPrefix("learns from "), let now = after.node(node) else { return nil }
+    guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
     let known = now.raft?.replica.log.knownCommit ?? 0
+    if why.paragraph.hasSuffix(" can now apply the committed entries.") {
+      return hold("applied", (now.application.appliedIndex >= known, "it has applied \(now.application.appliedIndex)"))
+    }
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/had already applied the entries up to index (\d+)/)) {
+      return hold(
+        "applied before", (was.application.appliedIndex >= LogIndex(match.1) ?? 0, "it had applied \(was.application.appliedIndex)"))
+    }
     if let match = why.paragraph.firstMatch(of: Patterns.once(/its log on disk ends at index (\d+)/)) {
       let end = now.disk.lastIndex()
       return hold("unwritten", (end == LogIndex(match.1) && end < known, "its disk ends at \(end)"))
     }
-    guard why.paragraph.contains("has stopped applying") else { return nil }
     return hold("not applied", (now.isApplicationHeld || now.application.appliedIndex < known, "it has applied all"))
   }
 

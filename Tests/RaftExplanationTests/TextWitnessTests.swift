@@ -51,7 +51,7 @@ import Testing
     }
     #expect(witness.counts["commits", default: 0] > 0 && witness.counts["ballots", default: 0] > 10, "\(witness.counts)")
     // Each check must have run. Otherwise rewording a sentence could silently disable its check.
-    for name in ["accepted", "leaders", "nothing more"] + (kind == .fast ? ["decisions", "votes"] : []) {
+    for name in ["accepted", "leaders", "nothing more"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
       #expect(witness.counts[name, default: 0] > 0, "\(name)")
     }
     #expect(answers.ways > 0 && answers.none > 0, "\(answers)")

@@ -36,7 +36,7 @@ extension WhyNotEndTests {
   private static let prices = [
     Case(
       lines: "campaign 1; settle; propose 1 a", subject: .elect(2),
-      present: ["After `transfer 2`"], absent: ["could overwrite"]),
+      present: ["‘a’ at index 2 would still commit", "After `transfer 2`"], absent: ["could overwrite"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
       present: ["does not have ‘a’ at index 2, and could overwrite it", "After `deliver 13` and `campaign 2`"]),

@@ -16,7 +16,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       present: [
-        "After `campaign 2`, S2 would not win",
+        "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
         "S3: once the messages in flight have arrived, S3 would refuse, because its own log would be more up to date",
       ],
       absent: ["overwrite", "lost"]),

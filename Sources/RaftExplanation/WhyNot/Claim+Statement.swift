@@ -118,6 +118,7 @@ extension Claim {
       Statement("wouldWin", ["candidates": .nodes(candidates), "winner": winner.map(Statement.Value.node)])
     case .wouldDropProposal(let leader): Statement("wouldDropProposal", ["leader": .node(leader)])
     case .wouldProposeClassic(let node, _): Statement("wouldProposeClassic", ["node": .node(node)])
+    case .wouldCommit(_, let commits): Statement("wouldCommit", ["commits": .flag(commits)])
     case .wouldEnd: Statement("wouldEnd")
     case .noFastCommit(let leader, let voters, let needed):
       Statement("noFastCommit", ["leader": .node(leader), "voters": .nodes(voters), "needed": .count(needed)])

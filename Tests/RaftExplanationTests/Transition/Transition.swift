@@ -67,6 +67,7 @@ struct Transition {
       }
       return candidates.allSatisfy(\.entry.lacksPayload) && Set(candidates.flatMap(\.voters) + [arriving].compactMap { $0 }).count == count
     case .countsOwnEntries(let node, let index): return now(node) { $0.role != .leader || $0.tracker.progress.hasMatched(index, node) }
+    case .countsOwnVote(let node): return now(node) { $0.role == .leader || $0.campaignVote(of: node) == true }
     case .lyingDisk(let node): return before.node(node)?.isDiskLying == true
     case .alreadyHad(let node, let last): return was(node) { $0.log.termOrZero(at: last) == message?.entries.last?.term }
     case .discarded(let node, let entries):
@@ -74,6 +75,8 @@ struct Transition {
         || after.node(node)?.isAlive == false
     case .alreadyCommitted(let index): return after.commits[index] != nil
     case .committedFastBefore(let first, let last): return (first...last).allSatisfy { after.commits[$0]?.track == .fast }
+    case .appliedBefore(let node, let index): return before.node(node)?.application.appliedIndex ?? 0 >= index
+    case .appliesNow(let node, let index): return after.node(node)?.application.appliedIndex ?? 0 >= index
     case .unwritten(let node, let last): return after.node(node).map { $0.disk.lastIndex() == last && last < $0.knownCommit } == true
     case .placed(let leader, let position, let content): return was(leader) { $0.log.entry(at: position.index)?.content == content }
     case .blocked(let leader, let index, let blocker): return now(leader) { $0.log.knownCommit < index && isBlocked($0, index, blocker) }

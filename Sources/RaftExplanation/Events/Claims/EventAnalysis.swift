@@ -152,7 +152,8 @@ struct EventAnalysis {
       return replaced(node)
     case .decision(let node, .frontiersLearned(_, let commit, let fast)) where survives(node):
       let last: LogIndex = max(commit, fast)
-      guard let backlog = context.backlogs[node], backlog.applied < last else { return [] }
+      if context.summary(of: node)?.applied ?? 0 >= last { return [.appliedBefore(node: node, index: last)] }
+      guard let backlog = context.backlogs[node], backlog.applied < last else { return [.appliesNow(node: node, index: last)] }
       if backlog.isHeld { return [.afterwards(.fault(fault: .pausedApplication(node)))] }
       return backlog.written < last ? [.unwritten(node: node, last: backlog.written)] : []
     case .decision(let node, .messageIgnored(_, let leader, _)):
@@ -218,8 +219,10 @@ struct EventAnalysis {
     return claims.isEmpty ? [.nothingSent] : claims
   }
 
-  /// A leader counts its own entries toward a quorum only once they are on disk.
+  /// A candidate or leader counts its own vote or entries toward a quorum only once they are on disk. If the completed write allows the
+  /// node to count them, returns a claim stating this. Otherwise returns an empty array.
   private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
+    for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
     guard let own = context.summary(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
     else { return [] }
     return [.countsOwnEntries(node: node, index: last.index)]

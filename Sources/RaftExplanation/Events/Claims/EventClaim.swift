@@ -35,11 +35,14 @@ indirect enum EventClaim: Hashable, Sendable {
   /// The leader had votes at the index, but they carried only content IDs (rule E2).
   case votesWithoutValue(leader: NodeID, index: LogIndex, count: Int)
   case countsOwnEntries(node: NodeID, index: LogIndex)
+  case countsOwnVote(node: NodeID)
   case lyingDisk(node: NodeID)
   case alreadyHad(node: NodeID, last: LogIndex)
   case discarded(node: NodeID, entries: [Entry])
   case alreadyCommitted(index: LogIndex)
   case committedFastBefore(first: LogIndex, last: LogIndex)
+  case appliedBefore(node: NodeID, index: LogIndex)
+  case appliesNow(node: NodeID, index: LogIndex)
   /// The node's log on disk ends at `last`, which is below the index that the node knows to be committed.
   case unwritten(node: NodeID, last: LogIndex)
   /// The leader had already appended the value with this content ID at `position`.

@@ -124,11 +124,14 @@ struct EventWording {
     case .votesWithoutValue(_, _, let count): "It has \(counted(count, "vote")), but only with the ID of a value that it has not received"
     case .countsOwnEntries(let node, let index):
       "As the leader, \(nodeName(node)) now counts its own copy of the entries up to index \(index) toward a quorum"
+    case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"
     case .lyingDisk(let node): "\(nodeName(node))'s disk only claims to write, and the next crash will lose the data"
     case .alreadyHad(let node, let last): "The log does not change, because \(nodeName(node)) already had the entries up to index \(last)"
     case .discarded(let node, let entries): "\(nodeName(node)) discards \(valuesAt(entries))"
     case .alreadyCommitted(let index): "Index \(index) is already committed"
     case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
+    case .appliedBefore(let node, let index): "\(nodeName(node)) had already applied the entries up to index \(index)"
+    case .appliesNow(let node, _): "\(nodeName(node)) can now apply the committed entries"
     case .unwritten(let node, let last):
       "\(nodeName(node)) applies only entries that are on disk, and its log on disk ends at index \(last)"
     case .placed(let leader, let position, let content):

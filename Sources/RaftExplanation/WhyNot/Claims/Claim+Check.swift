@@ -200,6 +200,7 @@ extension Claim {
       return cluster.facts(proposingAt: leader).contains { if case .denied(leader, .tailFull) = $0 { true } else { false } }
     case .wouldProposeClassic(let node, let reason):
       return cluster.facts(proposingAt: node).contains { if case .decision(node, .classicProposed(_, reason)) = $0 { true } else { false } }
+    case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
     case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
     case .noFastCommit(let leader, let voters, let needed):
       let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)

@@ -124,6 +124,7 @@ indirect enum Claim: Hashable, Sendable {
   /// The leader has reached its limit of uncommitted bytes.
   case wouldDropProposal(leader: NodeID)
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
+  case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.

@@ -207,6 +207,7 @@ struct Wording {
       (leader, "cannot commit index \(index) on the fast track: too many nodes have voted for different values")
 
     case .after(let inputs, .count(_, let count)): (nil, "\(count.title) after \(commands(inputs)): \(count.progress)")
+    case .after(_, .wouldCommit(let entry, let commits)): phrase(.wouldCommit(entry: entry, commits: commits))
     case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
@@ -223,6 +224,11 @@ struct Wording {
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
     case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
     case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
+    case .wouldCommit(let entry, let commits):
+      (
+        nil,
+        "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
+      )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
     case .noFastCommit(_, let voters, let needed):
       (

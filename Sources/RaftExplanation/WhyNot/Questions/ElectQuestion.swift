@@ -124,8 +124,15 @@ struct ElectQuestion: Question {
     }
     // A successful campaign can overwrite entries that the candidate lacks.
     if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
-      findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
+      return findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
+    guard !isRunning, let leader = cluster.actingLeader.flatMap(cluster.node), let node = cluster.node(id),
+      let entry = leader.logEntries(from: cluster.commits.lastIndex + 1).first(where: {
+        !$0.data.isEmpty && node.entry(at: $0.index)?.data != $0.data
+      }),
+      let commits = forecast.commits(entry)
+    else { return }
+    findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
 
   /// Adds the candidate's vote count to `findings`, and how each remaining voter would respond to a vote request. If the node is still a

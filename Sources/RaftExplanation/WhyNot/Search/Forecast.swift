@@ -62,6 +62,14 @@ struct Forecast {
     for case .decision(let node, .roleChanged(.leader, _, _)) in facts where candidates.contains(node) { return node }
     return nil
   }
+
+  /// Keeps the cluster running past the end of the forecast, and returns whether `entry` is the value committed at its index. Returns nil
+  /// if the forecast is incomplete or nothing is committed at that index.
+  func commits(_ entry: Entry) -> Bool? {
+    var state: Cluster = end
+    guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
+    return state.commits[entry.index]?.entry.data == entry.data
+  }
 }
 
 /// The result of trying a proposal on a copy of the cluster, to find out whether it would commit on the fast track.
