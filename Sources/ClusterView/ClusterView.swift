@@ -10,7 +10,7 @@ public struct ClusterView: Hashable, Sendable {
   public var columns: [LogColumn] = []
   /// The highest index at which any node has an entry.
   public var lastIndex: LogIndex = 0
-  /// The highest term of a running node.
+  /// The highest term of any node. While there is a leader, nodes that are down are left out.
   public var term: Term = 0
   public var fastTrack: FastTrackState = .unsupported
   public var network: NetworkView = NetworkView()

@@ -60,7 +60,11 @@ public struct MessageView: Hashable, Sendable {
   /// The number of message delays (network hops) since the client request or timeout that started this exchange, counting this message. For
   /// example, it is 1 for a heartbeat and 2 for the reply.
   public var delay: Int = 1
+  /// False if `delay` may be too low, in which case it serves only to group messages.
+  public var isDelayKnown: Bool = true
   public var status: Status = .inFlight
+  /// Whether the message is blocked because its receiver is down.
+  public var isReceiverDown: Bool = false
   /// The number of the event in which the message was sent.
   public var sentIn: Int = 0
   /// The number of the event in which the message was received or lost, if any.

@@ -15,7 +15,7 @@ extension WhyNotEndTests {
       subject: .commit(index: 2, content: nil), present: ["S3 has stored a value at index 2, but its vote has not reached S1"]),
     Case(
       lines: settled + "crash 1", subject: .lag(2), isPossible: false,
-      present: ["S2 cannot catch up, because there is no current leader. S1, which led term 1, is down."], absent: ["has not caught up"]),
+      present: ["There is no leader. S1, which led term 1, is down."], absent: ["has not caught up"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all", subject: .lag(2), isPossible: false,
       present: ["It does not know yet that index 2 is committed"]),

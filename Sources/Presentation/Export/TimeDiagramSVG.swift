@@ -76,7 +76,7 @@ struct TimeDiagramSVG {
     let spans: [String] = parts.filter { !$0.text.isEmpty }.map {
       "<tspan fill=\"\(color($0.ink))\">\(MarkupText.escaped($0.text))</tspan>"
     }
-    let weight: String = label.delay.isEmpty ? " font-weight=\"bold\"" : ""
+    let weight: String = label.route.isEmpty ? " font-weight=\"bold\"" : ""
     let elements: [String] = [
       line("M\(diagram.labelX - 28) \(label.y)h6L\(diagram.labelX - 4) \(label.textY)", .frame),
       "<text x=\"\(diagram.labelX)\" y=\"\(label.textY + 4)\"\(weight)>\(spans.joined(separator: " "))</text>",

@@ -88,8 +88,8 @@ struct RecoveryOverlay: Component {
   }
 
   private static func grantLines(_ report: RecoveryReport) -> [StyledText] {
-    let count: String = "\(report.grantCount)" + (report.isJoint ? "" : " of \(report.quorum) needed")
-    let isReached: Bool = report.isJoint ? report.wonByEvent != nil : report.grantCount >= report.quorum
+    let count: String = "\(report.grantCount)" + (report.isJoint || report.quorum == 0 ? "" : " of \(report.quorum) needed")
+    let isReached: Bool = report.isJoint || report.quorum == 0 ? report.wonByEvent != nil : report.grantCount >= report.quorum
     var lines = [
       StyledText("votes  ", .dim) + StyledText(count, isReached ? .reached : .shortfall, .bold)
         + StyledText("   it campaigned with a log up to index \(report.logEnd.index), term \(report.logEnd.term)", .dim)
@@ -99,7 +99,8 @@ struct RecoveryOverlay: Component {
       // The candidate's own entries are known only as far as they were recovered.
       let reports: String =
         report.isFastPath && !grant.messages.isEmpty ? ", reports \(counted(grant.reportedCount, "entry", "entries"))" : ""
-      let text: String = "  \(nodeName(grant.voter))  \(source), event \(grant.event)\(reports)\(grant.isLate ? ", too late to count" : "")"
+      let event: String = grant.isEventKnown ? ", event \(grant.event)" : ""
+      let text: String = "  \(nodeName(grant.voter))  \(source)\(event)\(reports)\(grant.isLate ? ", too late to count" : "")"
       lines.append(StyledText(text, grant.isLate ? .dim : .text))
     }
     for refusal in report.refusals {

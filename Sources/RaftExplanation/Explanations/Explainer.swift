@@ -26,6 +26,8 @@ struct Explainer: Sendable {
 
   func committedValue(at index: LogIndex) -> String { commits[index]?.value.phrase ?? "an entry" }
 
+  func track(ofCommitAt index: LogIndex) -> CommitTrack? { commits[index]?.track }
+
   func name(of effect: Effect, at index: LogIndex) -> String {
     switch effect {
     // The entry had no effect on the application, so it is a no-op or a membership change. Don't simply name the value that first committed

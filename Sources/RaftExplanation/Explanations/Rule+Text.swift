@@ -185,7 +185,7 @@ extension Rule {
         "Raft paper §8; thesis 6.4; etcd/raft raft.go, becomeLeader")
     case .durability:
       Text(
-        "durability", "Raft thesis §3.8", "a message is sent only after the term, vote and entries that it depends on are on disk.",
+        "durability", "Raft thesis §3.8", "a reply is sent only after the term, vote and entries that it depends on are on disk.",
         "Raft thesis 3.8 and 10.2.1; etcd/raft doc.go and rawnode.go")
     case .snapshots:
       Text(

@@ -14,6 +14,8 @@ public struct RecoveryReport: Hashable, Sendable {
     public var reportedCount: Int
     /// Whether the vote arrived after the election was decided, in which case the entries that it reports are ignored.
     public var isLate: Bool
+    /// If false, ``event`` is only the event in which the campaign began.
+    public var isEventKnown: Bool = true
   }
 
   public struct Refusal: Hashable, Sendable {

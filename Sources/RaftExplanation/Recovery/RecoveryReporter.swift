@@ -7,7 +7,8 @@ struct RecoveryReporter {
   let cluster: Cluster
   private var explainer: Explainer { Explainer(cluster) }
 
-  func report(of election: Election) -> RecoveryReport {
+  func report(of recorded: Election) -> RecoveryReport {
+    let election: Election = cluster.includingOwnVote(recorded)
     let found = election.isRunning ? preview(of: election) : (election.recoveries, election.endIndex)
     let grants = grants(of: election)
     let counted = grants.count { !$0.isLate }
@@ -46,7 +47,8 @@ struct RecoveryReporter {
       let answers = election.answers.filter { $0.voter == voter && $0.isGrant }
       return RecoveryReport.Grant(
         voter: voter, messages: answers.compactMap { $0.message }, event: answers.last?.event ?? election.event,
-        reportedCount: reportedCount(by: voter, answers, election), isLate: !election.grants.contains(voter))
+        reportedCount: reportedCount(by: voter, answers, election), isLate: !election.grants.contains(voter),
+        isEventKnown: !answers.isEmpty)
     }
   }
 
@@ -118,6 +120,23 @@ struct RecoveryReporter {
     case .campaignedAgain: "it started another campaign"
     case .crashed: "it crashed"
     }
+  }
+}
+
+extension Cluster {
+  /// Adds the candidate's own vote, which the history of elections misses if it was counted on completing a write to a slow disk.
+  func includingOwnVote(_ recorded: Election) -> Election {
+    var election: Election = recorded
+    let candidate: Replica? = replica(of: election.candidate)
+    if election.count == nil, let candidate {
+      let count: QuorumCount = candidate.count { candidate.campaignVote(of: $0) }
+      election.quorum = count.incoming.needed
+      if election.isRunning { election.count = count }
+    }
+    if election.count?.agreeing.contains(election.candidate) == true && !election.grants.contains(election.candidate) {
+      election.grants.insert(election.candidate, at: 0)
+    }
+    return election
   }
 }
 

@@ -11,7 +11,8 @@ extension StorageWrite {
     if let state = hardState {
       parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "") + ", commit \(state.commit)")
     }
-    return parts.isEmpty ? "removal of old self-approved entries" : parts.joined(separator: "; ")
+    if parts.isEmpty { return slotWrites.isEmpty ? "nothing new" : "removal of old self-approved entries" }
+    return parts.joined(separator: "; ")
   }
 
   func contains(_ entry: Entry, isSelfApproved: Bool) -> Bool {
@@ -23,6 +24,6 @@ extension StorageWrite {
   private var insertedSlots: [Entry] { slotWrites.compactMap { if case .insert(let entry) = $0 { entry } else { nil } } }
 
   private static func text(of entries: [Entry]) -> String {
-    entries.map { "\(EntryValue($0).tag) at \($0.index)" }.joined(separator: ", ")
+    entries.map { "\(EntryValue($0).displayText) at \($0.index)" }.joined(separator: ", ")
   }
 }

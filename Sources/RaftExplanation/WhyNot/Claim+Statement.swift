@@ -120,7 +120,7 @@ extension Claim {
     case .wouldProposeClassic(let node, _): Statement("wouldProposeClassic", ["node": .node(node)])
     case .wouldCommit(_, let commits): Statement("wouldCommit", ["commits": .flag(commits)])
     case .wouldEnd: Statement("wouldEnd")
-    case .noFastCommit(let leader, let voters, let needed):
+    case .noFastCommit(let leader, let voters, let needed, _):
       Statement("noFastCommit", ["leader": .node(leader), "voters": .nodes(voters), "needed": .count(needed)])
     case .enough(_, let opening, _): Statement("enough", ["opening": .emptyList(opening)])
     case .notEnough(_, let opening): Statement("notEnough", ["opening": .emptyList(opening)])

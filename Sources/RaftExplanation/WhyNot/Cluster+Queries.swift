@@ -145,6 +145,10 @@ extension Cluster {
     return (stored + network.messages.flatMap { $0.message.entries }).contains { $0.changesMembership(of: id) }
   }
 
+  func isDown(_ id: NodeID, withLogOf leader: NodeID) -> Bool {
+    faults(of: id).contains(.down(id)) && node(id)?.lastLogPosition == node(leader)?.lastLogPosition
+  }
+
   func isRemoved(_ id: NodeID) -> Bool { referenceNode.map { progress(of: id, at: $0) == nil } == true && !isNamedInChange(id) }
 
   func pendingRead(_ number: Int) -> ReadRequest? { nodes.lazy.flatMap { $0.reads }.first { $0.number == number } }

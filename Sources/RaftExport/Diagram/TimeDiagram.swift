@@ -116,7 +116,7 @@ public struct TimeDiagram: Hashable, Sendable {
       case .messages(let group):
         (label.ink, label.text) = (group.content.ink, group.content.fullText)
         if !group.content.isForeign { label.kind = names.name(of: group.content.kind) }
-        (label.delay, label.route) = ("delay \(group.delay)", group.route(in: source.view))
+        (label.delay, label.route) = (group.knownDelay.map { "delay \($0)" } ?? "", group.route(in: source.view))
         label.lastEvent = group.messages.map { $0.sentIn }.max() ?? 0
         addArrows(of: group, source, columns)
       }

@@ -83,7 +83,8 @@ struct ViewEncoder {
       let content: MessageView.Content = group.content
       let ends: String = group.messages.jsonArray { JSONText.array(["\(group.peer(of: $0))", $0.status.word.json]) }
       return JSONText.object([
-        ("delay", "\(group.delay)"), ("ink", content.ink.rawValue.json), ("hub", "\(group.hub)"), ("reply", "\(group.isReply)"),
+        ("delay", group.knownDelay.jsonOrNull { "\($0)" }), ("ink", content.ink.rawValue.json), ("hub", "\(group.hub)"),
+        ("reply", "\(group.isReply)"),
         ("ends", ends), ("route", group.route(in: view).json), ("text", content.summary.json), ("detail", content.detail.json),
         ("kind", (content.isForeign ? "" : names.name(of: content.kind)).json),
       ])

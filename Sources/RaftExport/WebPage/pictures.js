@@ -76,7 +76,7 @@ function drawTimeDiagram(parent, diagram) {
   }
 
   function description([y, textY, ink, text, , delay, route, kind, lastEvent, mark, markX]) {
-    const parts = words(["quiet", delay], [`${ink} bold`, lastEvent <= event && route], [delay ? ink : `${ink} bold`, text], ["quiet", kind]);
+    const parts = words(["quiet", delay], [`${ink} bold`, lastEvent <= event && route], [route ? ink : `${ink} bold`, text], ["quiet", kind]);
     const x = diagram.labelX;
     return [path("frame line", `M${x - 28} ${y}h6L${x - 4} ${textY}`), label("", x, textY, parts), mark && badge(ink, markX, y, mark)];
   }

@@ -197,7 +197,7 @@ function drawGroup(row, view, xOf, y) {
     [`${row.ink} bold`, row.route], [row.ink, row.detail ? `${row.text}, ${row.detail}` : row.text],
     ["text", pending.length > 0 && `(${pending.join("; ")})`], ["quiet", row.kind],
   ];
-  return { shapes: [label("quiet", 0, y, `delay ${row.delay}`), lines, marks], parts };
+  return { shapes: [label("quiet", 0, y, row.delay === null ? "" : `delay ${row.delay}`), lines, marks], parts };
 }
 
 function drawMessages(view) {

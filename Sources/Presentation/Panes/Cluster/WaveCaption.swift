@@ -17,7 +17,7 @@ struct WaveCaption {
   }
 
   /// The message delay that the leading wave belongs to. Nil if nothing is in flight, or the source doesn't count delays.
-  var delay: Int? { view.isComplete ? waves.first?[0].delay : nil }
+  var delay: Int? { view.isComplete && waves.first?[0].isDelayKnown == true ? waves.first?[0].delay : nil }
 
   /// The captions of as many waves as fit in `width`. Nil if there is nothing to say.
   func text(width: Int) -> String? {

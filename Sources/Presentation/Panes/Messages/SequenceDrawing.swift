@@ -127,7 +127,7 @@ struct SequenceDrawing {
   }
 
   private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout Canvas) {
-    canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(group.delay)" : "\(group.delay)", .dim), row: 0, in: row)
+    if let delay = group.knownDelay { canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(delay)" : "\(delay)", .dim), row: 0, in: row) }
     let label: Rect = row.columns(lanes.labelColumn)
     let words: SequenceLabel = SequenceLabel(view: view, names: names, prefersNames: prefersNames, glyphs: canvas.glyphs)
     canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)

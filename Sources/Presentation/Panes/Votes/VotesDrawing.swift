@@ -133,9 +133,12 @@ struct VotesDrawing {
         options.count == 1 ? " \(option.count) of \(option.marks.count)" : options.count <= 3 ? " \(option.count)" : "has \(option.count)"
       parts.append(text + StyledText(count, .text, .bold))
     }
-    // There may not be room for every quorum threshold, so show the unmet ones first. The tally's last threshold normally determines the
-    // outcome, but in a joint configuration either the old or the new voters may be short of a quorum.
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
+    if thresholds.count == 2 && thresholds[0].effect == thresholds[1].effect && thresholds[0].isReached == thresholds[1].isReached {
+      // One half of a joint quorum alone would look like the whole, so show both or neither.
+      return StyledText.joining(parts + [text(of: thresholds[0]) + StyledText("  ") + text(of: thresholds[1])], within: width, glyphs)
+    }
+    // There may not be room for every quorum threshold, so show the unmet ones first. The last one normally determines the outcome.
     return StyledText.joining(
       parts + (thresholds.filter { !$0.isReached } + thresholds.filter { $0.isReached }).map(text), within: width, glyphs)
   }

@@ -43,7 +43,7 @@ extension EventWording {
       let news: String = leader.map { "\(nodeName($0)) is the leader of term \(term)" } ?? "it has seen term \(term)"
       let plain: String =
         leader.map { "follows \(nodeName($0)) in term \(term)" } ?? "moves to term \(term), with no known leader yet"
-      return line(node, former.map { "\($0): \(news)" } ?? plain, .election, .terms)
+      return line(node, former.map { "\($0): \(news)" } ?? plain, .election, was.term < term || former == nil ? .terms : nil)
         .because(
           "\(name) was \(was.phrase) and received a message from term \(term).\(was.term < term ? " It adopts the higher term." : "")"
         )

@@ -110,7 +110,7 @@ extension EventWording {
         "queues a disk write of \(write.phrase(at: node))\(count > 1 ? ", behind \(counted(count - 1, "other write"))" : "")"
         + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
-        .inGeneral("A crash would lose this write, so every message that depends on it waits until it is on disk.")
+        .inGeneral("A crash would lose this write, so every reply that depends on it waits until it is on disk.")
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
     case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault)
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal)
@@ -213,7 +213,7 @@ extension EventWording {
   }
 
   private static let durability: String =
-    "A message is sent only after the writes that it depends on are on disk, so no other node relies on what was only in memory."
+    "A vote or an acknowledgement is sent only after the writes that it depends on are on disk, so no other node relies on what was only in memory."
 
   private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String, _ why: String) -> Line {
     line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer).because(why)

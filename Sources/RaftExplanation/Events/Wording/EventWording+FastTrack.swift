@@ -137,7 +137,8 @@ extension EventWording {
     let text: String = "counts \(whose(voter, at: node)) vote for \(value) at index \(index)\(progress)\(blocker.map { "; \($0)" } ?? "")"
     return line(node, text, .selfApproved, rule)
       .because(
-        "Of the \(counted(voters, "voter")), \(votes) \(votes == 1 ? "has" : "have") voted so far. \(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
+        "\(nodeName(node)) has received votes from \(votes) of the \(counted(voters, "voter")) so far. "
+          + "\(value.asSentence) has \(counted(share, "vote")). \(needs)\(outlook)"
       )
       .comparing(math)
   }
@@ -219,7 +220,13 @@ extension EventWording {
     let argument: String =
       "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). "
       + "That is \(isSafe ? "a majority, so that leader will recover the value" : "not a majority, so that leader may miss the value")."
-    return line(node, "commits \(value) at index \(index) on the fast track: \(count) (\(quorum) needed)", .fastCommit, .r5)
+    // If both tracks reach their quorum in one step, the run records a classic commit.
+    var isTied: Bool = false
+    for case .decision(node, .committedClassic(let from, let to, _)) in facts where from < index && index <= to {
+      isTied = explainer.track(ofCommitAt: index) == .classic
+    }
+    let news: String = isTied ? "has a fast quorum for \(value) at index \(index)" : "commits \(value) at index \(index) on the fast track"
+    return line(node, "\(news): \(count) (\(quorum) needed)", isTied ? .selfApproved : .fastCommit, .r5)
       .because(
         "\(subject(holders, "has", "have")) \(value) at index \(index). The leader knows that from their votes in this term"
           + "\(votes < holders.count ? " and from its own log" : ""). A fast quorum is \(quorum) of the \(voters) voters.\(isSafe ? "" : " \(argument)")"

@@ -141,7 +141,7 @@ struct EventWording {
     case .blocked(_, _, .handingOver(let node)): "it cannot decide while it is transferring leadership to \(nodeName(node))"
     case .blocked(_, _, .tailFull): "it cannot decide now, because its uncommitted entries have reached their limit"
     case .blocked(_, _, .closed(let closure)): "the fast track is closed (\(closure.phrase))"
-    case .cause(_, let fact, _): cause(fact)
+    case .cause(_, let fact, let number): number.flatMap { receipt(of: $0, fact) } ?? cause(fact)
     case .guaranteed: main.principle
     case .diskFault(let fault): fault.summaryText(in: event)
     case .wouldStepDown(let leader, _): "If the reply arrives, \(nodeName(leader)) learns of the newer term and steps down"
@@ -157,6 +157,17 @@ struct EventWording {
           "Without the bug, the event log shows “\($0)”\(divergence?.here == nil ? ", which this run lacks" : " instead")"
         },
       ].compactMap { $0 }.joined(separator: ". ")
+    }
+  }
+
+  /// Describes the event in which an earlier reply arrived. Nil for the message that the current event delivers, because that cause is the
+  /// event that sent it.
+  private func receipt(of number: MessageNumber, _ fact: Fact) -> String? {
+    for case .delivered(let item) in facts where item.number == number { return nil }
+    switch fact {
+    case .decision(let node, .fastVoteCounted), .decision(let node, .pollCounted), .progressed(let node, _, _, _):
+      return "\(nodeName(node)) learned that \(cause(fact))"
+    default: return nil
     }
   }
 

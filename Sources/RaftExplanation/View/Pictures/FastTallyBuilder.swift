@@ -53,23 +53,31 @@ struct FastTallyBuilder {
       let label: String = leader.slots.entry(at: record.index).map(values.label) ?? ""
       tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
     }
+    let chosen: Entry? = leader.log.entry(at: record.index)
+    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
+    let supporters: [NodeID] = candidates.filter { $0.content == chosen?.content }.flatMap { $0.counted + $0.inFlight }
+    // Nobody else votes for a value that the leader itself proposed.
+    if let chosen, supporters.isEmpty || supporters == [leader.id] && (isSplit || chosen.content.node == leader.id) {
+      tally.note = "the leader already has \(values.label(chosen)) at this index"
+      return tally
+    }
+    let decided: ContentID? = record.decided ?? chosen?.content
     // Show a threshold only while it decides what happens next.
     let isOpen: Bool = leader.fastTrackClosedReason == nil
     let hasFastQuorum: Bool = record.candidates.first?.voters.count ?? 0 >= record.fastQuorum
     let canChoose: Bool = record.voteCount >= record.classicQuorum
-    if isOpen && leader.votesToChoose > 0 && (canChoose || record.decided == nil) {
+    if isOpen && leader.votesToChoose > 0 && (canChoose || decided == nil) {
       tally.thresholds = [
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]
     }
-    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
     if isOpen && !hasFastQuorum && !isSplit {
       let count: Int =
-        (record.decided == nil ? record.candidates.first : record.candidates.first { $0.content == record.decided })?.voters.count ?? 0
+        (decided == nil ? record.candidates.first : record.candidates.first { $0.content == decided })?.voters.count ?? 0
       tally.thresholds.append(VoteTally.Threshold(count, of: record.fastQuorum, "equal vote", to: "commit fast", isReached: false))
     }
     let notes: [String] = [
-      record.decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
+      decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
       isOpen && isSplit ? "the votes are too split to commit fast" : nil,
       hasFastQuorum && record.index > leader.log.knownCommit + 1 ? "index \(leader.log.knownCommit + 1) has to commit first" : nil,
     ].compactMap { $0 }

@@ -10,7 +10,7 @@ extension Run {
   public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
     let touched: [TouchedEntry] = record(of: cursor)?.touched ?? []
     let changed: [LogIndex] = view.columns.map { $0.index }.filter { touched.contains(TouchedEntry(node: node, index: $0)) }
-    let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, isFast: settings.fastPath, keyLimit: isBrief ? 6 : .max)
+    let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, settings: settings, keyLimit: isBrief ? 6 : .max)
     var sections: [InspectorView.Section] = cluster.nodes.filter { $0.id == node }.map {
       builder.section($0, leader: cluster.leaderNode, changed: changed)
     }
@@ -29,24 +29,29 @@ extension Run {
 
 private struct InspectorViewBuilder {
   let view: ClusterView
-  let isFast: Bool
+  let settings: ClusterSettings
   let keyLimit: Int
+
+  private var isFast: Bool { settings.fastPath }
 
   /// - Parameter changed: The indexes at which the current event wrote to the node's log.
   func section(_ node: SimulatedNode, leader: SimulatedNode?, changed: [LogIndex]) -> InspectorView.Section {
     let role: NodeView.Role = view.nodes.first { $0.id == node.id }?.role ?? .unknown
     let (state, replica, fast): (HardState, Replica?, FastStatus?) = (node.currentHardState, node.raft?.replica, node.raft?.fastStatus)
     var rows: [InspectorView.Row] = role == .crashed ? [.remark("This node is down. Its persisted state is shown below.", .fault)] : []
+    let isDown: Bool = role == .crashed
+    rows.append(.field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"))
+    if !isDown { rows.append(.field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown")) }
+    rows.append(.field("commit index", fast.map { commitText(state.commit, $0.fast) } ?? "\(state.commit)"))
+    if !isDown { rows.append(.field("applied", "\(node.application.appliedIndex)")) }
     rows += [
-      .field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"), .field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown"),
-      .field("commit index", commitText(state.commit, fast?.fast ?? 0)), .field("applied", "\(node.application.appliedIndex)"),
       .field(
         "log",
         (node.firstLogIndex > node.lastLogIndex ? "no entries" : "\(node.firstLogIndex)…\(node.lastLogIndex)")
-          + fastOnly(" leader-approved")),
+          + fastOnly(" leader-approved"))
     ]
     if node.disk.snapshot().index > 1 { rows.append(.field("snapshot", "index \(node.disk.snapshot().index)")) }
-    if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader {
+    if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader, !isDown {
       rows.append(.field("progress", Self.text(of: progress)))
     }
     rows += node.waitingWrites.map { .field("writes", $0.storageWrite.text) }
@@ -57,7 +62,7 @@ private struct InspectorViewBuilder {
     rows += (fast?.pending ?? []).map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
     if let reason = replica?.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
     let pairs: [KeyValue] = node.application.pairs
-    if !pairs.isEmpty {
+    if !pairs.isEmpty && !isDown {
       let rest: [String] = pairs.count > keyLimit ? ["and \(pairs.count - keyLimit) more"] : []
       rows.append(.field("state", (pairs.prefix(keyLimit).map { "\($0.key)=\($0.value)" } + rest).joined(separator: " ")))
     }
@@ -79,7 +84,7 @@ private struct InspectorViewBuilder {
       rows.append(.field("commit index", commitText(message.commit, message.fastCommit)))
     }
     if message.reject { rows.append(.remark("rejects the request", .fault)) }
-    rows.append(.field("sent", item.delayText))
+    if item.item.isDelayKnown(with: settings) { rows.append(.field("sent", item.delayText)) }
     if let status = item.statusText { rows.append(.field("status", status)) }
     return InspectorView.Section("\(item.number) \(item.kind)", subtitle: "\(nodeName(item.from)) → \(nodeName(item.to))", rows: rows)
   }

@@ -128,6 +128,8 @@ public struct MessageHistory: Hashable, Sendable {
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
     case .linksHealed(let links): Note(kind: .heal, text: input == .heal ? "links are healed" : reconnection(of: links), links: links)
     case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) knows no leader and drops it")
+    case .denied(let node, .handingOver), .denied(let node, .removed), .denied(let node, .tailFull):
+      Note(kind: .other, node: node, text: "\(nodeName(node)) drops the request")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
     case .decision(let node, let decision): note(for: decision, at: node)

@@ -5,10 +5,13 @@ import RaftSimulation
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.
 struct MessageViewBuilder {
   let values: ValueNames
+  let settings: ClusterSettings
 
   func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
     var view: MessageView = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: item.message))
     view.delay = item.delay
+    view.isDelayKnown = item.isDelayKnown(with: settings)
+    view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
     view.flight = item.sentAt...max(item.sentAt, item.dueAt)

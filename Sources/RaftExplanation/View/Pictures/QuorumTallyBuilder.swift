@@ -62,7 +62,7 @@ struct QuorumTallyBuilder {
       let range: ClosedRange<LogIndex> = max(first, cluster.commits.lastIndex + 1)...last
       var tally: VoteTally = VoteTally(title: "index \(range.lowerBound)" + (range.count == 1 ? "" : "-\(last)"), purpose: .replication)
       let label: String = (range.count == 1 ? "" : "…") + (replica.log.entry(at: last).map(values.label) ?? "")
-      let marks: [NodeID: VoteTally.Mark] = marks(count, at: replica.id) { $0.kind == .appendResponse && !$0.reject && $0.index >= first }
+      let marks: [NodeID: VoteTally.Mark] = marks(count, at: replica.id) { $0.kind == .appendResponse && !$0.reject && $0.index >= last }
       tally.options = [VoteTally.Option(label: label, marks: marks)]
       let counted: LogIndex = cluster.countedIndex(for: last, at: replica.id)
       let of: String = counted == last ? "" : " of index \(counted)"

@@ -15,7 +15,7 @@ struct ReportTallyBuilder {
 
   /// The tallies for elections in progress, including reports that are still in flight.
   var open: [VoteTally] {
-    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter { $0.isRunning }
+    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter { $0.isRunning }.map(cluster.includingOwnVote)
     guard !running.isEmpty else { return [] }
     let responses: [Message] = cluster.network.messages.compactMap { $0.message.kind == .voteResponse ? $0.message : nil }
     return running.flatMap { election -> [VoteTally] in
@@ -31,7 +31,7 @@ struct ReportTallyBuilder {
           if let entry = grant.entries.first(where: { $0.index == index }) { reports.append((grant.from, entry.content, .inFlight)) }
         }
         return tally(reports, at: index, in: election, entries: own + grants.flatMap { $0.entries })
-      }
+      }.filter { !$0.options.isEmpty }
     }
   }
 

@@ -17,14 +17,13 @@ extension Run {
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    let messages: MessageViewBuilder = MessageViewBuilder(values: values)
+    let messages: MessageViewBuilder = MessageViewBuilder(values: values, settings: settings)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)
     view.columns = logs.columns
     view.lastIndex = cluster.lastIndex
-    // If all nodes are down, show the highest persisted term.
-    view.term = cluster.nodes.compactMap { $0.raft?.replica.term }.max() ?? cluster.nodes.map { $0.disk.hardState.term }.max() ?? 0
+    view.term = cluster.nodes.filter { $0.isAlive || cluster.leader == nil }.map { $0.currentHardState.term }.max() ?? 0
     view.fastTrack = fastTrackState
     view.network = network(linkView, members)
     view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }

@@ -101,11 +101,14 @@ extension Claim {
       let entries: [Entry] = cluster.node(id).map { cluster.conflictingEntries(of: $0, with: cluster.actingLeader) } ?? []
       return !cluster.isAlive(request) && entries.contains { $0.index == index && EntryValue($0) == request.value }
 
-    case .noLeaderToFollow: return cluster.actingLeader == nil
+    case .noLeaderToFollow(let id):
+      guard cluster.actingLeader == nil, let node = cluster.node(id), node.isAlive, !cluster.isRemoved(id) else { return false }
+      return node.knownCommit < cluster.commits.lastIndex
+        || cluster.nodes.contains { !node.lastLogPosition.isUpToDate(with: $0.lastLogPosition) }
     case .commitUnknown(let node, let leader, let index):
       return cluster.node(leader)?.knownCommit == index && cluster.node(node).map { $0.knownCommit < index } == true
     case .caughtUp(let node, let leader, let last):
-      return Goal(subject: .lag(node)).isDecided(in: cluster) && cluster.actingLeader == leader
+      return (Goal(subject: .lag(node)).isDecided(in: cluster) || cluster.isDown(node, withLogOf: leader)) && cluster.actingLeader == leader
         && cluster.node(leader)?.lastLogIndex == last
     case .lacks(let node, let leader, let first, let last):
       return first <= last && cluster.node(node).map { $0.lastLogIndex + 1 } == first && cluster.node(leader)?.lastLogIndex == last
@@ -202,9 +205,10 @@ extension Claim {
       return cluster.facts(proposingAt: node).contains { if case .decision(node, .classicProposed(_, reason)) = $0 { true } else { false } }
     case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
     case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
-    case .noFastCommit(let leader, let voters, let needed):
+    case .noFastCommit(let leader, let voters, let needed, let hindrance):
       let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
-      return !probes.contains { $0.commitsFast } && FastProbe.best(of: probes)?.voters == voters
+      return !probes.contains { $0.commitsFast }
+        && FastProbe.best(of: probes).map { $0.voters == voters && $0.hindrance == hindrance } == true
         && cluster.replica(of: leader).map { $0.fastCommitQuorum(voters: $0.tracker.voterNodes.count) } == needed
     case .enough(let goal, let opening, let way):
       var end: Cluster = cluster.applying(opening)

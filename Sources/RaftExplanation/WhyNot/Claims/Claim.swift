@@ -65,8 +65,10 @@ indirect enum Claim: Hashable, Sendable {
 
   // MARK: Followers that lag
 
+  /// The node is a running member that is behind, and there is no leader to bring it up to date.
   case noLeaderToFollow(node: NodeID)
   case commitUnknown(node: NodeID, leader: NodeID, index: LogIndex)
+  /// The node has caught up, or it is down with the leader's whole log on disk.
   case caughtUp(node: NodeID, leader: NodeID, last: LogIndex)
   /// The node has the leader's whole log on disk, but the leader does not know that.
   case unacknowledged(node: NodeID, leader: NodeID, last: LogIndex)
@@ -128,7 +130,7 @@ indirect enum Claim: Hashable, Sendable {
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.
-  case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int)
+  case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int, hindrance: FastProbe.Hindrance?)
   case enough(goal: Goal, opening: [Input], way: WhyNot.Solution)
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)

@@ -37,6 +37,9 @@ struct Goal: Hashable, Sendable {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
     var outcome: Outcome = Outcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
     if outcome.replaced != nil { return outcome }
+    if case .commit(let index, _) = subject, let term = start.actingLeader.flatMap(start.running)?.term {
+      outcome.replacesLeader = end.commits[index].map { $0.entry.term > term } == true
+    }
     if case .elect(let node) = subject {
       outcome.noteLosses(from: start, to: end, leader: node)
     } else if let leader = end.actingLeader {
@@ -71,6 +74,8 @@ struct Outcome: Hashable, Sendable {
   var result: Result
   /// If a different value commits instead of the expected one, this holds the expected value. Otherwise it is nil.
   var replaced: EntryValue?
+  /// Whether the committed entry comes from a successor of the present leader.
+  var replacesLeader: Bool = false
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []
   /// Committed entries that the new leader lacks. This is possible only with a disabled rule or a faulty disk.

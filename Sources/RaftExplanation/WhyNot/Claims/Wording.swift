@@ -230,7 +230,15 @@ struct Wording {
         "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
       )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
-    case .noFastCommit(_, let voters, let needed):
+    case .noFastCommit(_, _, _, .classicTrack?):
+      (
+        nil,
+        "however, a value proposed now would not commit on the fast track. The leader proposes on the classic track, and no other node "
+          + "would use the fast track"
+      )
+    case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)?):
+      (nil, "however, a value proposed now at \(nodeName(proposer)) would lose index \(index) to another entry \(Self.inOrder)")
+    case .noFastCommit(_, let voters, let needed, nil):
       (
         nil,
         "however, a value proposed now would not commit on the fast track"
@@ -378,10 +386,11 @@ extension Quorum.Count {
 
 extension Outcome {
   var text: String {
+    let noop: String = replacesLeader ? "there is a new election, and the winner's no-op" : "the leader's no-op"
     let what: String =
       switch result {
       case .commits(let index, let value, let track):
-        "\(value == .noop ? "the leader's no-op" : value.phrase) commits at index \(index)"
+        "\(value == .noop ? noop : value.phrase) commits at index \(index)"
           + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
       case .elected(let node): "\(nodeName(node)) is elected"
       case .fastTrackOpens: "the fast track opens"

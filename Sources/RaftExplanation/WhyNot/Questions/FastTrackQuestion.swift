@@ -40,13 +40,14 @@ struct FastTrackQuestion: Question {
     let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
     let voters: [NodeID] = replica.tracker.voterNodes
-    findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: replica.fastCommitQuorum(voters: voters.count)))
-    for proposer in probes.map({ $0.proposer }) where best.voters.allSatisfy({ $0 == leader }) {
+    let needed: Int = replica.fastCommitQuorum(voters: voters.count)
+    findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: needed, hindrance: best.hindrance))
+    for proposer in probes.map({ $0.proposer }) where best.voters.allSatisfy({ $0 == leader }) && !cluster.isRemoved(proposer) {
       for case .decision(proposer, .classicProposed(_, let reason)) in cluster.facts(proposingAt: proposer) {
         findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
       }
     }
-    for voter in voters where !best.voters.contains(voter) {
+    for voter in voters where !best.voters.contains(voter) && (voter != leader || !cluster.faults(of: leader).isEmpty) {
       let refusal: Verdict? = best.forecast.verdicts(of: voter).last { if case .refusesProposal = $0 { true } else { false } }
       findings.add(refusal.map { [.after(inputs: [best.input], claim: $0.claim(about: voter, in: cluster))] } ?? [], to: voter)
       findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)

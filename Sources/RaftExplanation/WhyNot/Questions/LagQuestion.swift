@@ -16,7 +16,7 @@ struct LagQuestion: Question {
     findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
     let change: [Claim] = pendingChange(at: cluster.referenceNode) { entry, _ in entry.changesMembership(of: id) }
     guard let leader = cluster.actingLeader, let leading = cluster.node(leader) else {
-      findings.summary[0] = .noLeaderToFollow(node: id)
+      findings.summary = facts(.noLeaderToFollow(node: id)) + findings.summary.dropFirst()
       findings.summary += facts(cluster.referenceNode.map { .notMember(node: id, viewer: $0) })
       return leaderless(findings)
     }
@@ -40,6 +40,12 @@ struct LagQuestion: Question {
         progress.match == last && lost.isEmpty ? .commitUnknown(node: id, leader: leader, index: leading.knownCommit) : nil,
         progress.match == last && lost.isEmpty
           ? .unapplied(node: id, commit: node.knownCommit, applied: node.application.appliedIndex) : nil)
+    if cluster.isDown(id, withLogOf: leader) {
+      findings.summary.removeFirst()
+      if !differences.contains(.unacknowledged(node: id, leader: leader, last: last)) {
+        findings.summary.append(.caughtUp(node: id, leader: leader, last: last))
+      }
+    }
     findings.summary += differences + change
     findings.rule = differences.first.flatMap(Self.rule)
     if node.lastLogPosition == leading.lastLogPosition && !node.hasWrittenLog {

@@ -113,7 +113,7 @@ extension Question {
   func leaderless(_ findings: Findings) -> Findings {
     var findings: Findings = findings
     findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections
-    if case .lag = findings.goal.subject { findings.summary.removeAll { $0 == .noLeader } }
+    if case .noLeaderToFollow? = findings.summary.first { findings.summary.removeAll { $0 == .noLeader } }
     if findings.search.ways.isEmpty { findings.search = findings.goal.search(in: cluster) }
     guard findings.search.isStuck && !cluster.isTooBusyToSearch else { return findings }
     if let election = ElectQuestion.electionThatCommits(findings.goal, in: cluster) {

@@ -78,8 +78,17 @@ struct FastProbe {
   let forecast: Forecast
   let commitsFast: Bool
   /// The voters that count toward the proposal's fast quorum: every voter whose fast vote reaches the leader, and the leader itself unless
-  /// its disk is stalled or it is set to crash.
+  /// its disk is stalled, it is set to crash or it has another value at the index.
   let voters: [NodeID]
+  /// What keeps the proposal from gathering a fast quorum, other than missing votes.
+  let hindrance: Hindrance?
+
+  enum Hindrance: Hashable, Sendable {
+    /// The proposer does not use the fast track.
+    case classicTrack
+    /// The leader puts another entry at the proposal's index.
+    case lostIndex(LogIndex, proposer: NodeID)
+  }
 
   /// Tries a proposal from each running node in turn, and stops after the first that commits on the fast track.
   static func all(in cluster: Cluster, leader: NodeID) -> [FastProbe] {
@@ -90,7 +99,10 @@ struct FastProbe {
     return probes.last?.commitsFast == true ? probes : probes + [FastProbe(at: leader, in: cluster, leader: leader)]
   }
 
-  static func best(of probes: [FastProbe]) -> FastProbe? { probes.max { $0.voters.count < $1.voters.count } }
+  static func best(of probes: [FastProbe]) -> FastProbe? { probes.max { ($0.stage, $0.voters.count) < ($1.stage, $1.voters.count) } }
+
+  /// How close the proposal comes to having its votes counted.
+  private var stage: Int { hindrance == nil ? 2 : hindrance == .classicTrack ? 0 : 1 }
 
   var input: Input { .propose(node: proposer, value: Self.value) }
 
@@ -98,15 +110,31 @@ struct FastProbe {
 
   private init(at proposer: NodeID, in cluster: Cluster, leader: NodeID) {
     self.proposer = proposer
-    forecast = Forecast(cluster.applying([.propose(node: proposer, value: Self.value)]))
+    var start: Cluster = cluster
+    let opening: [Fact] = start.apply(.propose(node: proposer, value: Self.value)).facts
+    forecast = Forecast(start)
     commitsFast = forecast.end.commits.records.contains {
       $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
     }
     let explainer: Explainer = Explainer(forecast.end)
     var voters: Set<NodeID> = cluster.node(leader).map { $0.isDiskStalled || $0.crashPoint != nil } == true ? [] : [leader]
-    for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
-      if !item.message.reject && item.message.entries.map(explainer.value).contains(.text(Self.value)) { voters.insert(item.sender) }
+    var lastAttempt: LogIndex?
+    for case .decision(proposer, .fastProposed(let index, let content, _)) in opening + forecast.facts {
+      if forecast.end.values.value(of: content) == .text(Self.value) { lastAttempt = index }
     }
+    guard let index = lastAttempt else {
+      (self.voters, hindrance) = (voters.filter { cluster.isVoter($0, at: leader) }.sorted(), .classicTrack)
+      return
+    }
+    for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
+      let isForProbe: Bool = item.message.entries.contains { $0.index == index && explainer.value(of: $0) == .text(Self.value) }
+      if isForProbe && !item.message.reject { voters.insert(item.sender) }
+    }
+    let leading: SimulatedNode? = forecast.end.node(leader)
+    let held: EntryValue? = forecast.end.commits[index]?.value ?? leading?.entry(at: index).map(explainer.value)
+    let hasRival: Bool = held != nil && held != .text(Self.value)
+    if hasRival { voters.remove(leader) }
+    hindrance = hasRival && index <= leading?.lastLogIndex ?? 0 ? .lostIndex(index, proposer: proposer) : nil
     self.voters = voters.filter { cluster.isVoter($0, at: leader) }.sorted()
   }
 }

@@ -1,0 +1,102 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+import Testing
+
+@testable import RaftExplanation
+
+@Suite("Sentences and panes in unusual states") struct NarrowSentenceTests {
+  private static func run(_ cluster: String, _ lines: String = "") throws -> Run {
+    try Story(cluster, "campaign 1; settle; \(lines)".replacing("; ", with: "\n")).run
+  }
+
+  @Test(
+    "The reason for no fast commit is the one that applies",
+    arguments: [
+      ("nodes=3 fast", "propose 1 g", Claim.noFastCommit(leader: 1, voters: [2], needed: 3, hindrance: .lostIndex(2, proposer: 2))),
+      ("nodes=3 fast yields", "", .noFastCommit(leader: 1, voters: [1], needed: 3, hindrance: .classicTrack)),
+      ("nodes=1 fast", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .classicTrack)),
+      ("nodes=3 fast", "crash 3", .noFastCommit(leader: 1, voters: [1, 2], needed: 3, hindrance: nil)),
+    ])
+  func noFastCommit(cluster: String, lines: String, claim: Claim) throws {
+    let run = try Self.run(cluster, lines)
+    #expect(run.whyNot(.fastTrack).claims.dropFirst().first == claim && claim.holds(in: run.cluster))
+  }
+
+  @Test(
+    "Only a node that is behind is said to lag",
+    arguments: [
+      ("nodes=3 fast", "remove 1; step 12", [Claim.notMember(node: 1, viewer: 1), .noLeader]),
+      ("nodes=1 fast", "crash 1", [.fault(fault: .down(1)), .noLeader]),
+      ("nodes=3 fast", "campaign 2; settle; crash 1", [.fault(fault: .down(1)), .caughtUp(node: 1, leader: 2, last: 2)]),
+      (
+        "nodes=3 fast", "campaign 2; settle; propose 2 x; deliver 2>3; crash 2",
+        [.noLeaderToFollow(node: 1), .lastLeaderDown(node: 2, term: 2)]
+      ),
+    ])
+  func lag(cluster: String, lines: String, claims: [Claim]) throws {
+    #expect(try Array(Self.run(cluster, lines).whyNot(.lag(1)).claims.prefix(2)) == claims)
+  }
+
+  @Test("The inspector shows only the persisted state of a node that is down") func inspector() throws {
+    let run = try Self.run("nodes=3 fast", "crash 1; campaign 2; settle")
+    let rows = run.inspectorView(node: 1, message: nil, in: run.clusterView(), isBrief: false).sections[0].rows
+    #expect(Array(rows.dropFirst()) == [.field("vote", "S1"), .field("commit index", "1"), .field("log", "1…1 leader-approved")])
+  }
+
+  @Test("A candidate's own vote counts once its slow disk has written it") func ownVote() throws {
+    let won = try #require(Self.run("nodes=3 fast slow-disks").recovery())
+    #expect(won.grants.first?.voter == 1 && won.grantCount == 2 && won.quorum == 2)
+    for (steps, count) in [(1, 0), (2, 1)] {
+      let running = try #require(Story("nodes=3 fast slow-disks", "campaign 1\nstep \(steps)").run.recovery())
+      #expect(running.grantCount == count && running.quorum == 2)
+    }
+  }
+
+  @Test(
+    "No delay is shown for a reply that waited for a slow disk",
+    arguments: [("nodes=3 classic slow-disks", [1, 2, nil]), ("nodes=3 classic", [1, 2, 3])] as [(String, [Int?])])
+  func delays(cluster: String, delays: [Int?]) throws {
+    let start = try Self.run(cluster).cursor
+    let run = try Self.run(cluster, "propose 3 u; settle")
+    let groups = run.clusterView(history: run.messageHistory(from: start + 1)).sequence.compactMap(\.group)
+    #expect([MessageKind.propose, .append, .appendResponse].map { kind in groups.first { $0.content.kind == kind }?.knownDelay } == delays)
+  }
+
+  @Test("Votes for an index that the leader has filled with another value have no threshold") func filledIndex() throws {
+    let tally = try #require(Self.run("nodes=3 fast", "propose 1 g; propose 2 n").clusterView().tallies.first { $0.purpose == .fastTrack })
+    #expect(tally.thresholds == [] && tally.note == "the leader already has g at this index")
+  }
+
+  @Test("The event log names the recorded track when both quorums form at once") func bothTracks() throws {
+    let story = try Story("nodes=1 fast eager learners=1", "campaign 1\nsettle\npropose 2 x\nsettle")
+    let commit = try #require(story.run.cluster.commits[2])
+    let kinds = story.run.lines(of: commit.event).map(\.kind).filter { $0 == .fastCommit || $0 == .classicCommit }
+    #expect(commit.track == .classic && kinds == [.classicCommit])
+  }
+
+  @Test("A write with nothing in it is not called a removal") func emptyWrite() { #expect(StorageWrite().text == "nothing new") }
+
+  @Test("An acknowledgement in flight counts for a group of entries only if it covers all of them") func partialAcknowledgement() throws {
+    let tally = try #require(Self.run("nodes=3 classic", "propose 1 a; deliver 1>2; propose 1 b").clusterView().tallies.first)
+    #expect(tally.title == "index 2-3" && tally.options.first?.marks[2] == .missing)
+  }
+
+  @Test("A cause that cites the arrival of a vote names the receiver") func arrival() throws {
+    let story = try Story("nodes=5 classic", "campaign 1\nsettle")
+    let event = try #require(story.run.recovery()?.wonByEvent)
+    let causes = story.run.lines(of: event).flatMap { story.run.explainWhy(event: event, part: $0.part)?.causes ?? [] }
+    let arrivals = causes.filter { story.run.record(of: $0.event)?.delivered?.message.kind == .voteResponse }
+    #expect(!arrivals.isEmpty && arrivals.allSatisfy { $0.text.hasPrefix("S1 learned that ") })
+  }
+
+  @Test("Without a leader, the term of a node that is down counts") func term() throws {
+    #expect(try Self.run("nodes=1 fast", "crash 1; learner 2").clusterView().term == 1)
+  }
+
+  @Test("A message to a node that is down differs from one on a cut link") func receiverDown() throws {
+    let messages = try Self.run("nodes=3 classic", "crash 2; cut 1 3; propose 1 x").clusterView().messages
+    #expect(messages.filter { $0.status == .blocked }.count == 2 && messages.filter(\.isReceiverDown).map(\.to) == [2])
+  }
+}
