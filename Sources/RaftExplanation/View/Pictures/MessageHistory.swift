@@ -124,7 +124,7 @@ public struct MessageHistory: Hashable, Sendable {
       Note(kind: .request, node: node, text: "\(nodeName(node)) is asked to change the membership")
     case .crashed(let node, _): Note(kind: .crash, node: node, text: "\(nodeName(node)) crashes")
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
-    case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")
+    case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) starts")
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
     case .linksHealed(let links): Note(kind: .heal, text: input == .heal ? "links are healed" : reconnection(of: links), links: links)
     case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) knows no leader and drops it")
