@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// The entries that each node has in the range of indexes that is shown.

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// The condition that a "why not" question asks about. It is tested against the current state and against every state that a search

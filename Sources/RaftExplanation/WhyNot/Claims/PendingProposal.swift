@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// A proposed value that is not committed, and the place that is closest to committing it.
