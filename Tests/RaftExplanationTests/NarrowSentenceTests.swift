@@ -42,7 +42,10 @@ import Testing
   @Test("The inspector shows only the persisted state of a node that is down") func inspector() throws {
     let run = try Self.run("nodes=3 fast", "crash 1; campaign 2; settle")
     let rows = run.inspectorView(node: 1, message: nil, in: run.clusterView(), isBrief: false).sections[0].rows
-    #expect(Array(rows.dropFirst()) == [.field("vote", "S1"), .field("commit index", "1"), .field("log", "1…1 leader-approved")])
+    #expect(
+      Array(rows.dropFirst()) == [
+        .field("vote", "S1"), .field("commit index", "1"), .field("applied", "1"), .field("log", "1…1 leader-approved"),
+      ])
   }
 
   @Test("A candidate's own vote counts once its slow disk has written it") func ownVote() throws {
@@ -92,7 +95,7 @@ import Testing
   }
 
   @Test("Without a leader, the term of a node that is down counts") func term() throws {
-    #expect(try Self.run("nodes=1 fast", "crash 1; learner 2").clusterView().term == 1)
+    #expect(try Self.run("nodes=1 fast", "learner 2; crash 1").clusterView().term == 1)
   }
 
   @Test("A message to a node that is down differs from one on a cut link") func receiverDown() throws {

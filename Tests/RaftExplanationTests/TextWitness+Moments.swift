@@ -26,13 +26,13 @@ extension TextWitness {
     return hold("decisions", (votes <= holders, "only \(holders) can have voted"))
   }
 
-  /// Checks text such as `Of the 3 voters, 3 have voted there`. If a quorum has voted, the index must be decided or the text must say why
+  /// Checks text such as `votes from 3 of the 3 voters`. If a quorum has voted, the index must be decided or the text must say why
   /// not.
   private mutating func idleVotes(_ why: Why, _ leader: NodeID, _ after: Cluster) -> String? {
-    guard let match = (why.headline + why.paragraph).firstMatch(of: Patterns.once(/at index (\d+) .*Of the (\d+) voters, (\d+) ha/)),
+    guard let match = (why.headline + why.paragraph).firstMatch(of: Patterns.once(/at index (\d+) .*votes from (\d+) of the (\d+) voters/)),
       why.headline.hasSuffix("needed)")
     else { return nil }
-    let (index, voters, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
+    let (index, votes, voters) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
     let isDecided = (after.node(leader)?.raft?.replica.log.lastIndex ?? 0) >= index
     return hold("votes", (votes < voters / 2 + 1 || isDecided, "a quorum has voted, and nothing is decided"))
   }

@@ -77,7 +77,8 @@ extension VoteTally.Option {
         let shown = try #require(tallies.first { $0.number == own.index })
         #expect(Set(shown.options.map { $0.voters(.own, .counted) } + [[]]) == Set(own.candidates.map { Set($0.voters) } + [[]]))
         // The threshold for choosing is dropped once the leader has chosen without it.
-        let isChoosing = own.decided == nil || own.voteCount >= own.classicQuorum
+        let isLeadersOwn = run.cluster.leaderNode?.raft?.replica.log.entry(at: own.index)?.content.node == 1
+        let isChoosing = !isLeadersOwn && (own.decided == nil || own.voteCount >= own.classicQuorum)
         let choosing = shown.thresholds.filter { $0.effect == "choose a value" }.map { [$0.count, $0.needed] }
         #expect(choosing == (isChoosing ? [[own.voteCount, own.classicQuorum]] : []))
         #expect(shown.thresholds.allSatisfy { $0.effect != "commit fast" || $0.needed == own.fastQuorum })

@@ -37,7 +37,7 @@ import Testing
     #expect(why.citation?.hasPrefix("Rule R5 (fast commit): ") == true)
     // Each cause is a real event: S1 counting a vote, S1 choosing the value, or a voter sending the last vote.
     let texts = why.causes.map(\.text)
-    for voter in ["S3", "S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at index 2")) }
+    for voter in ["S1 learned that S3", "S1 learned that S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at index 2")) }
     #expect(texts.contains("S1 chose the value for index 2"))
     for cause in why.causes {
       #expect(cause.event > 0)

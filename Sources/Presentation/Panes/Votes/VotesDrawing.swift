@@ -135,8 +135,11 @@ struct VotesDrawing {
     }
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
     if thresholds.count == 2 && thresholds[0].effect == thresholds[1].effect && thresholds[0].isReached == thresholds[1].isReached {
-      // One half of a joint quorum alone would look like the whole, so show both or neither.
-      return StyledText.joining(parts + [text(of: thresholds[0]) + StyledText("  ") + text(of: thresholds[1])], within: width, glyphs)
+      // One half of a joint quorum alone would look like the whole, and both rarely fit.
+      let both: StyledText =
+        thresholds[0].isReached
+        ? StyledText("enough old and new voters \(glyphs.tick)", .reached) : StyledText("needs more old and new voters", .text)
+      return StyledText.joining(parts + [both], within: width, glyphs)
     }
     // There may not be room for every quorum threshold, so show the unmet ones first. The last one normally determines the outcome.
     return StyledText.joining(

@@ -40,10 +40,11 @@ private struct InspectorViewBuilder {
     let (state, replica, fast): (HardState, Replica?, FastStatus?) = (node.currentHardState, node.raft?.replica, node.raft?.fastStatus)
     var rows: [InspectorView.Row] = role == .crashed ? [.remark("This node is down. Its persisted state is shown below.", .fault)] : []
     let isDown: Bool = role == .crashed
+    let hasApplication: Bool = !isDown || settings.isApplicationDurable
     rows.append(.field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"))
     if !isDown { rows.append(.field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown")) }
     rows.append(.field("commit index", fast.map { commitText(state.commit, $0.fast) } ?? "\(state.commit)"))
-    if !isDown { rows.append(.field("applied", "\(node.application.appliedIndex)")) }
+    if hasApplication { rows.append(.field("applied", "\(node.application.appliedIndex)")) }
     rows += [
       .field(
         "log",
@@ -62,7 +63,7 @@ private struct InspectorViewBuilder {
     rows += (fast?.pending ?? []).map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
     if let reason = replica?.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
     let pairs: [KeyValue] = node.application.pairs
-    if !pairs.isEmpty && !isDown {
+    if !pairs.isEmpty && hasApplication {
       let rest: [String] = pairs.count > keyLimit ? ["and \(pairs.count - keyLimit) more"] : []
       rows.append(.field("state", (pairs.prefix(keyLimit).map { "\($0.key)=\($0.value)" } + rest).joined(separator: " ")))
     }
