@@ -109,8 +109,9 @@ extension SequenceRow {
 
   /// A summary of a diagram row that is cheap to compare. When searching for the row that a message belongs in, it lets most rows be
   /// skipped without comparing strings.
-  private enum Outline {
-    case messages(contentHash: Int)
+  private enum Outline: Equatable {
+    /// `sentIn` is 0 unless the row's messages must have been sent in one event.
+    case messages(contentHash: Int, hub: NodeID, sentIn: Int)
     case note
     case fault
   }
@@ -123,28 +124,32 @@ extension SequenceRow {
     var notes: ArraySlice<SequenceNote> = notes[...]
     // Sort small tuples rather than the messages themselves, which are much more expensive to move.
     let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
+    var last: (content: MessageView.Content, hash: Int)?
     for key in order.sorted(by: <) {
       let message: MessageView = messages[key.position]
       while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
-      add(message, to: &rows, &outlines)
+      if last?.content != message.content { last = (message.content, message.content.hashValue) }
+      add(message, contentHash: last?.hash ?? 0, to: &rows, &outlines)
     }
     for note in notes { insert(note, into: &rows, &outlines) }
     return rows.filter { $0.isPending || $0.group?.messages.allSatisfy { $0.isRoutine } != true }
   }
 
-  private static func add(_ message: MessageView, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {
-    let hash: Int = message.content.hashValue
+  private static func add(_ message: MessageView, contentHash: Int, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {
+    let isReply: Bool = message.content.kind.isResponse
+    let outline: Outline = .messages(
+      contentHash: contentHash, hub: isReply ? message.to : message.from, sentIn: isReply || message.delay > 1 ? 0 : message.sentIn)
     for position in rows.indices.suffix(lookBack).reversed() {
       // Stop searching at a fault's row, because a message that was sent after the fault must not be drawn above that row.
       if case .fault = outlines[position] { break }
-      guard case .messages(hash) = outlines[position], case .messages(var group) = rows[position], group.accepts(message) else { continue }
+      guard outlines[position] == outline, case .messages(var group) = rows[position], group.accepts(message) else { continue }
       // Remove the group from the array first, so that appending to it doesn't trigger a copy.
       rows.remove(at: position)
       group.append(message)
       return rows.insert(.messages(group), at: position)
     }
     rows.append(.messages(MessageGroup(message)))
-    outlines.append(.messages(contentHash: hash))
+    outlines.append(outline)
   }
 
   /// Inserts a note's row. A commit, decision or election goes directly below the replies that caused it, so that the user can count the

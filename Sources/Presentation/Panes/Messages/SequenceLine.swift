@@ -80,7 +80,8 @@ struct SequenceLines {
     lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, sides: sides) }
 
     let start: Int = Self.firstRelevantRow(rows)
-    let queue: [Int: Int] = Dictionary(keepingFirst: view.messages.enumerated().map { ($1.number, $0) })
+    var queue: [Int: Int] = [:]
+    for position in view.messages.indices where mode == .unfolded || unfolding != nil { queue[view.messages[position].number] = position }
     // Walk backwards from the current state to work out which nodes were down, and which links were cut, at each row.
     for (position, row) in rows.enumerated().reversed() where mode != .queue {
       for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {
