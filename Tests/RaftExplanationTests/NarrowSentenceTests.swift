@@ -17,7 +17,7 @@ import Testing
       ("nodes=3 fast", "propose 1 g", Claim.noFastCommit(leader: 1, voters: [2], needed: 3, hindrance: .lostIndex(2, proposer: 2))),
       ("nodes=3 fast yields", "", .noFastCommit(leader: 1, voters: [1], needed: 3, hindrance: .classicTrack)),
       ("nodes=1 fast", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .classicTrack)),
-      ("nodes=3 fast", "crash 3", .noFastCommit(leader: 1, voters: [1, 2], needed: 3, hindrance: nil)),
+      ("nodes=3 fast", "crash 3", .noFastCommit(leader: 1, voters: [1, 2], needed: 3, hindrance: .missingVotes(proposer: 2))),
     ])
   func noFastCommit(cluster: String, lines: String, claim: Claim) throws {
     let run = try Self.run(cluster, lines)
@@ -37,6 +37,52 @@ import Testing
     ])
   func lag(cluster: String, lines: String, claims: [Claim]) throws {
     #expect(try Array(Self.run(cluster, lines).whyNot(.lag(1)).claims.prefix(2)) == claims)
+  }
+
+  @Test("The trial proposal is not blamed for the refusal of another value") func otherRefusal() throws {
+    let run = try Self.run(
+      "nodes=3 seed=85 fast eager avoid-stalls slow-disks", "contend 3 i 1 j; step 3; drop all; stall 1 on; propose 2 k")
+    #expect(
+      run.whyNot(.fastTrack).obstacles.first { $0.node == 1 }?.text
+        == "is waiting for its disk (1 write queued). It has a stalled disk (fix: `stall 1 off`)")
+  }
+
+  @Test("A value keeps its name if its proposer crashes before writing it") func unwrittenValue() throws {
+    let run = try Self.run("nodes=3 fast tuned", "crash 3 before write; propose 3 q")
+    #expect(run.lines(of: run.cursor).prefix(3).map { $0.plainText.contains("‘q’") } == [true, true, true])
+    #expect(run.whyNot(.lag(3)).advice?.text == "Run `restart 3`. Then S3 is running again, and is up to date with S1.")
+  }
+
+  @Test("A count of pre-votes is followed by the pre-votes that would be granted") func preVotes() throws {
+    #expect(
+      try Self.run("nodes=3 fast prevote").whyNot(.elect(2)).details.last == "Each of S1 and S3 would grant S2 its pre-vote for term 2")
+  }
+
+  @Test("The fast track is not said to open while fast proposals are off") func switchedOff() throws {
+    let answer = try Story("nodes=3 fast", "campaign 1\nstep 3\nfast off").run.whyNot(.fastTrack)
+    #expect(answer.claims.contains(.fastProposalsOff) && answer.ways.first?.result.areFastProposalsOff == true)
+  }
+
+  @Test("An entry that an earlier leader replaces is not at risk from the node that is elected") func superseded() throws {
+    let run = try Self.run(
+      "nodes=3 seed=90 classic prevote drop-when-down uncommitted=20 learners=1",
+      "put 1 k h; step 5; isolate 1; remove 4; step 4; step 9; propose 3 j2; step 6")
+    #expect(run.whyNot(.elect(4)).remedy?.outcome.superseded.map(\.index) == [3])
+  }
+
+  @Test("A bug in recovery matters only with the fast track", arguments: [("classic", 0), ("fast", 1)])
+  func idleMutant(track: String, count: Int) throws {
+    let claims = try Self.run("nodes=3 \(track) break=M5").whyNot(.commit(index: 2, content: nil)).claims
+    #expect(claims.count { if case .ruleOff = $0 { true } else { false } } == count)
+  }
+
+  @Test("A fast quorum that is out of reach is not the rule that decides") func outOfReach() throws {
+    #expect(try Self.run("nodes=3 fast", "crash 3; propose 2 x").whyNot(.commit(index: 2, content: nil)).rule == .r4)
+  }
+
+  @Test("A node that is down or a candidate accepts no proposal") func proposers() throws {
+    let cluster = try Self.run("nodes=3 fast", "crash 2; campaign 3").cluster
+    #expect([1, 2, 3].map { cluster.acceptsProposal(at: $0) } == [true, false, false])
   }
 
   @Test("The inspector shows only the persisted state of a node that is down") func inspector() throws {

@@ -63,6 +63,7 @@ extension HeadlineText {
     if !view.network.sides.isEmpty {
       return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
     }
+    guard run.cluster.acceptsProposal(at: context.ui.selectedNode) else { return "Press \(keys.name(of: .playPause)) to let time pass." }
     return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
   }
 }

@@ -71,7 +71,7 @@ struct RaceDrawing {
         let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
         ClusterDrawing(
           view: run.clusterView(indexes: 1...1, history: history, tallyCount: 0), selectedNode: mode.selectedNode,
-          time: mode.shownTime ?? mode.race.time
+          time: mode.shownTime ?? mode.race.time, run: run
         )
         .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
       case .messages: drawDiagram(title, run, from: (lane == 0 ? last?.fast : last?.classic)?.proposedByEvent, in: halves[lane])
@@ -169,8 +169,10 @@ struct RaceDrawing {
       "commits: fast \(standing.fastCommitCount)/\(standing.proposalCount), "
       + "classic \(standing.classicCommitCount)/\(standing.proposalCount)"
     guard let lead = RaceLead(mode.race.rows, unit: mode.unit) else { return counts }
-    guard let track = lead.track else { return "\(counts)   overall, a tie" }
-    return "\(counts)   overall, \(track == .fast ? "fast" : "classic") leads by \(lead.amount)"
+    let waited: Int = mode.race.rows.count { $0.hasWaited }
+    let scope: String = waited == 0 ? "overall" : "without the \(waited) that waited"
+    guard let track = lead.track else { return "\(counts)   \(scope), a tie" }
+    return "\(counts)   \(scope), \(track == .fast ? "fast" : "classic") leads by \(lead.amount)"
   }
 
   private var stateText: String {
@@ -194,9 +196,17 @@ struct RaceDrawing {
     var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
     if rows.isEmpty {
       let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      let plan: String =
-        mode.script.hasPendingSteps ? "Both clusters will repeat your run" : "\(nodeName(mode.selectedNode)) will propose in both clusters"
-      lines = [StyledText("Press \(start) or \(step) to start. \(plan).")]
+      let proposer: String = nodeName(mode.selectedNode)
+      let clusters: [Cluster] = [mode.race.fast.cluster, mode.race.classic.cluster]
+      var text: String = "Press \(start) or \(step) to start."
+      if mode.script.hasPendingSteps {
+        text += " Both clusters will repeat your run."
+      } else if clusters.allSatisfy({ $0.running(mode.selectedNode) == nil }) {
+        text = "\(proposer) is down. Press \(canvas.keys.name(of: .restart)) to restart it."
+      } else if clusters.allSatisfy({ $0.acceptsProposal(at: mode.selectedNode) }) {
+        text += " \(proposer) will propose in both clusters."
+      }
+      lines = [StyledText(text)]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(overallResultText, .title, .bold)).wrapped(toColumns: width)

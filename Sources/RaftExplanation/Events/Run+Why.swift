@@ -46,6 +46,8 @@ extension Run {
   }
 
   private func wording(_ claims: LineClaims, in record: EventRecord, isDetailed: Bool) -> EventWording {
-    EventWording(explainer: Explainer(cluster), claims: claims, event: record.number, facts: record.facts, isDetailed: isDetailed)
+    EventWording(
+      explainer: Explainer(cluster, explaining: record.facts), claims: claims, event: record.number, facts: record.facts,
+      isDetailed: isDetailed)
   }
 }

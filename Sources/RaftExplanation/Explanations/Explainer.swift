@@ -7,14 +7,27 @@ struct Explainer: Sendable {
   let settings: ClusterSettings
   private let values: ValueRegistry
   private let commits: CommitHistory
+  /// The values proposed in the event being explained. The registry never sees a value whose proposer crashes before writing it.
+  private var proposed: [ContentID: EntryValue] = [:]
 
   init(_ cluster: Cluster) { (settings, values, commits) = (cluster.settings, cluster.values, cluster.commits) }
 
+  init(_ cluster: Cluster, explaining facts: [Fact]) {
+    self.init(cluster)
+    var asked: EntryValue?
+    for fact in facts {
+      if case .requested(_, let value) = fact { asked = value }
+      if case .decision(_, .fastProposed(_, let content, 1)) = fact { proposed[content] = asked }
+    }
+  }
+
+  private func value(of content: ContentID) -> EntryValue? { values.value(of: content) ?? proposed[content] }
+
   /// Returns a short label for the value with this content ID.
-  func tag(_ content: ContentID) -> String { values.value(of: content)?.tag ?? content.description }
+  func tag(_ content: ContentID) -> String { value(of: content)?.tag ?? content.description }
 
   /// Returns the value with this content ID as a noun phrase, such as `‘x’`.
-  func quoted(_ content: ContentID) -> String { values.value(of: content)?.phrase ?? (content.isNone ? "an entry" : "‘\(content)’") }
+  func quoted(_ content: ContentID) -> String { value(of: content)?.phrase ?? (content.isNone ? "an entry" : "‘\(content)’") }
 
   /// Returns an entry's value as a noun phrase. If the entry has no content ID, the value is looked up by log position.
   func quoted(_ content: ContentID, at position: EntryPosition) -> String {

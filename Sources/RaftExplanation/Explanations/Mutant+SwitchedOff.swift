@@ -44,3 +44,10 @@ extension Mutant {
     return switchedOff.contains { $0 == rule || $0.ofRaft == rule || rule.ofRaft == $0 }
   }
 }
+
+extension ClusterSettings {
+  /// The mutants that can change a run. Classic Raft never reaches the rules for fast votes, fast commits and recovery.
+  var activeMutants: [Mutant] {
+    mutants.filter { fastPath || $0.switchedOff.isEmpty || !$0.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9].contains) }
+  }
+}

@@ -117,6 +117,18 @@ extension Cluster {
     }
   }
 
+  /// Whether too few voters are left for a fast quorum, because the others are down or have voted for different values.
+  func isFastQuorumOutOfReach(at index: LogIndex, of leader: NodeID) -> Bool {
+    let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
+    let voting: [NodeID] = network.messages.filter { $0.message.kind == .fastVote && $0.message.carries(index: index) }.map { $0.sender }
+    return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
+      count.voters.count {
+        $0 == leader || count.counted.contains($0) || !voted.contains($0) && (running($0) != nil || voting.contains($0))
+      }
+        < count.needed
+    }
+  }
+
   /// Whether enough voters for a fast commit are up, able to write, and able to get a vote to the leader.
   func hasFastQuorum(at leader: NodeID) -> Bool {
     guard let replica = replica(of: leader) else { return false }
@@ -176,6 +188,13 @@ extension Cluster {
   func facts(proposingAt id: NodeID) -> [Fact] {
     var next: Cluster = self
     return next.apply(.propose(node: id, value: "new")).facts
+  }
+
+  /// Whether a value proposed at the node now would get anywhere: the node is up, and neither it nor its leader would drop the value.
+  package func acceptsProposal(at id: NodeID) -> Bool {
+    guard let node = running(id) else { return false }
+    if let leader = replica(of: node.replica.leader), leader.transferee != noNode { return false }
+    return settings.isRecorded || !facts(proposingAt: id).contains { if case .denied(id, _) = $0 { true } else { false } }
   }
 
   func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }

@@ -29,6 +29,8 @@ struct RaceLane: Sendable {
   private var lane: Lane<Run>
   /// The proposals, oldest first.
   private(set) var submissions: [Submission] = []
+  /// The requests that their node dropped at once. They took neither track.
+  private var dropped: Set<RequestID> = []
 
   init(settings: ClusterSettings, lossPermille: Int) { lane = Lane(Run(settings: settings), lossPermille: lossPermille) }
 
@@ -61,15 +63,22 @@ struct RaceLane: Sendable {
 
   /// Applies a user's input. If it is a proposal, the client retries it until it commits.
   mutating func apply(_ input: Input, action: Int) {
-    let attempt: Int = lane.proposals.count
-    lane.apply(input)
-    if lane.proposals.count > attempt {
+    if let attempt = submit(input) {
       let node: NodeID = lane.proposals[attempt].request.client
       let submission: Submission = Submission(
         action: action, input: input, node: node, firstTerm: leaderTerm, attempts: [attempt], attemptTerm: leader(of: node)?.term)
       submissions.append(submission)
     }
     updateSubmissions(afterTick: input == .tick(nil))
+  }
+
+  /// Applies an input and, if it is a proposal, returns its position in `lane.proposals`.
+  private mutating func submit(_ input: Input) -> Int? {
+    let attempt: Int = lane.proposals.count
+    lane.apply(input)
+    guard lane.proposals.count > attempt else { return nil }
+    for case .denied in run.record(of: run.cursor)?.facts ?? [] { dropped.insert(lane.proposals[attempt].request) }
+    return attempt
   }
 
   private mutating func updateSubmissions(afterTick: Bool) {
@@ -98,9 +107,7 @@ extension RaceLane {
 
   private mutating func retry(_ position: Int) {
     var submission: Submission = submissions[position]
-    let attempt: Int = lane.proposals.count
-    lane.apply(submission.input)
-    if lane.proposals.count > attempt { submission.attempts.append(attempt) }
+    if let attempt = submit(submission.input) { submission.attempts.append(attempt) }
     submission.attemptTerm = leader(of: submission.node)?.term
     submission.ticksSinceAttempt = 0
     submissions[position] = submission
@@ -144,6 +151,7 @@ extension RaceLane {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
     let attempt: ProposalMeter.Proposal = lane.proposals[submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]]
     var result: ProposalResult = attempt.result
+    if dropped.contains(attempt.request) { result.fallBacks = [] }
     if attempt.request == first.request { return result }
     let waited: UInt64 = attempt.proposedAt - first.proposedAt
     result.proposedByEvent = first.result.proposedByEvent

@@ -1,5 +1,8 @@
 import ClusterView
 import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
 import TerminalUI
 
 /// Draws the nodes as boxes, with the messages in flight as tokens on the links between them.
@@ -9,6 +12,8 @@ struct ClusterDrawing {
   /// The simulated time to draw, if it is later than the current event.
   var time: UInt64?
   var highlights: Set<Highlight> = []
+  /// The run that the view shows, if it is simulated. The view alone does not say whether a node that is down is a voter.
+  var run: Run?
 
   /// With more tokens than this, their trails would cross too often to be of use.
   private static let trailCountMax: Int = 12
@@ -98,10 +103,17 @@ struct ClusterDrawing {
     return labels
   }
 
+  /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
+  private var voters: [NodeID] {
+    if let members = run?.membership { return members.isJoint ? [] : members.voters }
+    return view.membership == nil ? view.nodes.filter { $0.role != .nonMember && $0.role != .learner }.map { $0.id } : []
+  }
+
   private func caption(_ side: NetworkView.Side, width: Int) -> StyledText {
     let verdict: String = side.hasQuorum ? "quorum" : "no quorum"
-    let running: Int = view.nodes.count { side.nodes.contains($0.id) && $0.isRunning }
-    let long: String = "\(running) of \(view.nodes.count): \(verdict)"
+    let counted: [NodeID] = voters
+    let running: Int = view.nodes.count { side.nodes.contains($0.id) && $0.isRunning && counted.contains($0.id) }
+    let long: String = counted.isEmpty ? verdict : "\(running) of \(counted.count): \(verdict)"
     return StyledText(long.count <= width ? long : verdict, side.hasQuorum ? .reached : .linkCut, .bold)
   }
 

@@ -58,7 +58,7 @@ struct EventAnalysis {
     let assumptions: Assumptions = .of(line.facts.last { if case .progressed = $0 { true } else { false } } ?? fact, term: term)
     // Also consider writes that a faulty disk acknowledged without persisting, even if no crash has lost them yet.
     let fault: DiskFault? = (run.cluster.diskFaults + context.lies).last { $0.event <= record.number && assumptions.areBroken(by: $0) }
-    let mutants: [EventClaim] = run.settings.mutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
+    let mutants: [EventClaim] = run.settings.activeMutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
     line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) } ?? .guaranteed(assumptions: assumptions)
     line.remarks = remarks(on: fact) + mutants.dropFirst()
     return line

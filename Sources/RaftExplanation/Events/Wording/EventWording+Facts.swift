@@ -255,7 +255,6 @@ extension EventWording {
         : "No other node depends on this write."
     return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, write.isReliedOn ? .r11 : nil)
       .because(why)
-      .inGeneral(write.isReliedOn ? "Messages that depend on a write are sent only after it completes." : "")
   }
 
   private func leaseOverrun(_ overrun: LeaseOverrun) -> Line {

@@ -43,6 +43,8 @@ struct MessageViewBuilder {
       content.value = values.label(entries)
       content.detail = Self.indexes(of: entries)
       if message.kind != .append, let last = entries.last { content.rivalRank = values.rivalRank(of: last.content, at: last.index) }
+    // This reply acknowledges nothing. It tells a stale leader about the new term.
+    case .appendResponse where message.index == 0 && !message.reject: (content.verb, content.detail) = ("reply", "term \(message.term)")
     case .appendResponse, .readIndexResponse: content.detail = "index \(message.index)"
     case .snapshot: content.detail = "index \(message.snapshot?.index ?? 0)"
     case .voteResponse where !entries.isEmpty:

@@ -130,7 +130,7 @@ indirect enum Claim: Hashable, Sendable {
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
   /// proposal.
-  case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int, hindrance: FastProbe.Hindrance?)
+  case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int, hindrance: FastProbe.Hindrance)
   case enough(goal: Goal, opening: [Input], way: WhyNot.Solution)
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)

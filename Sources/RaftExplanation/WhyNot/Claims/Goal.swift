@@ -41,6 +41,10 @@ struct Goal: Hashable, Sendable {
     if case .commit(let index, _) = subject, let term = start.actingLeader.flatMap(start.running)?.term {
       outcome.replacesLeader = end.commits[index].map { $0.entry.term > term } == true
     }
+    outcome.areFastProposalsOff = subject == .fastTrack && !end.fastProposalsOn
+    if case .catchesUp(let id, let leader, _) = result, let node = start.node(id) {
+      outcome.onlyRestarts = !node.isAlive && node.lastLogPosition == end.node(leader)?.lastLogPosition
+    }
     if case .elect(let node) = subject {
       outcome.noteLosses(from: start, to: end, leader: node)
     } else if let leader = end.actingLeader {
@@ -77,8 +81,14 @@ struct Outcome: Hashable, Sendable {
   var replaced: EntryValue?
   /// Whether the committed entry comes from a successor of the present leader.
   var replacesLeader: Bool = false
+  /// Whether the fast track opens while no node may propose on it.
+  var areFastProposalsOff: Bool = false
+  /// Whether the node that catches up was down, and already had the whole log.
+  var onlyRestarts: Bool = false
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []
+  /// The entries of ``endangered`` whose index is already committed with an entry from before the new leader's term.
+  var superseded: [Entry] = []
   /// Committed entries that the new leader lacks. This is possible only with a disabled rule or a faulty disk.
   var lost: [Entry] = []
 
@@ -96,6 +106,8 @@ struct Outcome: Hashable, Sendable {
       }
     }
     endangered.sort { $0.index < $1.index }
+    let term: Term = end.running(leader)?.term ?? 0
+    superseded = endangered.filter { entry in end.commits[entry.index].map { $0.entry.term < term && $0.entry.data != entry.data } == true }
     let known: LogIndex = start.running(leader)?.knownCommit ?? 0
     guard let log = end.replica(of: leader)?.log, known < start.commits.lastIndex else { return }
     lost = (known + 1...start.commits.lastIndex).compactMap { start.commits[$0]?.entry }.filter { entry in

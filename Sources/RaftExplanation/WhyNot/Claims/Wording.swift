@@ -230,23 +230,18 @@ struct Wording {
         "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
       )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
-    case .noFastCommit(_, _, _, .classicTrack?):
-      (
-        nil,
-        "however, a value proposed now would not commit on the fast track. The leader proposes on the classic track, and no other node "
-          + "would use the fast track"
-      )
-    case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)?):
+    case .noFastCommit(_, _, _, .classicTrack):
+      (nil, "however, no node would use the fast track for a value proposed now. The leader always proposes on the classic track")
+    case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)):
       (nil, "however, a value proposed now at \(nodeName(proposer)) would lose index \(index) to another entry \(Self.inOrder)")
-    case .noFastCommit(_, let voters, let needed, nil):
+    case .noFastCommit(_, let voters, let needed, .missingVotes(let proposer)):
       (
         nil,
-        "however, a value proposed now would not commit on the fast track"
-          + (voters.count >= needed
-            ? " \(Self.inOrder)"
-            : ". A fast commit needs \(counted(needed, "vote")), and "
-              + "\(voters.isEmpty ? "none would reach the leader and count" : "only those from \(nodeNames(voters)) would count")")
+        "however, \(Self.inOrder), a value proposed now at \(nodeName(proposer)) would not commit on the fast track. A fast commit needs "
+          + "\(counted(needed, "vote")), and "
+          + (voters.isEmpty ? "none would reach the leader and count" : "only those from \(nodeNames(voters)) would count")
       )
+    case .noFastCommit(_, _, _, .other): (nil, "however, a value proposed now would not commit on the fast track \(Self.inOrder)")
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
     case .wait(_, let wait): (nil, wait.isEnough ? "waiting is enough" : "if you only wait, \(wait.outcome)")
@@ -393,15 +388,19 @@ extension Outcome {
         "\(value == .noop ? noop : value.phrase) commits at index \(index)"
           + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
       case .elected(let node): "\(nodeName(node)) is elected"
-      case .fastTrackOpens: "the fast track opens"
+      case .fastTrackOpens:
+        areFastProposalsOff ? "the leader is ready for the fast track, but fast proposals are still switched off" : "the fast track opens"
       case .reads(let node, let key, let value): "\(nodeName(node)) answers that \(Self.reading(key, value))"
+      case .catchesUp(let node, let leader, _) where onlyRestarts:
+        "\(nodeName(node)) is running again, and is up to date with \(nodeName(leader))"
       case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) through index \(last)"
       }
     if let replaced { return "\(what), replacing \(replaced.phrase)" }
     let leader: String = if case .elected(let node) = result { nodeName(node) } else { "The leader" }
     if !lost.isEmpty { return "\(what). \(leader) then lacks the committed \(valuesAt(lost)), so safety is violated" }
-    return endangered.isEmpty
-      ? what : "\(what). \(leader) does not have \(valuesAt(endangered)), and could overwrite \(endangered.count == 1 ? "it" : "them")"
+    let atRisk: [Entry] = endangered.filter { !superseded.contains($0) }
+    return what + (superseded.isEmpty ? "" : ". By then, \(valuesAt(superseded)) \(superseded.count == 1 ? "has" : "have") been replaced")
+      + (atRisk.isEmpty ? "" : ". \(leader) does not have \(valuesAt(atRisk)), and could overwrite \(atRisk.count == 1 ? "it" : "them")")
   }
 
   static func reading(_ key: String, _ value: String?) -> String { "‘\(key)’ \(value.map { "is ‘\($0)’" } ?? "has no value")" }

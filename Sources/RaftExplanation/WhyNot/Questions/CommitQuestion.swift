@@ -19,7 +19,12 @@ struct CommitQuestion: Question {
       // A deposed leader can still commit with acknowledgements that were sent before its term ended.
       findings.search = goal.ways(in: cluster, isBroad: false, candidates: steps)
       findings = leaderless(findings)
-      if index <= (cluster.nodes.map { $0.lastLogIndex }.max() ?? 0) + 1 { findings.summary += lostProposal }
+      let lost: [Claim] = index <= (cluster.nodes.map { $0.lastLogIndex }.max() ?? 0) + 1 ? lostProposal : []
+      // A proposal that is in no log has nothing to do with an index that holds another value.
+      if case .proposalLost? = lost.first, cluster.nodes.contains(where: { $0.logEntry(at: index)?.data.isEmpty == false }) {
+        return findings
+      }
+      findings.summary += lost
       return findings
     }
     findings.search = goal.search(in: cluster, candidates: steps)
@@ -27,6 +32,7 @@ struct CommitQuestion: Question {
     let isVoting: Bool = addFastTrack(at: leader, to: &findings)
     // Once the entry is in the log and votes cannot commit it, only the classic rule decides.
     if isAppended && (findings.rule == nil || cluster.isFastVoteSplit(at: index, of: leader)) { findings.rule = .r6 }
+    if findings.rule == .r5 && cluster.isFastQuorumOutOfReach(at: index, of: leader) { findings.rule = isAppended ? .r6 : .r4 }
     if let content, let entry = replica.log.entry(at: index), entry.content != content {
       findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
       findings.rule = .r4

@@ -178,7 +178,9 @@ struct ElectQuestion: Question {
     func responses(_ forecast: Forecast) -> [Verdict] {
       forecast.verdicts(of: voter).filter {
         switch $0 {
-        case .grants(id, term, _), .refuses(id, term, _, _, _): true
+        // A pre-candidate is counting pre-votes, so leave out the votes that would follow them.
+        case .grants(id, term, let isPreVote): isPreVote == (state.running(id)?.role == .preCandidate)
+        case .refuses(id, term, _, _, _): true
         default: false
         }
       }

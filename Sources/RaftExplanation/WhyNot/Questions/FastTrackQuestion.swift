@@ -9,7 +9,7 @@ struct FastTrackQuestion: Question {
     let goal: Goal = Goal(subject: .fastTrack)
     guard cluster.settings.fastPath else { return Findings(goal: goal, status: .impossible, summary: [.fastPathOff], rule: .r17) }
     guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
-      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)], rule: .r3))
+      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)] + facts(.fastProposalsOff), rule: .r3))
     }
     let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
     var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
@@ -19,7 +19,7 @@ struct FastTrackQuestion: Question {
       findings.summary += facts(.fastProposalsOff) + transfer(at: leader)
       return findings
     }
-    findings.summary += facts(.explicitJoint(leader: leader))
+    findings.summary += facts(.explicitJoint(leader: leader), .fastProposalsOff)
     findings.add(facts(.fault(fault: .pausedApplication(leader))), to: leader)
     findings.search = goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
     switch closure {
@@ -48,8 +48,9 @@ struct FastTrackQuestion: Question {
       }
     }
     for voter in voters where !best.voters.contains(voter) && (voter != leader || !cluster.faults(of: leader).isEmpty) {
-      let refusal: Verdict? = best.forecast.verdicts(of: voter).last { if case .refusesProposal = $0 { true } else { false } }
-      findings.add(refusal.map { [.after(inputs: [best.input], claim: $0.claim(about: voter, in: cluster))] } ?? [], to: voter)
+      if let refusal = best.refusals[voter] {
+        findings.add([.after(inputs: [best.input], claim: refusal.claim(about: voter, in: cluster))], to: voter)
+      }
       findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
       findings.add(
         facts(.knowsNoLeader(node: voter)) + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)

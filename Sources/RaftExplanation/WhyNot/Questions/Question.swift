@@ -39,7 +39,7 @@ extension Question {
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
     // The quorum counts in the answer assume that all rules are enabled, so mention any rule that is disabled.
-    for mutant in cluster.settings.mutants where findings.status != .happened {
+    for mutant in cluster.settings.activeMutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
       findings.summary.append(.ruleOff(mutant: mutant))
     }
@@ -121,10 +121,13 @@ extension Question {
       return findings
     }
     var later: Cluster = cluster
-    if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
+    // Describe an election that is under way rather than an imagined one.
+    let candidates: [NodeID] = cluster.nodes.filter { $0.raft?.role == .candidate || $0.raft?.role == .preCandidate }.map { $0.id }
+    let best: NodeID? = candidates.first { $0 == cluster.referenceNode } ?? candidates.first ?? cluster.referenceNode
+    if findings.search.wait == nil, let best, cluster.isVoter(best, at: best),
       !later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }).isMet
     {
-      // Waiting does not produce a leader, so show which votes the running node with the most up-to-date log still needs.
+      // Waiting does not produce a leader, so show which votes the candidate, or the running node with the best log, still needs.
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
     }
     return findings

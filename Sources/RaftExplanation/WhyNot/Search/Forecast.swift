@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Predicts what happens if all deliverable messages arrive in order and no clock ticks. Messages that the user is holding back are not
@@ -77,17 +78,23 @@ struct FastProbe {
   let proposer: NodeID
   let forecast: Forecast
   let commitsFast: Bool
-  /// The voters that count toward the proposal's fast quorum: every voter whose fast vote reaches the leader, and the leader itself unless
-  /// its disk is stalled, it is set to crash or it has another value at the index.
+  /// The voters that count toward the fast quorum of the proposal's first attempt: every voter whose fast vote reaches the leader, and the
+  /// leader itself if it hears of the value, can write it and has no other value at the index.
   let voters: [NodeID]
-  /// What keeps the proposal from gathering a fast quorum, other than missing votes.
-  let hindrance: Hindrance?
+  let hindrance: Hindrance
+  /// How each follower that refuses the first attempt responds to it.
+  private(set) var refusals: [NodeID: Verdict] = [:]
 
+  /// What keeps the proposal from committing on the fast track.
   enum Hindrance: Hashable, Sendable {
     /// The proposer does not use the fast track.
     case classicTrack
     /// The leader puts another entry at the proposal's index.
     case lostIndex(LogIndex, proposer: NodeID)
+    /// Too few votes reach the leader.
+    case missingVotes(proposer: NodeID)
+    /// No single cause is certain. For example, the leader changes or the votes arrive too late.
+    case other
   }
 
   /// Tries a proposal from each running node in turn, and stops after the first that commits on the fast track.
@@ -102,7 +109,13 @@ struct FastProbe {
   static func best(of probes: [FastProbe]) -> FastProbe? { probes.max { ($0.stage, $0.voters.count) < ($1.stage, $1.voters.count) } }
 
   /// How close the proposal comes to having its votes counted.
-  private var stage: Int { hindrance == nil ? 2 : hindrance == .classicTrack ? 0 : 1 }
+  private var stage: Int {
+    switch hindrance {
+    case .classicTrack: 0
+    case .lostIndex: 1
+    case .missingVotes, .other: 2
+    }
+  }
 
   var input: Input { .propose(node: proposer, value: Self.value) }
 
@@ -116,26 +129,36 @@ struct FastProbe {
     commitsFast = forecast.end.commits.records.contains {
       $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
     }
-    let explainer: Explainer = Explainer(forecast.end)
-    var voters: Set<NodeID> = cluster.node(leader).map { $0.isDiskStalled || $0.crashPoint != nil } == true ? [] : [leader]
-    var lastAttempt: LogIndex?
-    for case .decision(proposer, .fastProposed(let index, let content, _)) in opening + forecast.facts {
-      if forecast.end.values.value(of: content) == .text(Self.value) { lastAttempt = index }
-    }
-    guard let index = lastAttempt else {
-      (self.voters, hindrance) = (voters.filter { cluster.isVoter($0, at: leader) }.sorted(), .classicTrack)
+    let canWrite: Bool = cluster.node(leader).map { !$0.isDiskStalled && $0.crashPoint == nil } == true
+    // Follow the value by content ID and index, because other proposals, and later attempts of this one, get votes and refusals too.
+    var attempt: (LogIndex, ContentID)?
+    for case .decision(proposer, .fastProposed(let index, let content, 1)) in opening { attempt = (index, content) }
+    guard let (index, content) = attempt, let before = cluster.replica(of: leader) else {
+      (voters, hindrance) = (canWrite && cluster.isVoter(leader, at: leader) ? [leader] : [], .classicTrack)
       return
     }
-    for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
-      let isForProbe: Bool = item.message.entries.contains { $0.index == index && explainer.value(of: $0) == .text(Self.value) }
-      if isForProbe && !item.message.reject { voters.insert(item.sender) }
-    }
     let leading: SimulatedNode? = forecast.end.node(leader)
-    let held: EntryValue? = forecast.end.commits[index]?.value ?? leading?.entry(at: index).map(explainer.value)
-    let hasRival: Bool = held != nil && held != .text(Self.value)
-    if hasRival { voters.remove(leader) }
-    hindrance = hasRival && index <= leading?.lastLogIndex ?? 0 ? .lostIndex(index, proposer: proposer) : nil
-    self.voters = voters.filter { cluster.isVoter($0, at: leader) }.sorted()
+    let held: Entry? = forecast.end.commits[index]?.entry ?? leading?.entry(at: index)
+    let hasRival: Bool = held.map { $0.content != content } == true
+    var heard: Set<NodeID> = []
+    for case .delivered(let item) in forecast.facts where item.message.to == leader && !item.message.reject {
+      guard item.message.entries.contains(where: { $0.index == index && $0.content == content }) else { continue }
+      if item.message.kind == .fastVote && item.message.term == before.term { heard.insert(item.sender) }
+      if canWrite && !hasRival { heard.insert(leader) }
+    }
+    voters = heard.filter { cluster.isVoter($0, at: leader) }.sorted()
+    let after: RunningNode? = forecast.end.running(leader)
+    if after?.term != before.term || after?.fastStatus.closedReason != nil {
+      hindrance = .other
+    } else if hasRival {
+      hindrance = index <= leading?.lastLogIndex ?? 0 ? .lostIndex(index, proposer: proposer) : .other
+    } else {
+      hindrance =
+        voters.count < before.fastCommitQuorum(voters: before.tracker.voterNodes.count) ? .missingVotes(proposer: proposer) : .other
+    }
+    for case .decision(let node, .slotRefused(index, content, let reason)) in forecast.facts where node != leader {
+      refusals[node] = .refusesProposal(index: index, reason)
+    }
   }
 }
 
