@@ -1,4 +1,6 @@
 import Presentation
+import RaftSession
+import RaftSimulation
 import TerminalUI
 import Testing
 
@@ -9,6 +11,20 @@ import Testing
     driver.type(keys)
     let picture = driver.picture(100, 30)
     #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
+  }
+
+  @Test("A side of a partition counts only its voters") func learnerSide() throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
+    for line in ["campaign 1", "settle", "learner 4", "settle", "isolate 1"] { _ = try run.perform(line: line) }
+    #expect(ScreenDriver(ClusterScreen(run: run)).picture(120, 36).contains("2 of 3: quorum"))
+  }
+
+  @Test("A race does not promise a proposal from a node that is down") func proposerDown() throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 1, seed: 1, fastPath: true))
+    for line in ["campaign 1", "settle", "crash 1"] { _ = try run.perform(line: line) }
+    let driver = ScreenDriver(ClusterScreen(run: run))
+    driver.type("F")
+    #expect(driver.picture(120, 36).contains("S1 is down. Press X to restart it."))
   }
 
   @Test("In presenter mode, a race shows its clusters, its messages or its logs") func raceDiagrams() throws {

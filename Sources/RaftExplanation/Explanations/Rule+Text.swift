@@ -63,8 +63,8 @@ extension Rule {
     case .r14:
       Text(
         "R14", "membership",
-        "the leader makes one change at a time. The fast track stays closed until the change is committed, any joint "
-          + "configuration has ended, and the no-op that follows is committed.")
+        "the leader makes one change at a time. The fast track stays closed through the change, any joint configuration "
+          + "and the no-op that follows.")
     case .r15:
       Text(
         "R15", "two commit indexes",

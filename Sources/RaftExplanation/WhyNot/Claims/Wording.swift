@@ -231,7 +231,11 @@ struct Wording {
       )
     case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
     case .noFastCommit(_, _, _, .classicTrack):
-      (nil, "however, no node would use the fast track for a value proposed now. The leader always proposes on the classic track")
+      (
+        nil,
+        "however, a value proposed now would not commit on the fast track. The leader proposes on the classic track, and no other node "
+          + "would use the fast track"
+      )
     case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)):
       (nil, "however, a value proposed now at \(nodeName(proposer)) would lose index \(index) to another entry \(Self.inOrder)")
     case .noFastCommit(_, let voters, let needed, .missingVotes(let proposer)):
