@@ -24,7 +24,7 @@ enum NotEncoded {
     "FastLeadership.wasOpen": record,
     "FastProposer.node": "the node's own name",
     "FastProposer.firstIndex": "follows from what is in flight", "FastProposer.lastIndex": "follows from what is in flight",
-    "FastProposer.Pending.isSettled": "settled proposals are taken out within the same step",
+    "FastProposer.Pending.isResolved": "resolved proposals are taken out within the same step",
     // Fields of the simulation.
     "Application.pairs": "follows from the history", "Application.sessions": "follows from the history",
     "SimulatedNode.observed": record,
