@@ -1,14 +1,20 @@
 import { create, cssColor, element } from "./dom.js";
 import { chooseGrid } from "./grid.js";
-import { characterWidth, paintShapes, screenPNG } from "./picture.js";
+import { characterWidth, Painter, screenPNG } from "./picture.js";
 import { changedRuns, decodeRuns } from "./runs.js";
 import { TextRow } from "./text-row.js";
 
-/** Shows the module's frames: a canvas with the backgrounds and shapes, under rows of real text. */
+/** How long the text follows a frame. Laying it out takes longer than all the rest of a step. */
+const TEXT_MILLISECONDS = 50;
+
+/** Shows the module's frames on a canvas, under transparent rows of the same text, which can be selected and searched. */
 export class Display {
-  /** `onResize` is called with the number of columns and rows that fit. */
-  constructor(onResize) {
+  /** `onResize` is called with the number of columns and rows that fit, and `onCurrent` once the text has caught up with the canvas. */
+  constructor(onResize, onCurrent) {
     this.onResize = onResize;
+    this.onCurrent = onCurrent;
+    /** The rows whose text is out of date. */
+    this.staleRows = new Set();
     this.text = element("text");
     this.canvas = element("shapes");
     this.context = this.canvas.getContext("2d", { alpha: false });
@@ -94,15 +100,27 @@ export class Display {
     Object.assign(this.canvas, { width: this.columns * cellWidth, height: this.rows.length * cellHeight });
     Object.assign(this.canvas.style, { width: `${this.canvas.width / scale}px`, height: `${this.canvas.height / scale}px` });
     this.text.style.setProperty("--width", this.canvas.style.width);
+    this.painter = new Painter(this.context, this.grid, this.family);
     this.textRows = this.rows.map(() => new TextRow(this.cell.width));
     this.text.replaceChildren(...this.textRows.map((row) => row.element));
-    this.rows.forEach((_, row) => this.paint(row, []));
+    this.staleRows.clear();
+    this.rows.forEach((runs, row) => {
+      this.painter.paint(runs, row);
+      this.textRows[row].show(runs);
+    });
   }
 
   /** `before` are the runs that the row shows now. */
   paint(row, before) {
-    paintShapes(this.context, changedRuns(this.rows[row], before), row, this.grid);
-    this.textRows[row].show(this.rows[row]);
+    this.painter.paint(changedRuns(this.rows[row], before), row);
+    if (this.staleRows.size === 0) setTimeout(() => this.updateText(), TEXT_MILLISECONDS);
+    this.staleRows.add(row);
+  }
+
+  updateText() {
+    for (const row of this.staleRows) this.textRows[row].show(this.rows[row]);
+    this.staleRows.clear();
+    this.onCurrent();
   }
 
   /** The column and row under a pointer event, clamped to the grid. */

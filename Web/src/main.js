@@ -14,7 +14,7 @@ import { lastingStorage } from "./storage.js";
 import { TouchBar } from "./touch-bar.js";
 
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
-const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows));
+const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows), showState);
 const keyboard = new Keyboard(engine, send);
 const pointer = new Pointer(display, engine, send);
 const touchBar = new TouchBar(send, keyboard);
@@ -29,6 +29,7 @@ const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 const kept = { theme: lastingStorage.read("theme"), progress: lastingStorage.read("progress") };
 /** The names and contents of the files that the user opened last. */
 let lastFiles = [];
+let isEngineBusy = true;
 
 function keep(key, value) {
   kept[key] = value;
@@ -91,7 +92,15 @@ function onResponse(response) {
 }
 
 function onBusy(isBusy) {
-  element("screen").dataset.state = isBusy ? "busy" : "ready";
+  isEngineBusy = isBusy;
+  showState();
+}
+
+/** After the user's input, the screen is busy until its text is up to date. An animation does not make it busy. */
+function showState() {
+  const { dataset } = element("screen");
+  if (!engine.worker) return;
+  if (isEngineBusy || display.staleRows.size === 0) dataset.state = isEngineBusy ? "busy" : "ready";
 }
 
 function goBack() {

@@ -1,36 +1,25 @@
-// One row of the screen as selectable text. Style and layout take most of a frame's time, so unchanged spans are left alone.
+// One row of the screen as selectable text. Layout is slow, so unchanged spans are left alone.
 import { create } from "./dom.js";
 import { isShape } from "./shapes.js";
 
-/** Divides a row into the boxes that its text needs. A character outside ASCII may come from another font, so it gets a box of its own. */
+/** Divides a row into boxes. A character outside ASCII may come from another font, so it does not share a box with ASCII text. */
 function boxesOf(runs) {
   const boxes = [];
-  for (const run of runs) {
-    const className = run.isBold ? "bold" : "";
+  for (const { column, columns, text, count, isASCII } of runs) {
     const last = boxes[boxes.length - 1];
-    if (run.isASCII && last && !last.className.startsWith("single") && !run.text.trim()) {
-      // Spaces look the same in any style.
-      last.text += run.text;
-      last.columns += run.columns;
-    } else if (run.isASCII) {
-      boxes.push({ column: run.column, columns: run.columns, text: run.text, color: run.color, className });
-    } else if (isShape(run.text)) {
-      // The canvas shows these, so their text is there only to be copied.
-      if (!last || last.color) boxes.push({ column: run.column, columns: 0, text: "", color: "", className: "" });
-      boxes[boxes.length - 1].text += run.text.repeat(run.count);
-      boxes[boxes.length - 1].columns += run.columns;
+    const kind = isASCII ? "ascii" : isShape(text) ? "shapes" : "other";
+    // Styles do not matter, because the text is transparent. Spaces can also follow shapes.
+    if (last && last.kind !== "other" && (kind === last.kind || (isASCII && !text.trim()))) {
+      last.text += text.repeat(count);
+      last.columns += columns;
     } else {
-      const columns = run.columns / run.count;
-      for (let column = run.column; column < run.column + run.columns; column += columns) {
-        boxes.push({ column, columns, text: run.text, color: run.color, className: `single ${className}`.trim() });
-      }
+      boxes.push({ column, columns, text: text.repeat(count), kind });
     }
   }
   return boxes;
 }
 
-const isSame = (one, other) => one.text === other.text && one.color === other.color && one.className === other.className
-  && one.columns === other.columns;
+const isSame = (one, other) => one.text === other.text && one.columns === other.columns;
 
 export class TextRow {
   constructor(cellWidth) {
@@ -62,14 +51,12 @@ export class TextRow {
   }
 
   add(next) {
-    return { span: this.element.insertBefore(create("span", {}, ""), next), color: "", className: "" };
+    return { span: this.element.insertBefore(create("span", {}, ""), next) };
   }
 
   write(box, before) {
     const span = (box.span = before.span);
     if (box.text !== before.text) span.firstChild.data = box.text;
     if (box.columns !== before.columns) span.style.width = `${box.columns * this.cellWidth}px`;
-    if (box.color !== before.color) span.style.color = box.color;
-    if (box.className !== before.className) span.className = box.className;
   }
 }

@@ -10,22 +10,27 @@ const STEP_COUNT = 1000;
 const DEVICES = { laptop: DESKTOP, monitor: { ...DESKTOP, width: 1920, height: 1080 }, phone: PHONE };
 
 /**
- * Runs in the page. Records the time from opening the file, or from a key press, until the rows have changed and the browser has laid
- * out and painted the next frame. A task that is queued during an animation frame runs just after that frame is painted.
+ * Runs in the page. Records the time from opening the file, or from a key press, until the worker has sent the rows and the browser has
+ * painted the next frame. A task that is queued during an animation frame runs just after that frame is painted.
  */
 function record() {
   window.times = [];
   let start = 0;
   addEventListener("keydown", (event) => (start = event.timeStamp), true);
-  new MutationObserver(() => {
-    const rows = document.getElementById("text");
-    if (start === null || !rows || !rows.querySelector("div span")) return;
+  const notice = ({ data }) => {
+    if (start === null || !data.response.includes("\"rows\":")) return;
     const from = start;
     start = null;
     const channel = new MessageChannel();
     channel.port1.onmessage = () => window.times.push(performance.now() - from);
     requestAnimationFrame(() => channel.port2.postMessage(null));
-  }).observe(document, { childList: true, subtree: true });
+  };
+  window.Worker = class extends Worker {
+    constructor(address) {
+      super(address);
+      this.addEventListener("message", notice);
+    }
+  };
 }
 
 const percentile = (times, part) => [...times].sort((one, other) => one - other)[Math.ceil(times.length * part) - 1].toFixed(1);

@@ -46,7 +46,7 @@ function repaint() {
   const canvas = document.getElementById("shapes");
   const pixels = () => new Uint32Array(canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.buffer);
   const spans = () => [...document.querySelectorAll("#text span")]
-    .map((span) => [span.textContent, span.className, span.style.color, span.offsetLeft, span.offsetWidth].join());
+    .map((span) => [span.textContent, span.offsetLeft, span.offsetWidth].join());
   const before = { spans: spans(), pixels: pixels() };
   canvas.dispatchEvent(new Event("contextrestored"));
   const changedCount = pixels().filter((pixel, index) => pixel !== before.pixels[index]).length;
