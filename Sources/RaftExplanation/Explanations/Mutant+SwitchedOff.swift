@@ -46,8 +46,8 @@ extension Mutant {
 }
 
 extension ClusterSettings {
-  /// The mutants that can change a run. Classic Raft never reaches the rules for fast votes, fast commits and recovery.
+  /// The mutants that can change a run. Classic Raft never reaches the rules for fast votes and commits, or for recovery.
   var activeMutants: [Mutant] {
-    mutants.filter { fastPath || $0.switchedOff.isEmpty || !$0.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9].contains) }
+    mutants.filter { fastPath || $0.switchedOff.isEmpty || !$0.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9, .r12].contains) }
   }
 }

@@ -159,9 +159,9 @@ extension Rule {
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
     case .throughLeader:
       Text(
-        "through the leader", "Raft paper §8",
+        "through the leader", "Raft thesis §6.2",
         "a follower forwards the requests that only a leader can serve, or drops them if it knows of no leader.",
-        "Raft paper §8; thesis 6.2; etcd/raft raft.go, stepFollower")
+        "Raft thesis 6.2; etcd/raft raft.go, stepFollower")
     case .leaderAppendOnly:
       Text(
         "leader append-only", "Raft paper §5.3", "a leader only appends to its log; it never overwrites or deletes entries.",

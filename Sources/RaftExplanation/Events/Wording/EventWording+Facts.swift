@@ -161,7 +161,7 @@ extension EventWording {
         .because(
           "A leader may not know that it has been replaced. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
-      let text: String = "answers the read as of index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
+      let text: String = "answers the read (read index \(answer.request.index ?? 0)): \(Outcome.reading(answer.request.key, answer.value))"
       return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .readIndex)
         .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
         .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
