@@ -4,7 +4,7 @@ import { characterWidth, Painter, screenPNG } from "./picture.js";
 import { changedRuns, decodeRuns } from "./runs.js";
 import { TextRow } from "./text-row.js";
 
-/** How long the text follows a frame. Laying it out takes longer than all the rest of a step. */
+/** The delay before the selectable text is updated. Laying it out takes longer than all the rest of a step. */
 const TEXT_MILLISECONDS = 50;
 
 /** Shows the module's frames on a canvas, under transparent rows of the same text, which can be selected and searched. */
