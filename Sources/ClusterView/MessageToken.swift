@@ -14,18 +14,19 @@ public struct MessageToken: Hashable, Sendable {
 extension ClusterView {
   /// One token for each link that carries a message or has just lost one, oldest first.
   public var tokens: [MessageToken] {
-    var tokens: [NodeLink: MessageToken] = [:]
+    var tokens: [MessageToken] = []
+    var positions: [NodeLink: Int] = [:]
     for message in messages + lostMessages where message.from != message.to {
       let link = NodeLink(from: message.from, to: message.to)
-      guard var token = tokens[link] else {
-        tokens[link] = MessageToken(message: message)
+      guard let position = positions[link] else {
+        positions[link] = tokens.count
+        tokens.append(MessageToken(message: message))
         continue
       }
-      if !message.isRoutine && !token.message.isRoutine && message.status != .lost { token.otherCount += 1 }
-      if message.tokenRank < token.message.tokenRank { token.message = message }
-      tokens[link] = token
+      if !message.isRoutine && !tokens[position].message.isRoutine && message.status != .lost { tokens[position].otherCount += 1 }
+      if message.tokenRank < tokens[position].message.tokenRank { tokens[position].message = message }
     }
-    return tokens.values.sorted { $0.message.number < $1.message.number }
+    return tokens.sorted { $0.message.number < $1.message.number }
   }
 }
 

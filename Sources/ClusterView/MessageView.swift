@@ -14,7 +14,7 @@ public struct MessageView: Hashable, Sendable {
     /// The message comes from an imported trace that doesn't say whether it arrived.
     case unknown
 
-    public var isPending: Bool { self == .inFlight || self == .held || self == .blocked }
+    @inlinable public var isPending: Bool { self == .inFlight || self == .held || self == .blocked }
   }
 
   /// What a message is for, which decides its colour.
@@ -56,7 +56,12 @@ public struct MessageView: Hashable, Sendable {
   public var number: Int
   public var from: NodeID
   public var to: NodeID
-  public var content: Content
+  /// Boxed, because thousands of messages can be in flight and many have the same content.
+  @usableFromInline var box: Boxed<Content>
+  @inlinable public var content: Content {
+    _read { yield box.wrappedValue }
+    _modify { yield &box.wrappedValue }
+  }
   /// The number of message delays (network hops) since the client request or timeout that started this exchange, counting this message. For
   /// example, it is 1 for a heartbeat and 2 for the reply.
   public var delay: Int = 1
@@ -80,7 +85,12 @@ public struct MessageView: Hashable, Sendable {
     self.number = number
     self.from = from
     self.to = to
-    self.content = content
+    box = Boxed(wrappedValue: content)
+  }
+
+  /// Creates a message that shares its content with another one.
+  public init(number: Int, from: NodeID, to: NodeID, contentOf other: MessageView) {
+    (self.number, self.from, self.to, box) = (number, from, to, other.box)
   }
 
   /// The fraction of the way that the message has travelled at a simulated time. An overdue message waits at the end.

@@ -123,18 +123,20 @@ extension SequenceRow {
   public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
     var outlines: [Outline] = []
+    rows.reserveCapacity(messages.count / 2)
     var notes: ArraySlice<SequenceNote> = notes[...]
     // Sort small tuples rather than the messages themselves, which are much more expensive to move.
     let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
-    var last: (content: MessageView.Content, hash: Int)?
+    var last: (message: MessageView, hash: Int)?
     for key in order.sorted(by: <) {
       let message: MessageView = messages[key.position]
       while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
-      if last?.content != message.content { last = (message.content, message.content.hashValue) }
+      if last.map({ $0.message.content != message.content }) ?? true { last = (message, message.content.hashValue) }
       add(message, contentHash: last?.hash ?? 0, to: &rows, &outlines)
     }
     for note in notes { insert(note, into: &rows, &outlines) }
-    return rows.filter { $0.isPending || $0.group?.messages.allSatisfy { $0.isRoutine } != true }
+    rows.removeAll { $0.group?.messages.allSatisfy { $0.isRoutine && !$0.status.isPending } == true }
+    return rows
   }
 
   private static func add(_ message: MessageView, contentHash: Int, to rows: inout [SequenceRow], _ outlines: inout [Outline]) {

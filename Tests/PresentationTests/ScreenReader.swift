@@ -74,8 +74,10 @@ struct ScreenReader {
       guard ends.count == 2, label.count > 1 else { continue }
       let kind = String(label[1].prefix { $0.isLetter })
       let isReply = MessageKind(name: kind)?.isResponse == true
-      for lane in lanes where ends[isReply ? 0 : 1].contains(lane.node) && (isReply ? "○■ø" : "◁▷■ø").contains(rows[y][lane.x]) {
-        let hub = ends[isReply ? 1 : 0][0]
+      let hub = ends[isReply ? 1 : 0][0]
+      // If all replies are blocked, the mark is at their receiver.
+      let marks = !isReply ? "◁▷■ø" : lanes.contains { $0.node == hub && rows[y][$0.x] == "ø" } ? "●" : "○■ø"
+      for lane in lanes where ends[isReply ? 0 : 1].contains(lane.node) && marks.contains(rows[y][lane.x]) {
         if hub != lane.node { drawn.append(PendingMessage(kind: kind, from: isReply ? lane.node : hub, to: isReply ? hub : lane.node)) }
       }
     }

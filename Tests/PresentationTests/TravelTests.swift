@@ -188,9 +188,9 @@ import Testing
     #expect(driver.picture(80, 24).contains("33     S1 receives"))
     driver.press(.escape)
     driver.type("KtW")
-    driver.press(.tab)
+    #expect(!driver.picture(80, 24).contains("Rule R8 (comparing logs)"))
     driver.type("    ")
-    #expect(driver.picture(80, 24).contains("Rule R3 (no-op first)"))
+    #expect(driver.picture(80, 24).contains("Rule R8 (comparing logs)"))
   }
 
   @Test("in the recovery view a digit goes to that node's response, and every election is listed")

@@ -126,8 +126,8 @@ import Testing
   @Test("A commit in a joint configuration names both quorums") func jointCommit() throws {
     let run = try run("nodes=3 classic", joint + "\npropose 1 x\nsettle")
     let text = try #require(texts(run).last { $0.hasPrefix("commits ‘x’") })
-    #expect(text.contains("3 of 4 new voters have it (3 needed)"), "\(text)")
-    #expect(text.contains("of 3 old voters have it (2 needed)"), "\(text)")
+    #expect(text.contains("3 of 4 new voters have acknowledged it (3 needed)"), "\(text)")
+    #expect(text.contains("of 3 old voters have acknowledged it (2 needed)"), "\(text)")
   }
 
   // MARK: - Lost elections and conflicts
@@ -172,7 +172,7 @@ import Testing
       settle
       """)
     let text = try #require(texts(run).last { $0.hasPrefix("discards ") })
-    #expect(text == "discards ‘lost1’ and ‘lost2’ at indexes 2–3 (uncommitted, term 1): S2, the leader, has different entries there")
+    #expect(text == "discards ‘lost1’ and ‘lost2’ at indexes 2–3 (term 1): S2, the leader, has different entries there")
     #expect(run.cluster.violations.isEmpty)
   }
 

@@ -23,7 +23,7 @@ import Testing
     #expect(try loser.line { $0.contains("counts S2's refusal") }.text.hasSuffix("; it can no longer win"))
     #expect(try loser.line { $0.hasPrefix("loses the election") }.text == "loses the election for term 2")
     let other = try Story("nodes=3 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 3>1 MsgVoteResp\ndeliver 1>2 MsgApp")
-    #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its campaign for term 1: S1 is the leader of term 1")
+    #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its campaign for term 1: S1 has won term 1")
   }
 
   @Test("For a node that is not campaigning, the answer assumes a campaign and explains why it would fail") func notCampaigning()
@@ -50,7 +50,7 @@ import Testing
 
   @Test("An ignored vote request names the lease: the leader's or the node's own") func leases() throws {
     let story = try Story("nodes=3 classic checkquorum", "campaign 1\nsettle\ncampaign 2\ndeliver all MsgVote")
-    let own = try story.line { $0.contains("as long as it leads") }
+    let own = try story.line { $0.contains("and check-quorum is on") }
     let leaders = try story.line { $0.contains("whose lease") }
     #expect(
       own.node == 1

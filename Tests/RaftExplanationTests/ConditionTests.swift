@@ -38,7 +38,7 @@ import Testing
     Case(
       "nodes=3 classic", "propose 1 a; drop 1>3; propose 1 b; deliver 1>3; drop 3>1; propose 1 c", "not commit 3",
       "S3 is missing entry 2, because the append that carried it was lost in event 15"),
-    Case("nodes=3 classic", "cut 1 3", "not commit 2", "Nothing has been proposed for that index.", "Run `propose 1 new`,"),
+    Case("nodes=3 classic", "cut 1 3", "not commit 2", "No proposal for that index is under way.", "Run `propose 1 new`,"),
     Case(
       "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut",
       "Run `reconnect 2>1`, `propose 2 x` and"),
@@ -49,11 +49,15 @@ import Testing
     Case(
       "nodes=3 fast", "joint add 4 remove 3 explicit; settle; propose 2 x", "",
       "The fast track is closed at S1: the configuration is joint."),
-    Case("nodes=3 fast", "propose 2 x", "", "If all messages were delivered in order, ‘x’ commits at index 2 on the fast track."),
+    Case(
+      "nodes=3 fast", "propose 2 x", "", "If this event is followed only by deliveries in order, ‘x’ commits at index 2 on the fast track."),
     Case(
       "nodes=4 seed=92 fast votes-by-id prevote",
       "crash 3; propose 1 a; step 9; propose 2 b; step 2; propose 2 c; propose 4 d; step 7; propose 2 e; remove 2; step 28", "not commit",
       "‘e’ has lost its index to another value, and is waiting at S2 for another attempt. S2 is not a member of S1's configuration. ‘d’"),
+    Case("nodes=3 fast", "isolate 3; propose 1 x; settle", "not lag 3", "It is missing leader-approved entry 2."),
+    Case("nodes=3 fast", "crash 1", "not fast", "Then the fast track opens, but faults leave too few voters for a fast commit."),
+    Case("nodes=3 classic", "propose 1 x; drop all; crash 1; campaign 2; step 2", "not commit 2", "Then a no-op commits at index 2"),
     Case("nodes=3 fast", "read 1 k; drop all", "not read", "Read index rule"),
     Case("nodes=5 classic", "campaign 2; deliver 2>3; duplicate 3>2; deliver 3>2; deliver 3>2", "", "has already counted S3's vote: 2 for"),
     Case(
@@ -109,10 +113,20 @@ import Testing
     #expect(try Self.run("nodes=5 fast", lines).clusterView().fastTrack == state)
   }
 
+  @Test("The entry that took an index is tallied above the votes that lost it") func lostIndex() throws {
+    let tallies = try Self.run("nodes=5 fast", "propose 2 x; propose 1 y; deliver 2>1; deliver 2>1").clusterView().tallies
+    #expect(tallies.prefix(2).map(\.purpose) == [.replication, .fastTrack] && tallies[0].options.map(\.label) == ["y"], "\(tallies)")
+  }
+
+  @Test("A queued write is described by what it changes") func queuedWrite() throws {
+    let run = try Self.run("nodes=3 classic slow-disks", "stall 3 on; propose 1 x; step 12")
+    #expect(run.clusterView().nodes[2].pendingWrites == ["x at 2", "commit 2"])
+  }
+
   @Test("Copies of an entry from an older term are not shown as enough to commit it") func olderTerm() throws {
     let lines =
       "propose 1 x; deliver 1>2; drop all; crash 1; campaign 2; deliver 2>3; deliver 3>2; deliver 2>3; deliver 3>2; deliver 2>3; deliver 3>2"
     let tally = try #require(Self.run("nodes=3 classic message=0", lines).clusterView().tallies.first)
-    #expect(tally.options.map(\.count) == [2] && tally.thresholds.map(\.text) == ["needs 2 copies of index 3 to commit"], "\(tally)")
+    #expect(tally.options.map(\.count) == [2] && tally.thresholds.map(\.text) == ["needs 2 acks of index 3 to commit"], "\(tally)")
   }
 }

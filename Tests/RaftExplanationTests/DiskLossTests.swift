@@ -21,7 +21,7 @@ import Testing
         == "has lost entries that it acknowledged: index 2 is committed, but its log ends at index 1; S3's disk was rolled back "
         + "to its state at event 14 (see event 25)"
     )
-    #expect(why.paragraph.hasPrefix("The message is valid. A leader trusts an acknowledgement"))
+    #expect(why.paragraph.hasPrefix("A leader trusts an acknowledgement"))
     #expect(why.rule == .durability && !story.texts.contains { $0.contains("malformed") })
   }
 
@@ -29,7 +29,7 @@ import Testing
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
     #expect(
-      why.paragraph.contains("S3's disk was rolled back to its state at event 14 (see event 25). What follows is true of a correct cluster")
+      why.paragraph.hasSuffix("S3's disk was rolled back to its state at event 14 (see event 25), so Raft's guarantees may not hold.")
     )
     #expect(throws: CommandFailure.self) { try story.perform("settle") }
     #expect(story.run.cursor < 20_000)
@@ -43,9 +43,8 @@ import Testing
     #expect(line.text.contains("S1's disk came back empty") && line.text.contains("S2's disk came back empty"))
     let elected = try why(story, "becomes the leader of term 1")
     #expect(
-      elected.paragraph.contains(
-        "S2's disk came back empty (see event 27). "
-          + "What follows is true of a correct cluster, but may not be true here. A quorum voted for S1 in term 1, so no other node can win that term."
+      elected.paragraph.hasSuffix(
+        "S2's disk came back empty (see event 27), so Raft's guarantees may not hold."
       )
     )
   }
@@ -97,9 +96,8 @@ import Testing
         + "deliver 3>2 MsgVoteResp\nheal\ndeliver 2>1 MsgApp")
     let why = try why(story, "rejects the entries from S2: it has a different entry committed at index 2; S2's disk")
     #expect(
-      why.paragraph.contains(
-        "S2's disk was rolled back to its state at event 14 (see event 22). "
-          + "What follows is true of a correct cluster, but may not be true here. Every leader has all committed entries."))
+      why.paragraph.hasSuffix(
+        "S2's disk was rolled back to its state at event 14 (see event 22), so Raft's guarantees may not hold."))
   }
 
   @Test("A disk that falsely reports success is blamed, with the event, and a crash loses those writes") func lying() throws {

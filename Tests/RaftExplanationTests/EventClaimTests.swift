@@ -144,7 +144,8 @@ import Testing
       ("isolate 2\npropose 2 x\nplay 300", "gives up on its proposal ‘x’ for index 2 after two election timeouts", .e4),
       ("propose 2 x\ndrop all\ntransfer 2\nsettle", "proposes ‘x’ again on the classic track, because another value won index 2", .e4),
       (
-        "propose 2 x\ndrop all\ntransfer 2\nsettle", "ends recovery at index 2: no value there has a majority, so it appends its no-op", .e5
+        "propose 2 x\ndrop all\ntransfer 2\nsettle",
+        "ends recovery at index 2: no value has a majority of the reports, so it appends its no-op", .e5
       ),
     ])
   func bounded(lines: String, text: String, rule: Rule) throws {

@@ -22,7 +22,7 @@ extension EventContextTests {
       present: ["S3 is not a member, as far as it knows, so it does not start elections."], absent: ["timeout"]),
     Case(
       lines: "campaign 1; settle; joint add 4 remove 3 explicit; settle; crash 3; restart 3", line: "restarts",
-      present: ["keeps its term, vote and log"], absent: ["does not start elections"]),
+      present: ["restarts with the term, vote and log"], absent: ["does not start elections"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; tick 1; deliver 1>4", line: "receives MsgHeartbeat",
       present: ["S4 is a learner, so it does not start elections."], absent: ["resets its election timer"]),
@@ -73,20 +73,20 @@ extension EventContextTests {
     // A node is told to forget its leader, with and without a lease.
     Case(
       lines: "campaign 1; settle; forget-leader 2", line: "forgets that S1 is the leader",
-      present: ["It only forgets where to send its messages"], absent: ["lease expired", "may vote"]),
+      present: ["without a known leader cannot forward requests"], absent: ["lease, which had", "may vote"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 3; forget-leader 2", line: "forgets that S1 is the leader",
-      present: ["may now vote for another", "until S1's lease expired in "]),
+      present: ["may now vote for another", "gives up S1's lease, which had "]),
     Case(
       cluster: "nodes=3 classic checkquorum learners=1", lines: "campaign 1; settle; forget-leader 4",
       line: "forgets that S1 is the leader",
-      present: ["S4 is not bound by a leader lease."], absent: ["may vote"]),
+      present: ["A node without a known leader cannot forward requests."], absent: ["may vote"]),
     Case(
       lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", present: ["does not know of a leader in term 1"],
       absent: ["election"]),
     Case(
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
-      present: ["The leader's ID is not stored on disk"]),
+      present: ["nor its leader is stored on disk"]),
     // Disk writes: when a node may count itself towards a quorum, and disks that falsely report success.
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "writes ‘x’ at index 2",
@@ -101,7 +101,7 @@ extension EventContextTests {
       absent: ["S2 has written", "S2 has stored", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
-      present: ["may not be true here", "S2's disk lost writes"]),
+      present: ["guarantees may not hold", "S2's disk lost writes"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
@@ -110,16 +110,16 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; lie 3; propose 1 x; deliver 1>3; crash 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
-      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["may not be true here"]),
+      line: "becomes the leader", present: ["A quorum voted for S2 in term 2"], absent: ["guarantees may not hold"]),
     Case(
       cluster: "nodes=3 classic message=0",
       lines: "campaign 1; settle; crash 3; wipe 3; restart 3; crash 1; campaign 2; deliver 2>3; deliver 3>2",
       line: "becomes the leader of term 2",
-      absent: ["may not be true here"]),
+      absent: ["guarantees may not hold"]),
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
-      present: ["may not be true here"]),
+      present: ["guarantees may not hold"]),
     // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",

@@ -82,8 +82,8 @@ extension EventContextTests {
     // Commands that do not apply to a leader.
     Case(
       lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", present: ["A leader does not follow another node"],
-      absent: ["no reason to start an election", "leadership transfer"]),
-    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", present: ["no reason to start an election"]),
+      absent: ["ignores requests to campaign", "leadership transfer"]),
+    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", present: ["ignores requests to campaign"]),
     Case(
       lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
       absent: ["the node"]),
@@ -92,10 +92,8 @@ extension EventContextTests {
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues a disk write of the no-op at index 1",
-      present: [
-        "What follows is true of a correct cluster, but may not be true here. A crash would lose this write", "may not be true here",
-      ],
-      absent: ["have to wait"]),
+      present: ["This run has an injected bug"],
+      absent: ["have to wait", "A crash would lose this write"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(
       lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(see event"]),

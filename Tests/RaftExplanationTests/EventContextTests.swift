@@ -55,7 +55,7 @@ import Testing
       present: ["its limit of 1 pending fast proposal"], absent: ["window"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
-      present: ["ignores vote requests as long as it leads"], absent: ["more tick"]),
+      present: ["and check-quorum is on"], absent: ["more tick"]),
     // Effects that the user did not request: retransmissions, discarded self-approved entries and data loss.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3",
@@ -83,7 +83,7 @@ import Testing
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",
-      line: "counts S3's vote", present: ["3 matching votes to commit", "2 of 3 for a fast commit"]),
+      line: "counts S3's vote", present: ["3 matching votes for a fast commit", "2 of 3 for a fast commit"]),
     Case(
       cluster: "nodes=3 classic break=electionByUnion",
       lines:

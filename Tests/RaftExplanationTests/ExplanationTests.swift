@@ -39,7 +39,8 @@ import Testing
 
   @Test("A classic commit names the values that it commits") func classicCommit() throws {
     let lines = try log(["campaign 1", "settle", "propose 1 a", "propose 1 b", "settle"])
-    #expect(find("commits ‘a’ at index 2 on the classic track: 3 of 5 voters have it (3 needed)", in: lines)?.kind == .classicCommit)
+    #expect(
+      find("commits ‘a’ at index 2 on the classic track: 3 of 5 voters have acknowledged it (3 needed)", in: lines)?.kind == .classicCommit)
   }
 
   @Test("A recovery names the voters that reported the value, and whether it had to be kept") func recovery() throws {
@@ -173,7 +174,7 @@ import Testing
       "is dropped. Contents: ‘a’ at index 2", "is held back. Contents: ‘a’ at index 2", "is released", "cut: S1-S2",
       "link restored: S1-S2",
       "will crash before its next write",
-      "crashes before writing to disk: the write is lost, and no message is sent", "restarts from its disk",
+      "crashes before writing to disk: the write and its unsent messages are lost", "restarts from its disk",
       "new proposals use the classic track",
       "takes a snapshot at index 1", "‘k’ has no value",
     ] {
@@ -188,7 +189,10 @@ import Testing
     let commits = runner.run.lines(of: 1...runner.run.eventCount).filter { $0.text.hasPrefix("commits") && $0.text.contains("at index 2") }
       .map(\.plainText)
     #expect(commits.count == 2)
-    #expect(commits.first?.contains("S1  commits ‘x’ at index 2 on the classic track: 2 of 4 voters have it (2 needed)") == true)
-    #expect(commits.last?.contains("S2  commits the no-op at index 2 on the classic track: 2 of 4 voters have it (2 needed)") == true)
+    #expect(
+      commits.first?.contains("S1  commits ‘x’ at index 2 on the classic track: 2 of 4 voters have acknowledged it (2 needed)") == true)
+    #expect(
+      commits.last?.contains("S2  commits the no-op at index 2 on the classic track: 2 of 4 voters have acknowledged it (2 needed)") == true
+    )
   }
 }

@@ -36,7 +36,7 @@ import Testing
 
   @Test("A node's higher term is given as the reason that it cannot catch up") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))
-    #expect(answer.obstacles.first?.text.contains("has moved on from term 1 to term 2") == true)
+    #expect(answer.obstacles.first?.text.contains("is in term 2, which is later than term 1") == true)
   }
 
   @Test("A deposed leader may still commit what was acknowledged") func deposed() throws {

@@ -14,10 +14,10 @@ import Testing
   }
 
   static let cases = [
-    Case(lines: "campaign 2", line: "becomes a candidate in term 1", paragraph: "S2 was asked to start an election. It moves to term 1"),
+    Case(lines: "campaign 2", line: "becomes a candidate in term 1", paragraph: "S2 was asked to start an election. S2 moves to term 1"),
     Case(
       lines: "tick 20", line: "becomes a candidate in term 1",
-      paragraph: "has not heard from a leader for an election timeout. It moves to term 1"),
+      paragraph: "has not heard from a leader for an election timeout. S1 moves to term 1"),
     Case(
       lines: "campaign 1\nsettle\ntransfer 2\ndeliver 1>2 MsgTimeoutNow", line: "campaigns for term 2",
       paragraph: "S1 told S2 to start an election, in order to transfer leadership."),
@@ -40,7 +40,7 @@ import Testing
       line: "MsgSnap", paragraph: "the transport reports the failure to S1"),
     Case(lines: "campaign 1\nsettle\npropose 1 a\ndrop 1>3 MsgApp", line: "MsgApp", paragraph: "S1 is not notified."),
     Case(
-      lines: "campaign 1\npersist 1", line: "releases the replies that were waiting",
+      lines: "campaign 1\npersist 1", line: "completes a queued write that has no new data",
       paragraph: "go through the disk's queue",
       cluster: "nodes=3 classic slow-disks prevote"),
     Case(
@@ -65,7 +65,7 @@ import Testing
         + "MsgVote\ndeliver 2>1 MsgApp"
     )
     let line = try story.line { $0.hasPrefix("discards ") }
-    #expect(line.text == "discards ‘a’ and ‘b’ at indexes 2–3 (uncommitted, term 1): S2, the leader, has a different entry at index 2")
+    #expect(line.text == "discards ‘a’ and ‘b’ at indexes 2–3 (term 1): S2, the leader, has a different entry at index 2")
   }
 
   @Test("Entries of several terms are reported with their range of terms") func terms() throws {
@@ -95,6 +95,6 @@ import Testing
       """)
     let line = try story.line { $0.hasPrefix("discards ") }
     #expect(
-      line.text.hasPrefix("discards ‘a’ and the no-op at indexes 2–3 (uncommitted, terms 1 to 2): S2, the leader, has "), "\(line.text)")
+      line.text.hasPrefix("discards ‘a’ and the no-op at indexes 2–3 (terms 1 to 2): S2, the leader, has "), "\(line.text)")
   }
 }

@@ -56,11 +56,11 @@ import Testing
     Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "forwards the proposal to its leader, S1", .throughLeader),
     Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks its leader, S1, for a read index", .throughLeader),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum to confirm its leadership before serving the read as of index 1",
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum to confirm its leadership before it serves the read",
       .readIndex),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nsnapshot 1\nsnapshot 1", "already has a snapshot at index 1 and has applied nothing since",
-      .snapshots),
+      nil),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\ncompact 1 to 9",
       "nothing happens: S1 can only compact its log up to index 1: its applied index is 1 and its commit index is 1", .snapshots),

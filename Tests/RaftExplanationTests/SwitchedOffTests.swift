@@ -20,21 +20,17 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and S2's ends at index 2",
       paragraph: [
         "The candidate's log is less up to date and may lack committed entries.",
-        "What follows is true of a correct cluster, but may not be true here. A node votes once per term, "
-          + "and never for a candidate whose log is behind its own.",
         "That breaks the election restriction.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "This run has an injected bug: a node forgets its vote when it restarts. That breaks the one-vote-per-term rule.",
-        "What follows is true of a correct cluster, but may not be true here. A node votes once per term",
+        "This run has an injected bug: a node forgets its vote when it restarts. That breaks the one-vote-per-term rule."
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: [
-        "That breaks the read index rule.",
-        "What follows is true of a correct cluster, but may not be true here. A quorum confirmed",
+        "That breaks the read index rule."
       ]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
@@ -45,39 +41,38 @@ import Testing
     Case(
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "That breaks the commit rule.",
-        "What follows is true of a correct cluster, but may not be true here. Entry 2 is from the leader's own term",
+        "That breaks the commit rule."
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
       paragraph: [
-        "That breaks rule R10.",
-        "What follows is true of a correct cluster, but may not be true here. If a value was committed on the fast track",
+        "That breaks rule R10."
       ]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: [
-        "This run has an injected bug: voters do not report their entries to the candidate. That breaks rule R9.",
-        "What follows is true of a correct cluster, but may not be true here. The nodes that elected S4",
+        "This run has an injected bug: voters do not report their entries to the candidate. That breaks rule R9."
       ]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
       paragraph: [
-        "What follows is true of a correct cluster, but may not be true here. If no value has a majority, none was committed",
-        "a new leader keeps the old term on the entries that it recovers",
+        "a new leader keeps the old term on the entries that it recovers"
       ]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
       paragraph: ["injected bug: a newer proposal overwrites a self-approved entry. That breaks rule R2."]),
   ]
 
-  @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func wording(_ reason: Case) throws {
+  @Test("The explanation ends with the disabled rule instead of what that rule guarantees", arguments: cases) func wording(_ reason: Case)
+    throws
+  {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(reason.name)).scenario(), file: reason.name)
     runner.runToEnd()
     let lines = runner.run.lines(of: 1...runner.run.eventCount)
     let line = try #require(lines.last { $0.text.hasPrefix(reason.line) })
     let why = try #require(runner.run.explainWhy(event: line.event, part: line.part))
     for part in reason.paragraph { #expect(why.paragraph.contains(part), "\(why.paragraph)") }
+    #expect(why.paragraph.split(separator: ". ").last?.hasPrefix("That breaks") == true, "\(why.paragraph)")
     #expect(why.paragraph.ranges(of: "This run has an injected bug").count == 1, "\(why.paragraph)")
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
@@ -113,8 +108,7 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("injected bug: a classic quorum needs only half of the voters. That breaks rule R1."))
-    #expect(why.paragraph.contains("What follows is true of a correct cluster, but may not be true here. Any two quorums share a voter"))
+    #expect(why.paragraph.hasSuffix("injected bug: a classic quorum needs only half of the voters. That breaks rule R1."))
     #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 

@@ -44,9 +44,11 @@ struct TextWitness {
     return config.isJoint ? [config.incoming.voters.ids, config.outgoing.voters.ids] : [config.incoming.voters.ids]
   }
 
-  /// Checks the counts in text such as `commits ‘x’ at index 5: 2 of 3 voters have it (2 needed)`, for each half of a joint configuration.
+  /// Checks the counts in text such as `commits ‘x’ at index 5: 2 of 3 voters have acknowledged it (2 needed)`, for each half of a joint configuration.
   private mutating func commit(_ text: String, _ leader: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) (?:new |old )?voters? ha(?:s|ve) (?:it|them) \((\d+) needed\)/)).map {
+    let counts = text.matches(
+      of: Patterns.once(/(\d+) of (\d+) (?:new |old )?voters? ha(?:s|ve) acknowledged (?:it|them) \((\d+) needed\)/)
+    ).map {
       match in
       (agreeing: Int(match.1) ?? 0, voters: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }

@@ -76,10 +76,10 @@ extension WhyNotEndTests {
     // If a node ignores a vote request, the answer must not blame the network.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
-      subject: .elect(2), present: ["S1 ignores vote requests while it is the leader"], absent: ["would grant"]),
+      subject: .elect(2), present: ["S1 ignores vote requests outside a leadership transfer while it leads"], absent: ["would grant"]),
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
-      subject: .elect(2), isPossible: false, present: ["S3 ignores vote requests until S1's lease expires"]),
+      subject: .elect(2), isPossible: false, present: ["S3 ignores vote requests outside a leadership transfer until S1's lease expires"]),
     // The answer still gives the reason for a vote that was refused earlier.
     Case(
       lines:

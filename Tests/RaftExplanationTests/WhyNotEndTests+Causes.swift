@@ -52,6 +52,6 @@ extension WhyNotEndTests {
     Case(lines: settled + "crash 3 after write", subject: .elect(2), present: ["S3 is set to crash"], absent: ["S3 would grant"]),
     Case(
       lines: settled + "propose 1 a; deliver all; deliver all; drop all; campaign 3; drop all", subject: .lag(3), isPossible: false,
-      present: ["S3 has moved on from term 1 to term 2"]),
+      present: ["S3 is in term 2, which is later than term 1"]),
   ]
 }

@@ -31,7 +31,7 @@ extension WhyNotEndTests {
       absent: ["is the leader"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal",
-      subject: .commit(index: 3, content: nil), isPossible: false, present: ["is a stale leader", "replacing ‘y’"],
+      subject: .commit(index: 3, content: nil), isPossible: false, present: ["is a stale leader", "instead of ‘y’"],
       absent: ["needed", "The leader,"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; campaign 2; settle; crash 2; crash 3; heal", subject: .lag(2), isPossible: false,

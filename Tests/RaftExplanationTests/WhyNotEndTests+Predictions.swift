@@ -17,7 +17,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       present: [
         "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
-        "S3: once the messages in flight have arrived, S3 would refuse, because its own log would be more up to date",
+        "would refuse if delivery continued in order, because by then its own log would be more up to date",
       ],
       absent: ["overwrite", "lost"]),
     Case(
@@ -25,7 +25,7 @@ extension WhyNotEndTests {
       present: ["would not commit on the fast track", "S2 is down", "S3 is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
-      present: ["has moved on from term 1 to term 2", "`campaign 2` 3 times"], absent: ["MsgVote #6"]),
+      present: ["is in term 2, which is later than term 1", "`campaign 2` 3 times"], absent: ["MsgVote #6"]),
     Case(
       cluster: "nodes=3 fast", lines: "block 1>3 MsgApp; campaign 1; play 60", subject: .fastTrack,
       present: ["would not commit on the fast track", "S3 cannot cast a fast vote", "link from S1 to S3 blocks MsgApp"]),

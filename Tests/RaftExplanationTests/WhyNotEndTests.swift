@@ -35,18 +35,18 @@ import Testing
       present: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘a’"], absent: ["Waiting is enough"]),
+      present: ["a no-op commits at index 2, instead of ‘a’"], absent: ["Waiting is enough"]),
     // The goal is not reached if a different value commits at the index.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      present: ["the leader's no-op commits at index 2, replacing ‘x’", "Run `reconnect 1"],
+      present: ["a no-op commits at index 2, instead of ‘x’", "Run `reconnect 1"],
       absent: ["Waiting is enough"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, present: ["replacing ‘a’"], absent: ["Waiting is enough"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, present: ["instead of ‘a’"], absent: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
-      isPossible: false, present: ["replacing ‘x’"]),
+      isPossible: false, present: ["instead of ‘x’"]),
     // Entries in flight can bring a node's log up to date, so that it wins an election or completes a leadership transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
@@ -78,7 +78,7 @@ import Testing
       present: ["S2 answers that ‘k’ has no value"], absent: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      present: ["S2 has moved on from term 1 to term 2"]),
+      present: ["S2 is in term 2, which is later than term 1"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, present: ["from S2 to S1 is cut"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, present: ["Waiting is enough"]),
     // Delivering one message can trigger another that helps to reach the goal.

@@ -205,10 +205,11 @@ import Testing
   @Test("A voter that ignores vote requests because of a lease is reported with that lease") func leases() throws {
     let elect = try answer("nodes=3 classic checkquorum", "campaign 1; settle; campaign 2; deliver all", .elect(2))
     #expect(
-      elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("ignores vote requests while it is the leader") == true,
+      elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("ignores vote requests outside a leadership transfer while it leads") == true,
       "\(text(elect))")
     #expect(
-      elect.obstacles.first { $0.node == 3 }?.text.hasPrefix("ignores vote requests until S1's lease expires") == true, "\(text(elect))"
+      elect.obstacles.first { $0.node == 3 }?.text.hasPrefix("ignores vote requests outside a leadership transfer until S1's lease expires")
+        == true, "\(text(elect))"
     )
   }
 

@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 @Suite("The journal") struct JournalTests {
@@ -164,6 +165,24 @@ import Testing
     #expect(run.previousMilestone(before: first) == nil)
     #expect(run.previousMilestone(before: first + 1) == first)
     #expect(run.nextMilestone(after: run.eventCount) == nil)
+  }
+
+  @Test("Stepping to a milestone gives up only if none lies ahead") func noMilestoneAhead() {
+    var (found, missing) = (0, 0)
+    for seed in UInt64(1)...30 {
+      var settings = ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: seed % 2 == 0)
+      (settings.preVote, settings.checkQuorum, settings.hasSlowDisks) = (seed % 5 == 0, seed % 7 < 3, seed % 4 == 1)
+      var (run, inputs) = (Run(settings: settings), RandomInputs(seed: seed))
+      for _ in 0..<80 { run.apply(inputs.next(run.cluster)) }
+      for line in ["heal", "restart all", "settle", "cut 1 2", "tick 9", "heal", "settle"] {
+        _ = try? run.perform(line: line)
+        var (ahead, stepped) = (run.cluster, run)
+        let expected = (1...200).first { _ in !ahead.apply(ahead.nextStepInput).milestones.isEmpty }
+        #expect(stepped.stepToMilestone(eventCountMax: 200)?.number == expected.map { run.cursor + $0 }, "seed \(seed), \(line)")
+        if expected == nil { missing += 1 } else { found += 1 }
+      }
+    }
+    #expect(found > 10 && missing > 10)
   }
 
   @Test("Every input has an equivalent command") func commandsForInputs() throws {

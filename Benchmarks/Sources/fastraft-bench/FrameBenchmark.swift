@@ -41,49 +41,39 @@ struct FrameBenchmark: ParsableCommand {
 
   func run() throws {
     setenv("LC_ALL", "C.UTF-8", 1)
-    if let entries {
-      if try !measure(nodes: nodes, entries: entries).holds { throw ExitCode(1) }
-      return
+    let clusters: [(nodes: Int, entries: Int)] = entries.map { [(nodes, $0)] } ?? [(5, 1000), (9, 10_000)]
+    let runs: [Run] = try clusters.map(makeRun)
+    var holds = true
+    for size in Self.sizes {
+      let results = try FrameRunner.play(FrameScript.all(rounds: rounds), on: runs, size: size)
+      for (run, result) in zip(runs, results) { holds = try check(result, of: run, size) && holds }
+      if results.count == 2 { holds = compare(results[0], results[1], size) && holds }
     }
-    let small = try measure(nodes: 5, entries: 1000)
-    let large = try measure(nodes: 9, entries: 10_000)
-    let hasRatio = compare(small.results, large.results)
-    if !small.holds || !large.holds || !hasRatio { throw ExitCode(1) }
+    if !holds { throw ExitCode(1) }
   }
 
-  private func measure(nodes: Int, entries: Int) throws -> (holds: Bool, results: [[FrameResult]]) {
-    let run = try makeRun(nodes: nodes, entries: entries)
-    print("\(run.indexLast) entries at \(nodes) nodes, \(run.eventCount) events")
-    var holds = true
-    var all: [[FrameResult]] = []
-    for size in Self.sizes {
-      let results = try FrameRunner.play(FrameScript.all(rounds: rounds), on: run, size: size)
-      print("\n" + "\(size.width)×\(size.height)".padding(24) + FrameResult.heading)
-      for result in results { print(result.line) }
-      holds = (nodes <= 5 ? checkLimits(results, size) : checkLongRunLimits(results)) && holds
-      let motion = try FrameRunner.move(on: run, stepCount: 10 * rounds, size: size)
-      print(motion.line)
-      holds = verdict("animation, share of one core", motion.percentOfCore, Self.motionPercentMax, "%") && holds
-      all.append(results)
-    }
-    return (holds, all)
+  private func check(_ results: [FrameResult], of run: Run, _ size: Size) throws -> Bool {
+    print("\n\(run.indexLast) entries at \(run.nodeIDs.count) nodes, \(run.eventCount) events")
+    print("\(size.width)×\(size.height)".padding(24) + FrameResult.heading)
+    for result in results { print(result.line) }
+    let holds = run.nodeIDs.count <= 5 ? checkLimits(results, size) : checkLongRunLimits(results)
+    let motion = try FrameRunner.move(on: run, stepCount: 10 * rounds, size: size)
+    print(motion.line)
+    return verdict("animation, share of one core", motion.percentOfCore, Self.motionPercentMax, "%") && holds
   }
 
   /// Prints the painting times of the small and large clusters for each key script, and checks the ratio between them.
-  private func compare(_ small: [[FrameResult]], _ large: [[FrameResult]]) -> Bool {
-    var holds = true
-    for (position, size) in Self.sizes.enumerated() {
-      print("\n" + "\(size.width)×\(size.height)".padding(24) + "painting ms median: small large ratio")
-      for (one, other) in zip(small[position], large[position]) {
-        let ratio = other.painting.median / max(one.painting.median, 0.01)
-        print(
-          one.name.padding(24) + format(one.painting.median, 25, digits: 2) + format(other.painting.median, 6, digits: 2)
-            + format(ratio, 6, digits: 2))
-        if ratio > Self.ratioMax { holds = false }
-      }
+  private func compare(_ small: [FrameResult], _ large: [FrameResult], _ size: Size) -> Bool {
+    print("\n" + "\(size.width)×\(size.height)".padding(24) + "painting ms median: small large ratio")
+    var worst = 0.0
+    for (one, other) in zip(small, large) {
+      let ratio = other.painting.median / max(one.painting.median, 0.01)
+      print(
+        one.name.padding(24) + format(one.painting.median, 25, digits: 2) + format(other.painting.median, 6, digits: 2)
+          + format(ratio, 6, digits: 2))
+      worst = max(worst, ratio)
     }
-    print("\(holds ? "holds " : "FAILS ") no script's ratio is above \(format(Self.ratioMax, 0, digits: 0))")
-    return holds
+    return verdict("the highest ratio", worst, Self.ratioMax, "")
   }
 
   /// Builds a run with the given number of entries, from fast-track proposals and key writes, some of them contended.

@@ -8,9 +8,13 @@ import UserFiles
 
 /// Runs scripted key presses in a pseudo-terminal and measures the cost of each one.
 enum FrameRunner {
-  /// Returns one result per script. Every script starts at the end of the run.
-  static func play(_ scripts: [FrameScript], on run: Run, size: Size) throws -> [FrameResult] {
-    try withTerminal(size) { session, terminal in scripts.map { play($0, on: run, session, terminal) } }
+  /// Returns one result per run and script. Every script starts at the end of the run. The runs take turns, so that a slow period of the
+  /// machine affects them alike.
+  static func play(_ scripts: [FrameScript], on runs: [Run], size: Size) throws -> [[FrameResult]] {
+    let results: [[FrameResult]] = try withTerminal(size) { session, terminal in
+      scripts.map { script in runs.map { play(script, on: $0, session, terminal) } }
+    }
+    return runs.indices.map { run in results.map { $0[run] } }
   }
 
   private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {

@@ -98,7 +98,7 @@ struct RaceBars {
     guard let lead = RaceLead([row], unit: unit) else {
       if row.fast.isCommitted && row.classic.isCommitted { return StyledText("no winner", .dim) }
       if row.hasWaited { return StyledText("waiting", .dim) }
-      return StyledText(row.fast.isCommitted ? "classic pending" : row.classic.isCommitted ? "fast pending" : "", .dim)
+      return StyledText(row.fast.isCommitted ? "classic pending" : row.classic.isCommitted ? "fast pending" : "both pending", .dim)
     }
     let reason = row.fast.fallBacks.first.map { ": \(Self.word(for: $0.kind))" } ?? ""
     return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
@@ -123,7 +123,10 @@ struct RaceBars {
     // still committed on the fast track, or if another proposal took its index.
     let isIncidental: Bool = row.fast.track == .fast || row.fast.fallBacks.contains { $0.kind == .lostIndex }
     let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
-    if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }
+    for reason in fallBacks where row.fastProgress.wait == nil {
+      let hasTried: Bool = reason.kind != .leaderProposed && reason.kind != .notOpenToProposer
+      lines.append("\(!hasTried ? "classic track" : row.fast.track == .classic ? "fell back" : "fast lane"): \(reason.text)")
+    }
     return lines.flatMap { line in
       glyphs.show(StyledText("         \(line)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)
     }

@@ -105,7 +105,9 @@ struct RaceDrawing {
     guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
       let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
     else { return "" }
-    return fast == classic ? "Both took \(counted(fast, "message delay"))." : "Message delays: fast \(fast), classic \(classic)."
+    let scope: String = mode.race.rows.count > 1 ? " for the last proposal" : ""
+    return fast == classic
+      ? "Both took \(counted(fast, "message delay"))\(scope)." : "Message delays\(scope): fast \(fast), classic \(classic)."
   }
 
   private var headline: Banner {
@@ -200,7 +202,7 @@ struct RaceDrawing {
       let clusters: [Cluster] = [mode.race.fast.cluster, mode.race.classic.cluster]
       var text: String = "Press \(start) or \(step) to start."
       if mode.script.hasPendingSteps {
-        text += " Both clusters will repeat your run."
+        text += " Both clusters will replay your run with their own timing."
       } else if clusters.allSatisfy({ $0.running(mode.selectedNode) == nil }) {
         text = "\(proposer) is down. Press \(canvas.keys.name(of: .restart)) to restart it."
       } else if clusters.allSatisfy({ $0.acceptsProposal(at: mode.selectedNode) }) {

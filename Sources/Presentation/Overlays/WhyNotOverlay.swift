@@ -72,7 +72,9 @@ struct WhyNotOverlay: Component {
     if waiting.omittedCount > 0 { lines.append(StyledText("  and \(waiting.omittedCount) more", .dim)) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
-    canvas.text(subject.hasHappened ? "Already happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
+    // An open fast track may still commit nothing.
+    let title: String = !subject.hasHappened ? "Why not yet" : subject.subject == .fastTrack ? "Fast track" : "Already happened"
+    canvas.text(title, wrapped, from: &scrolling.line, width: width, keyHints)
     // The tabs are on the first line of the text, so they are out of view once the text has scrolled.
     if scrolling.line > 0 { return }
     hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)

@@ -24,7 +24,8 @@ struct Assumptions: Hashable, Sendable {
   static func of(_ fact: Fact, term: Term) -> Self {
     switch fact {
     case .decision(let node, let decision): of(decision, at: node, term: term)
-    case .crashed, .writesLost, .writeWaits, .persisted: Self(.r11)
+    case .crashed(let node, _), .writesLost(let node, _), .writeWaits(let node, _, _): Self(.r11, disks: .of(node))
+    case .persisted: Self(.r11)
     case .restarted(let node, _): Self(.oneVote, disks: .of(node))
     case .progressed(_, let follower, _, _), .unneeded(_, .refusal(_, let follower, _)): Self(.r7, .r11, .terms, disks: .of(follower))
     case .readAnswered: Self(.r16, disks: .all)

@@ -36,7 +36,7 @@ extension Explainer {
     guard message.reject else { return "\(values), term \(message.term)" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
     let what: String = message.entries.isEmpty ? " for index \(message.index)" : ", because the leader has already put \(values)"
-    return "a rejection\(what). The next free index is \(message.rejectHint)"
+    return "a rejection\(what), with a hint to try index \(message.rejectHint)"
   }
 
   private func grant(_ message: Message) -> String {

@@ -66,8 +66,10 @@ struct Explainer: Sendable {
 
   /// Describes a mutant, as in `this run has an injected bug: fast votes from earlier terms are counted. That breaks rule R2`.
   func switchedOff(_ mutant: Mutant, rule: Rule? = nil) -> String {
-    let broken: String? = (rule ?? mutant.switchedOff.compactMap(cited).first).map { $0.isOfRaft ? $0.phrase : "rule \($0.name)" }
-    return "this run has an injected bug: \(mutant.title)" + (broken.map { ". That breaks \($0)" } ?? "")
+    let rules: [Rule] = rule.map { [$0] } ?? mutant.switchedOff.compactMap(cited)
+    let names: [String] = rules.filter { $0.isOfRaft == rules[0].isOfRaft }.map { $0.isOfRaft ? $0.phrase : "rule \($0.name)" }
+    let distinct: [String] = names.indices.filter { !names[..<$0].contains(names[$0]) }.map { names[$0] }
+    return "this run has an injected bug: \(mutant.title)" + (rules.isEmpty ? "" : ". That breaks \(list(distinct))")
   }
 
   /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.

@@ -100,7 +100,8 @@ extension FastTrackClosedReason {
 
   var rule: Rule {
     switch self {
-    case .notLeader, .noopUncommitted: .r3
+    case .notLeader: .r17
+    case .noopUncommitted: .r3
     case .confChangePending, .jointConfiguration, .barrierUncommitted: .r14
     }
   }

@@ -17,8 +17,7 @@ extension RejectionReason {
       let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
       return ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
     case .removed:
-      let principle: String = "A removed leader leads only until another one is elected, and appends no new entries."
-      return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, principle)
+      return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, "")
     case .tailFull(let bytes, let committed, _, let proposed, let limit):
       let state: String = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
       let cause: String =
@@ -27,14 +26,14 @@ extension RejectionReason {
         : "its self-approved entries must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
       return ("drops the proposal: \(cause)", nil, "Entries use memory until they are applied. The client may retry later.")
     case .leads(let term):
-      return ("does not campaign: it is already the leader of term \(term)", nil, "A leader has no reason to start an election.")
+      return ("does not campaign: it is already the leader of term \(term)", nil, "A leader ignores requests to campaign.")
     case .promotionUnapplied(let leader):
       let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
-      return (text, .oneChange, unapplied)
+      return (text, nil, unapplied)
     case .unappliedChange(let applied, let commit):
       let text: String =
         "cannot campaign: it has not applied a committed membership change yet (applied index \(applied), commit index \(commit))"
-      return (text, .oneChange, unapplied)
+      return (text, nil, unapplied)
     case .learner(node): return ("cannot campaign: it is a learner", .learners, learners)
     case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, learners)
     case .stranger(node): return ("cannot campaign: it is not in its own configuration", nil, members)
@@ -42,7 +41,7 @@ extension RejectionReason {
     case .successorUnknown(let other): return ("remains the leader: \(nodeName(other)) is not in its configuration", nil, members)
     case .installing:
       let principle: String = "A snapshot replaces the log once it is on disk. Until then, a node cannot tell voters where its log ends."
-      return ("cannot campaign: it is still writing a snapshot to disk", .snapshots, principle)
+      return ("cannot campaign: it is still writing a snapshot to disk", nil, principle)
     case .alreadyCampaigning:
       return ("ignores the request: it is already campaigning", .leadershipTransfer, "Only a follower acts on a request to take over.")
     case .underWay(let successor):
@@ -54,7 +53,7 @@ extension RejectionReason {
       let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
       return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)
     case .snapshotCurrent(let index):
-      return ("already has a snapshot at index \(index) and has applied nothing since", .snapshots, "A new snapshot would be identical.")
+      return ("already has a snapshot at index \(index) and has applied nothing since", nil, "A new snapshot would be identical.")
     case .noVoterLeft(let index):
       let principle: String = "Without voters the cluster could never elect a leader or commit again. To shut it down, stop its nodes."
       return ("keeps its configuration: the committed change at index \(index) would leave no voters", nil, principle)
@@ -62,8 +61,7 @@ extension RejectionReason {
     case .logLost(let commit, let last, let fault?):
       return (
         "has lost entries that it acknowledged: index \(commit) is committed, but its log ends at index \(last)\(blaming([fault]))", .r11,
-        "The message is valid. A leader trusts an acknowledgement and never resends those entries. "
-          + "Only a new leader would check this log again."
+        "A leader trusts an acknowledgement and never resends those entries."
       )
     case .logLost(let commit, let last, nil):
       return ("rejects commit index \(commit): its own log ends at index \(last)", .commitIndex, "A node commits only entries that it has.")

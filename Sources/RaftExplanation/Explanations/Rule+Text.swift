@@ -37,7 +37,7 @@ extension Rule {
     case .r6:
       Text(
         "R6", "classic commit",
-        "an entry from the leader's term commits once a majority of the voters have it, unless the fast track commits it first.")
+        "an entry from the leader's term commits once a majority has acknowledged it, unless the fast track commits it first.")
     case .r7:
       Text(
         "R7", "appending",
@@ -150,7 +150,8 @@ extension Rule {
         "Raft thesis 6.2; etcd/raft raft.go, MsgCheckQuorum")
     case .leaderLease:
       Text(
-        "leader lease", "Raft thesis §4.2.3", "a node ignores vote requests if it has heard from its leader within an election timeout.",
+        "leader lease", "Raft thesis §4.2.3",
+        "a node that has heard from its leader within an election timeout ignores vote requests, except in a leadership transfer.",
         "Raft thesis 4.2.3; etcd/raft raft.go, Step")
     case .leadershipTransfer:
       Text(
@@ -174,7 +175,7 @@ extension Rule {
     case .commitRule:
       Text(
         "commit rule", "Raft paper §5.4.2",
-        "an entry from the leader's own term commits once a majority has it; earlier entries commit only along with it.",
+        "an entry from the leader's own term commits once a majority has acknowledged it; earlier entries commit only along with it.",
         "Raft paper §5.4.2 and figure 8; thesis 3.6.2; etcd/raft raft.go, maybeCommit")
     case .commitIndex:
       Text(
@@ -208,7 +209,7 @@ extension Rule {
         "Raft thesis 4.1; etcd/raft raft.go, pendingConfIndex")
     case .learners:
       Text(
-        "learners", "Raft thesis §4.2.1", "a learner replicates the log, but does not vote, count toward a quorum or lead.",
+        "learners", "Raft thesis §4.2.1", "a learner replicates the log, but does not count toward a quorum or lead.",
         "Raft thesis 4.2.1; etcd/raft tracker/tracker.go")
     case .readIndex:
       Text(

@@ -2,14 +2,16 @@ import Raft
 import RaftSimulation
 
 extension StorageWrite {
-  /// A description of the write, such as `a at 3, b at 4; term 2, vote for S1, commit 2`.
+  /// Describes what the write changes, such as `a at 3, b at 4; term 2, vote for S1; commit 2`.
   var text: String {
     var parts: [String] = []
     if let snapshot { parts.append("snapshot at \(snapshot.index)") }
     if !entries.isEmpty { parts.append(Self.text(of: entries)) }
     if !insertedSlots.isEmpty { parts.append("self-approved \(Self.text(of: insertedSlots))") }
     if let state = hardState {
-      parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "") + ", commit \(state.commit)")
+      if state.term > 0 { parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "")) }
+      if state.commit > 0 { parts.append("commit \(state.commit)") }
+      if parts.isEmpty { parts.append("incarnation \(state.incarnation)") }
     }
     if parts.isEmpty { return slotWrites.isEmpty ? "nothing new" : "removal of old self-approved entries" }
     return parts.joined(separator: "; ")

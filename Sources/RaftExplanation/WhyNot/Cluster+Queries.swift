@@ -31,6 +31,12 @@ extension Cluster {
 
   func progress(of id: NodeID, at leader: NodeID) -> PeerProgress? { running(leader)?.replica.tracker.progress[id] }
 
+  /// Reads only the kind of the other messages, because copying thousands of them is slow.
+  func messagesInFlight(_ kind: MessageKind) -> [Message] {
+    let items: [InFlightMessage] = network.messages
+    return items.indices.filter { items[$0].message.kind == kind }.map { items[$0].message }
+  }
+
   func tally(at index: LogIndex, of leader: NodeID) -> FastTally? { running(leader)?.fastStatus.tallies.first { $0.index == index } }
 
   /// The leader, or nil if it can no longer form a quorum because too many voters are in a higher term. The leader may not have learned of

@@ -1,7 +1,6 @@
 import Raft
 import RaftSession
 import RaftSimulation
-import TextFormats
 
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
 public struct WhyNot: Hashable, Sendable {
@@ -154,7 +153,6 @@ extension WhyNot {
     for obstacle in obstacles {
       let isShared: Bool =
         obstacle.startsWithVerb && ["would grant", "would ignore", "would refuse"].contains(where: obstacle.text.hasPrefix)
-        && !obstacle.text.contains(text: ". ")
       if isShared, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
         groups[position].nodes.append(obstacle.node)
       } else {

@@ -130,14 +130,19 @@ extension RaceLane {
     let isInFlight: Bool = cluster.network.messages.contains { item in
       item.message.kind == .propose && item.message.to == leader.replica.id && !item.isDroppedByLink && requests.contains(item.request)
     }
-    if isInFlight { return false }
+    return !isInFlight && !isAppended(submission, at: leader)
+  }
+
+  /// Whether an attempt is among the leader's uncommitted entries.
+  private func isAppended(_ submission: Submission, at leader: RunningNode) -> Bool {
+    let requests: [RequestID] = submission.attempts.map { lane.proposals[$0].request }
     var index: LogIndex = leader.replica.log.lastPosition.index
     while index > leader.replica.log.committed {
       let entry: Entry? = leader.replica.log.entry(at: index)
-      if let entry, let command = ApplicationCommand(decoding: entry.data), requests.contains(command.request) { return false }
+      if let entry, let command = ApplicationCommand(decoding: entry.data), requests.contains(command.request) { return true }
       index = index.advanced(by: -1)
     }
-    return true
+    return false
   }
 }
 
@@ -178,7 +183,10 @@ extension RaceLane {
 
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
     if submission.sawElection {
-      let isCutOff: Bool = cluster.leader.map { cluster.network.isCut(Link(from: submission.node, to: $0)) } == true
+      let isCutOff: Bool =
+        cluster.leader.flatMap(cluster.running).map {
+          cluster.network.isCut(Link(from: submission.node, to: $0.replica.id)) && !isAppended(submission, at: $0)
+        } == true
       return isCutOff && !result.isCommitted ? .link : .election
     }
     if submission.attempts.count > 1 { return .retry }

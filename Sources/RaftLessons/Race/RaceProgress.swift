@@ -12,6 +12,9 @@ public struct RaceProgress: Hashable, Sendable {
   public var wait: RaceWait?
   /// Whether that wait is still going on.
   public var isWaiting: Bool = false
+
+  /// Unless the client retried, only the length of the wait is known, not its cause.
+  var waitText: String? { wait == .retry && retryCount == 0 ? "at least one tick" : wait?.text }
 }
 
 /// The reason that a commit was delayed: an election or a retry. Such a delay depends on timers and chance, not on which track was used.

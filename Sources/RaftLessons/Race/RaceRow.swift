@@ -22,13 +22,13 @@ public struct RaceRow: Hashable, Sendable {
 
   /// Describes what the proposal waited for, as in `both lanes waited for an election`. Nil if it did not wait.
   public var waitText: String? {
-    if let wait = fastProgress.wait, wait == classicProgress.wait, fastProgress.isWaiting == classicProgress.isWaiting {
-      return "both lanes \(fastProgress.isWaiting ? "are waiting" : "waited") for \(wait.text)"
+    if let wait = fastProgress.waitText, wait == classicProgress.waitText, fastProgress.isWaiting == classicProgress.isWaiting {
+      return "both lanes \(fastProgress.isWaiting ? "are waiting" : "waited") for \(wait)"
     }
     var parts: [String] = []
     for (name, progress) in [("fast", fastProgress), ("classic", classicProgress)] {
-      guard let wait = progress.wait else { continue }
-      parts.append("the \(name) lane \(progress.isWaiting ? "is waiting" : "waited") for \(wait.text)")
+      guard let wait = progress.waitText else { continue }
+      parts.append("the \(name) lane \(progress.isWaiting ? "is waiting" : "waited") for \(wait)")
     }
     return parts.isEmpty ? nil : parts.joined(separator: " and ")
   }

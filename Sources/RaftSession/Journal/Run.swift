@@ -91,6 +91,7 @@ extension Run {
   /// - Returns: The record of the marked event, or nil if there is none.
   @discardableResult
   public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
+    if cluster.isIdleForever { return nil }
     var ahead = cluster
     guard let count = (1...eventCountMax).first(where: { _ in !ahead.apply(ahead.nextStepInput).milestones.isEmpty }) else { return nil }
     for _ in 1..<count { stepForward() }

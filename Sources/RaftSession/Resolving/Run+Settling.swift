@@ -50,3 +50,19 @@ extension Run {
     for _ in 0..<count where cluster.node(id)?.isAlive == true { apply(nextStepInput(at: id)) }
   }
 }
+
+extension Cluster {
+  /// Whether only heartbeats lie ahead: the cluster is settled, and no fault could keep one from arriving in time.
+  var isIdleForever: Bool {
+    guard network.messages.isEmpty && network.cutLinks.isEmpty && network.blocked.isEmpty && !network.isImpaired,
+      settings.mutants.isEmpty && !settings.isRecorded && isSettled, let leading = leader.flatMap(running)?.replica
+    else { return false }
+    return nodes.allSatisfy { node in
+      guard let replica = node.raft?.replica, node.clockPercent == 100, node.crashPoint == nil, !node.isDiskStalled else { return false }
+      let hasTimer: Bool = node.id != leading.id || settings.checkQuorum
+      return node.reads.isEmpty && replica.slots.entries.isEmpty && replica.leader == leading.id && replica.term == leading.term
+        && leading.tracker.progress[node.id] != nil
+        && !(hasTimer && replica.electionElapsed + 2 * settings.heartbeatTicks >= settings.electionTicks)
+    }
+  }
+}

@@ -42,7 +42,7 @@ struct LeaderCompleteness: Checker {
   private mutating func note(_ entry: Entry, _ term: Term) -> String? {
     indexLast = max(indexLast, entry.index)
     if let before = committed[entry.index] {
-      committed[entry.index]?.term = min(before.term, term)
+      if term < before.term { committed[entry.index]?.term = term }
     } else {
       committed[entry.index] = Committed(entry: entry, term: term)
     }
@@ -61,12 +61,12 @@ struct LeaderCompleteness: Checker {
 
   private func difference(at index: LogIndex, in election: Election) -> String? {
     guard let record = committed[index], index >= election.firstIndex else { return nil }
+    let position = Int(index - election.firstIndex)
+    if position < election.log.count && election.log[position].hasSameValue(as: record.entry) { return nil }
     let who = "\(nodeName(election.leader)), elected in term \(election.term), lacks a committed entry"
     let committed = "was committed at index \(index) in term \(record.term)"
-    let position = Int(index - election.firstIndex)
     guard position < election.log.count else { return "\(who): \(EntryValue(record.entry).quoted) \(committed)" }
     let entry = election.log[position]
-    if entry.hasSameValue(as: record.entry) { return nil }
     return
       "\(who): \(record.entry.tag(beside: entry)) \(committed), but \(nodeName(election.leader)) has \(entry.tag(beside: record.entry)) there"
   }

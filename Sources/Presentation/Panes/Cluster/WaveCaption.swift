@@ -10,7 +10,7 @@ struct WaveCaption {
   init(_ view: ClusterView) {
     var waves: [[MessageView]] = []
     for message in view.messages.prefix(64) where message.status == .inFlight && !message.isRoutine {
-      let position: Int? = waves.firstIndex { $0[0].content.summary == message.content.summary && $0[0].hub == message.hub }
+      let position: Int? = waves.firstIndex { $0[0].hub == message.hub && $0[0].content.isAlike(message.content) }
       if let position { waves[position].append(message) } else { waves.append([message]) }
     }
     (self.waves, self.view) = (waves, view)
@@ -46,19 +46,31 @@ struct WaveCaption {
       ? senders[0] : namesAll ? senders.dropLast().joined(separator: ", ") + " and " + senders[senders.count - 1] : "\(senders.count) nodes"
     func says(_ verb: String, _ object: String) -> String { "\(subject) \(verb)\(senders.count == 1 ? "s" : "") \(object)" }
     let receiver: String = view.name(of: wave[0].to)
+    let areVoters: Bool = !view.nodes.contains { node in [.learner, .nonMember].contains(node.role) && wave.contains { $0.from == node.id }
+    }
+    let isLeading: Bool = view.nodes.contains { $0.id == wave[0].from && [.leader, .staleLeader].contains($0.role) }
     if content.isForeign { return says("send", content.verb) }
     return switch content.kind {
     case .fastProposal: says("propose", content.value)
-    case .fastVote where !content.isRefusal: says("vote", "for \(content.value)")
+    case .fastVote where !content.isRefusal: areVoters ? says("vote", "for \(content.value)") : says("report", content.value)
     case .propose: says("forward", content.value)
+    case .append where !isLeading: "\(subject) sent an append as leader"
     case .append: content.hasEntries ? says("replicate", content.value) : says("send", "its commit index")
-    case .appendResponse: says(content.isRefusal ? "reject" : "acknowledge", "the append")
+    case .appendResponse where content.isRefusal: says("reject", "the append")
+    case .appendResponse: says(content.purpose == .replication ? "acknowledge" : "report", content.detail)
     case .vote: says("request", "votes")
     case .preVote: says("request", "pre-votes")
     case .voteResponse, .preVoteResponse: says("answer", "\(receiver): \(content.word)")
     case .snapshot: says("send", "a snapshot")
     default: says("send", "‘\(content.verb)’")
     }
+  }
+}
+
+extension MessageView.Content {
+  /// Whether one caption fits both. An acknowledgement's caption names its index.
+  fileprivate func isAlike(_ other: Self) -> Bool {
+    verb == other.verb && value == other.value && (kind != .appendResponse || isRefusal || isForeign || detail == other.detail)
   }
 }
 

@@ -80,7 +80,9 @@ struct SequenceDrawing {
       canvas.write(StyledText(name, style), row: 0, column: column - min(name.columns / 2, 1), in: room)
       canvas.hit(room.row(0).columns(column - 1, count: 2), .node(node.id))
     }
-    let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected)
+    // The newest messages in flight fill the pane, unless an older one is selected or highlighted.
+    let needed: Int = selected == nil && highlights.isEmpty ? room.height : .max
+    let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected, movingCountMax: needed)
       .visible(height: room.height - 1, selected: selected, highlights: highlights, allowsSpacers: allowsSpacers)
     let future: SequenceLine = SequenceLine(
       content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map { $0.id }, sides: view.network.sides.map { $0.nodes })
@@ -139,6 +141,9 @@ struct SequenceDrawing {
       lanes.column(of: group.peer(of: message)).map { ($0, message) }
     }
     let sides: [[(column: Int, message: MessageView)]] = [ends.filter { $0.column < hub }, ends.filter { $0.column > hub }]
+    // If no reply gets through, mark the receiver, as for a request.
+    let status: MessageView.Status = group.messages[0].status
+    let isStopped: Bool = group.isReply && [.lost, .blocked].contains(status) && group.messages.allSatisfy { $0.status == status }
     for side in sides where !side.isEmpty {
       let direction: Int = side[0].column < hub ? -1 : 1
       let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
@@ -147,18 +152,17 @@ struct SequenceDrawing {
       for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
         canvas.put(distance >= solid ? "┄" : group.content.rivalRank > 0 ? "═" : "─", style, column: hub + direction * distance, in: row)
       }
-      guard group.isReply else { continue }
+      guard group.isReply && !isStopped else { continue }
       // If replies arrive from both the left and the right, each direction needs its own arrowhead.
       let column: Int = sides.contains { $0.isEmpty } ? hub : hub + direction
       canvas.put(Self.arrowhead(pointsLeft: direction > 0, isFilled: solid > 0), style, column: column, in: row)
     }
     if !group.isReply { canvas.put("●", style, column: hub, in: row) }
+    if isStopped { canvas.put(Self.mark(status, isReply: true, pointsLeft: false), Style(.linkCut, .bold), column: hub, in: row) }
     for (column, message) in ends {
-      let isFault: Bool = [.lost, .blocked, .waited].contains(message.status)
-      canvas.put(
-        Self.mark(message.status, isReply: group.isReply, pointsLeft: column < hub), isFault ? Style(.linkCut, .bold) : style,
-        column: column,
-        in: row)
+      let isFault: Bool = !isStopped && [.lost, .blocked, .waited].contains(message.status)
+      let mark: String = isStopped ? "●" : Self.mark(message.status, isReply: group.isReply, pointsLeft: column < hub)
+      canvas.put(mark, isFault ? Style(.linkCut, .bold) : style, column: column, in: row)
       canvas.hit(row.columns(max(column - 1, 0), count: 3), .message(message.number))
       guard let time, message.status == .inFlight else { continue }
       let (start, end): (Int, Int) = group.isReply ? (column, hub) : (hub, column)

@@ -67,8 +67,10 @@ struct SequenceLines {
 
   /// Builds the lines for a view.
   ///
-  /// - Parameter unfolding: A message whose group is expanded to one line per message.
-  init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil) {
+  /// - Parameters:
+  ///   - unfolding: A message whose group is expanded to one line per message.
+  ///   - movingCountMax: Older rows are left out once more than this many have a message in flight.
+  init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil, movingCountMax: Int = .max) {
     var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map { $0.id }
     var network: NetworkView = view.network
     var sides: [[NodeID]] = network.sides.map { $0.nodes }
@@ -82,8 +84,11 @@ struct SequenceLines {
     let start: Int = Self.firstRelevantRow(rows)
     var queue: [Int: Int] = [:]
     for position in view.messages.indices where mode == .unfolded || unfolding != nil { queue[view.messages[position].number] = position }
+    var movingCount: Int = 0
     // Walk backwards from the current state to work out which nodes were down, and which links were cut, at each row.
-    for (position, row) in rows.enumerated().reversed() where mode != .queue {
+    for position in rows.indices.reversed() where mode != .queue && movingCount <= movingCountMax {
+      let row: SequenceRow = rows[position]
+      if row.group?.messages.contains(where: { $0.status == .inFlight }) == true { movingCount += 1 }
       for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {
         lines.append(SequenceLine(content: content, isOld: position < start && !row.isPending, downNodes: down, sides: sides))
       }

@@ -24,12 +24,11 @@ extension EventWording {
           : "\(half.agreeing.count) of the \(half.voters.count) \(voter)s (\(half.needed) needed)"
       }
       return line(node, "loses its quorum: it has heard from \(heard)", .fault, .checkQuorum)
-        .because("Too few voters have answered within an election timeout. The others may have elected a new leader.")
+        .because("Too few voters have answered within an election timeout, so it cannot tell whether it has been replaced.")
         .comparing(count.comparisons)
     case .transferStarted(let to):
       return line(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
         .because("The transfer is abandoned if it takes longer than an election timeout.")
-        .inGeneral("\(name) stops accepting proposals, brings \(nodeName(to)) up to date, and then tells it to campaign immediately.")
     case .transferRefused(let to, let reason):
       if let rejection = reason.rejection(of: to) { return rejected(node, rejection) }
       return reason == .noLeader
@@ -58,19 +57,21 @@ extension EventWording {
       let start: String = hint == 0 ? "start from the beginning of the log" : "look for a match at or before index \(hint)"
       let own: String =
         ownTerm == 0
-        ? "its log has no entry \(previous.index)" : "its own entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
+        ? "its \(explainer.log) has no entry \(previous.index)"
+        : "its own entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
       let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) to \(start)"
       return line(node, text, .refused, .r7).because("An append is accepted only if the entry before it matches.")
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
     case .frontiersLearned(let leader, let commit, let fast):
       let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
-      let reported: LogIndex = max(commit, fast > commit ? 0 : message?.commit ?? 0)
-      let limit: String = ", so \(name) stops at index \(commit)"
+      let known: LogIndex = max(commit, fast)
+      let reported: LogIndex = max(known, message?.commit ?? 0, message?.fastCommit ?? 0)
+      let limit: String = ", so \(name) stops at index \(known)"
       let text: String = "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)"
       return line(node, text, .leaderApproved, fast > commit ? .r15 : .commitIndex)
-        .because("\(leading(leader)), and reported that the log is committed up to index \(max(reported, fast)).")
-        .inGeneral("A follower commits only entries that are known to match the leader's log\(reported > commit ? limit : "").")
+        .because("\(leading(leader)), and reported that the log is committed up to index \(reported).")
+        .inGeneral("A follower commits only entries that are known to match the leader's log\(reported > known ? limit : "").")
     case .snapshotRestored(let position, rebased: true):
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
       for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
@@ -81,11 +82,11 @@ extension EventWording {
       return line(node, text, .leaderApproved, .snapshots)
     case .snapshotSent(let to, let position):
       let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)) in place of entries that it has compacted"
-      return line(node, text, .neutral, .r12)
+      return line(node, text, .neutral, .snapshots)
         .because("\(name) pauses replication to \(nodeName(to)) until it learns whether the snapshot arrived.")
     case .snapshotWithheld(let to, let position):
       let text: String = "needs a newer snapshot, because the one at index \(position.index) does not list \(nodeName(to)) as a member"
-      return line(node, text, .refused, .r12)
+      return line(node, text, .refused)
         .because("\(nodeName(to)) would reject the current snapshot, so \(name) asks its application for a newer one.")
 
     // MARK: The fast track
@@ -117,7 +118,7 @@ extension EventWording {
       }
       let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
       let receiver: String = leader == node ? "" : " to \(nodeName(leader))"
-      return line(node, "\(text) for \(indexRange(first, last))\(receiver)", .selfApproved, first < last ? .l4 : .r2)
+      return line(node, "\(text) for \(indexRange(first, last))\(receiver)", .selfApproved, .r2)
         .because("A fast vote tells the leader which value \(name) has stored at an index.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
@@ -138,7 +139,7 @@ extension EventWording {
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return recovered(node, index, content, reports, grants, byMajority)
     case .recoveryEnded(let index, _) where settings.boundsProposals:
-      return line(node, "ends recovery at index \(index): no value there has a majority, so it appends its no-op", .recovery, .e5)
+      return line(node, "ends recovery at index \(index): no value has a majority of the reports, so it appends its no-op", .recovery, .e5)
         .inGeneral("A majority of the nodes that elected \(name) would have reported any value that was committed at index \(index).")
     case .recoveryEnded(let index, _):
       let cause: String =
@@ -151,7 +152,8 @@ extension EventWording {
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
       let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " (commit index \(commit))")"
       return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
-        .inGeneral("A majority has replicated \(name)'s no-op and no membership change is under way, so fast votes can now commit entries.")
+        .inGeneral(
+          "A majority has replicated \(name)'s no-op and no membership change is under way, so it may now commit on the fast track.")
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
         .because(
@@ -171,7 +173,8 @@ extension EventWording {
         }
       let text: String = "replaces the membership change with a no-op: \(cause)"
       if case .notJoint = reason { return line(node, text, .refused) }
-      return line(node, text, .refused, .r14).because("Two concurrent changes could produce quorums that do not overlap.")
+      let rule: Rule? = if case .changePending = reason { .r14 } else { nil }
+      return line(node, text, .refused, rule).because("Two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
       let why: String = "The read can be answered once index \(index) is applied."
@@ -182,7 +185,7 @@ extension EventWording {
           .because(why)
           .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every earlier commit.")
     case .readPostponed(let noop, _):
-      return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
+      return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, settings.fastPath ? .r16 : .noop)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
     case .messageIgnored(let kind, let from, let reason):
       let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
@@ -207,7 +210,7 @@ extension EventWording {
         .because("A leader counts replicas only for entries of its own term. Once the no-op commits, so do all earlier entries.")
     case .proposal:
       line(node, "appends \(value == EntryValue.noop.phrase ? "a no-op" : value) at \(place)", .leaderApproved, .leaderAppendOnly)
-        .because("A leader appends each proposal and replicates it. The entry can commit once a quorum has it on disk.")
+        .because("A leader puts the proposals that it accepts at the end of its log, and replicates them.")
     case .confChange:
       line(node, "appends \(value) at \(place)", .membership, .oneChange)
         .because("The change is stored as an entry in the log. It takes effect at each node when that node applies it.")
@@ -232,7 +235,7 @@ extension EventWording {
       : "\(who), has \(replaced.count == 1 ? "a different entry" : "different entries") \(place)"
     let (first, last): (Term, Term) = (positions.first?.term ?? 0, positions.last?.term ?? 0)
     let entries: String = valuesAt(zip(positions, contents).map { ($0.index, explainer.quoted($1, at: $0)) })
-    let text: String = "discards \(entries) (uncommitted, \(first == last ? "term \(first)" : "terms \(first) to \(last)")): \(cause)"
+    let text: String = "discards \(entries) (\(first == last ? "term \(first)" : "terms \(first) to \(last)")): \(cause)"
     return line(node, text, .fault, .logMatching)
       .because("\(leading(leader)). A follower discards the first entry that conflicts with the leader's log, and everything after it.")
       .inGeneral("Every leader has all entries that were committed before its election.")
@@ -246,7 +249,7 @@ extension EventWording {
       })
     let holders: String = count.words(joinedBy: ", and ") { half, voter in
       "\(half.agreeing.count) of \(counted(half.voters.count, voter)) \(half.agreeing.count == 1 ? "has" : "have") "
-        + "\(first < last ? "them" : "it") (\(half.needed) needed)"
+        + "acknowledged \(first < last ? "them" : "it") (\(half.needed) needed)"
     }
     let verdict: String = count.missing("acknowledgement").map { "A correct node would wait for \($0)." } ?? "That is a quorum."
     let isNew: Bool = claims.details.isEmpty

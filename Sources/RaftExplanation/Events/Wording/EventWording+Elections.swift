@@ -22,10 +22,10 @@ extension EventWording {
         .inGeneral("A quorum voted for \(name) in term \(term), so no other node can win that term.")
     case .candidate:
       line(node, "becomes a candidate in term \(term)", .election)
-        .because("\(causeOfElection(name)) It moves to term \(term) and votes for itself.")
+        .because("\(causeOfElection(name)) \(name) moves to term \(term) and votes for itself.")
     case .preCandidate:
       line(node, "becomes a pre-candidate and stays in term \(term)", .election, .preVote)
-        .because("\(causeOfElection(name)) Before raising its term, it asks whether a quorum would vote for it.")
+        .because("\(causeOfElection(name)) Before raising its term, \(name) asks whether a quorum would vote for it.")
     case .follower: follows(node, term, leader, was: before ?? NodeStateSummary(role: .follower, term: term))
     }
   }
@@ -40,10 +40,10 @@ extension EventWording {
         case .candidate: "gives up its campaign for term \(was.term)"
         case .preCandidate: "gives up its pre-vote"
         }
-      let news: String = leader.map { "\(nodeName($0)) is the leader of term \(term)" } ?? "it has seen term \(term)"
+      let news: String = leader.map { "\(nodeName($0)) has won term \(term)" } ?? "it has seen term \(term)"
       let plain: String =
         leader.map { "follows \(nodeName($0)) in term \(term)" } ?? "moves to term \(term), with no known leader yet"
-      return line(node, former.map { "\($0): \(news)" } ?? plain, .election, was.term < term || former == nil ? .terms : nil)
+      return line(node, former.map { "\($0): \(news)" } ?? plain, .election, was.term < term ? .terms : nil)
         .because(
           "\(name) was \(was.phrase) and received a message from term \(term).\(was.term < term ? " It adopts the higher term." : "")"
         )
@@ -62,7 +62,7 @@ extension EventWording {
       line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
     case .follower:
       line(node, "is \(was.phrase) with no known leader", .election)
-        .because("The leader's ID is not stored on disk, so the node has to wait for a message from the leader.")
+        .because("Neither a node's role nor its leader is stored on disk.")
     }
   }
 
@@ -74,10 +74,7 @@ extension EventWording {
       hints > 0
       ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
-    let report: String =
-      hints > 0
-      ? " \(name)'s reply lists its entries after index \(last.index), including self-approved ones, because they may be committed."
-      : ""
+    let report: String = hints > 0 ? " The reports let a new leader recover values that were committed on the fast track." : ""
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"
     return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
       .because("The candidate's \(explainer.log) \(verdict).")
@@ -105,10 +102,10 @@ extension EventWording {
     case .leaseNotExpired(let ticks):
       text =
         before?.leader == node
-        ? "it is the leader of term \(before?.term ?? 0) and ignores vote requests as long as it leads"
+        ? "it is the leader of term \(before?.term ?? 0), and check-quorum is on"
         : "it follows \(before.map { nodeName($0.leader) } ?? "a leader"), whose lease lasts \(counted(ticks, "more tick"))"
       return line(node, "ignores \(nodeName(candidate))'s request for term \(term): \(text)", .refused, .leaderLease)
-        .because("During a lease a node neither votes nor adopts a new term, so a leader that can reach a quorum is not deposed.")
+        .because("During a lease, only a vote request for a leadership transfer gets an answer.")
     }
   }
 
@@ -133,11 +130,12 @@ extension EventWording {
     }
     let isLost: Bool = !count.isReached && count.isOutOfReach
     let isElected: Bool = facts.contains { if case .decision(node, .roleChanged(.leader, _, _)) = $0 { !preVote } else { false } }
+    let isQuorumBroken: Bool = settings.mutants.contains(where: Assumptions(.r1, .jointQuorums).areBroken)
     let outcome: String =
       switch count.missing(preVote ? "pre-vote" : "vote") {
       case let missing? where isElected: "\(name) is elected, although a correct node would wait for \(missing)."
       case _ where isLost: "Too many voters have refused, so the \(preVote ? "pre-vote" : "election") is lost."
-      case let missing?: "\(settings.mutants.isEmpty ? "\(name) needs" : "A correct node would need") \(missing)."
+      case let missing?: "\(isQuorumBroken ? "A correct node would need" : "\(name) needs") \(missing)."
       case nil where preVote: "That is enough to start an election."
       // With the fast track, a candidate also waits for its own vote, because recovery needs the entries reported in that vote (rule R10).
       case nil: isElected ? "\(name) has a quorum, so it is elected." : "\(name) has a quorum, and can lead once its own vote is on disk."

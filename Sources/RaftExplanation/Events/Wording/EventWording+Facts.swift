@@ -47,7 +47,7 @@ extension EventWording {
     case .forwarded(let node, let leader, let request):
       let (text, task): (String, String) =
         switch request {
-        case .proposal: ("forwards the proposal to its leader, \(nodeName(leader))", "append to the log")
+        case .proposal: ("forwards the proposal to its leader, \(nodeName(leader))", "add new entries to the log")
         case .read: ("asks its leader, \(nodeName(leader)), for a read index", "assign a read index")
         case .transfer: ("forwards the transfer request to its leader, \(nodeName(leader))", "transfer leadership")
         }
@@ -101,7 +101,7 @@ extension EventWording {
         .inGeneral(Self.durability)
     case .restarted(let node, let applied):
       return line(node, "restarts from its disk\(applied == 0 ? "" : ", with entries applied up to index \(applied)")", .heal)
-        .inGeneral("A node keeps its term, vote and log across a restart.")
+        .inGeneral("A node restarts with the term, vote and log that had reached its disk.")
     case .joined(let node):
       return line(node, "starts with an empty log", .membership).because("\(nodeName(node)) is new and has to get the log from the leader.")
     case .writeWaits(let node, let write, let count):
@@ -135,10 +135,10 @@ extension EventWording {
     case .applicationHeld(let node, let isHeld):
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
     case .snapshotTaken(let node, let index, .command), .snapshotTaken(let node, let index, .compaction):
-      return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
+      return line(node, "takes a snapshot at index \(index)")
     case .snapshotTaken(let node, let index, let cause):
       let reason: String = cause == .members ? "the membership has changed" : "a node has joined since the last snapshot"
-      return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
+      return line(node, "takes a new snapshot at index \(index), because \(reason)")
         .because("A new node may need a snapshot to catch up, but it rejects any snapshot that does not list it as a member.")
     case .snapshotWaits(let node, let index, let commit):
       return line(node, "holds back its snapshot at index \(index) until its commit index, now \(commit), reaches it", .neutral, .r15)
@@ -156,8 +156,8 @@ extension EventWording {
     case .applicationRestored(let node, let index):
       return line(node, "restores its state machine from the snapshot at index \(index)")
         .because("The snapshot holds the state as of index \(index), so the entries up to that index do not have to be applied.")
-    case .confirming(let node, let index):
-      return line(node, "asks a quorum to confirm its leadership before serving the read as of index \(index)", .read, .readIndex)
+    case .confirming(let node, _):
+      return line(node, "asks a quorum to confirm its leadership before it serves the read", .read, .readIndex)
         .because(
           "A leader may not know that it has been replaced. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
@@ -191,10 +191,10 @@ extension EventWording {
         )
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election)
-        .because("\(nodeName(node)) is not bound by a leader lease. It only forgets where to send its messages.")
+        .because("A node without a known leader cannot forward requests.")
     case .forgot(let node, let leader, let ticks?):
       return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
-        .because("It would have ignored vote requests until \(nodeName(leader))'s lease expired in \(counted(ticks, "tick")).")
+        .because("It gives up \(nodeName(leader))'s lease, which had \(counted(ticks, "tick")) left.")
     case .transferReplaced(let node, let former):
       return abandons(node, former, "", "A newer request replaces the transfer that is under way.")
     case .transferGivenUp(let node, let successor, let ticks):
@@ -227,8 +227,8 @@ extension EventWording {
     let text: String =
       switch point {
       case .now: "crashes: its memory is lost, but its disk survives"
-      case .beforeWrite: "crashes before writing to disk: the write is lost, and no message is sent"
-      case .afterWrite: "crashes after writing to disk: the write survives, but no message is sent"
+      case .beforeWrite: "crashes before writing to disk: the write and its unsent messages are lost"
+      case .afterWrite: "crashes after writing to disk: the write survives, but its unsent messages are lost"
       }
     return line(node, text, .fault).inGeneral(Self.durability)
   }
@@ -240,7 +240,7 @@ extension EventWording {
         .because("\(nodeName(node)) crashes before the write completes.")
     }
     if write.isEmpty {
-      return line(node, "releases the replies that were waiting for its earlier writes\(rest)", .neutral, .r11)
+      return line(node, "completes a queued write that has no new data\(rest)")
         .because("Replies go through the disk's queue even if there is nothing to write. So do a node's own vote and acknowledgement.")
     }
     if claims.details.contains(.lyingDisk(node: node)) {

@@ -59,10 +59,8 @@ extension EventWording {
       ? isVoter ? " and votes for it" : " and reports it to the leader"
       : before?.leader == noNode && isVoter ? ", but cannot vote until it learns who the leader is" : ""
     let log: String = lastTerm == 0 ? "its log is empty" : "its last leader-approved entry is from term \(lastTerm)"
-    let prefix: String = lastTerm == 0 ? "" : "The terms match, so its log is a prefix of the log of that term's leader. "
     return line(node, "self-approves \(explainer.quoted(content)) at index \(index)\(vote)", .selfApproved, .r2)
       .because((isVoter ? nodeName(node) : nonVoting(node) + " It") + " is in term \(term), and \(log).")
-      .inGeneral(prefix + "A node keeps the first proposal that it receives for an index.")
   }
 
   func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
@@ -72,14 +70,14 @@ extension EventWording {
       ? "has already self-approved \(value) at index \(index)\(votes ? " and repeats its vote" : "")"
       : "rejects \(explainer.quoted(proposed)): it already has \(value) at index \(index)\(votes ? ", so it votes for \(value)" : "")"
     return line(node, text, .selfApproved, held == proposed && votes ? .l4 : .r2)
-      .inGeneral(held == proposed ? "" : "A later proposal never replaces the first one, because a changed vote could be counted twice.")
+      .inGeneral(held == proposed ? "" : "A node that changed its vote could help to commit two values at one index.")
   }
 
   func slotRefused(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reason: SlotRefusal) -> Line {
     let what: String = "rejects \(explainer.quoted(content)) for index \(index)"
     return switch reason {
     case .covered(_, content):
-      line(node, "already has \(explainer.quoted(content)) at index \(index) from the leader", .leaderApproved, .r2)
+      line(node, "already has \(explainer.quoted(content)) at index \(index) from the leader", .leaderApproved)
         .because("The proposal is late, so there is nothing to store or vote for.")
     case .covered(let last, let other):
       line(
@@ -112,7 +110,7 @@ extension EventWording {
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
     var needs: String =
       "While the fast track is open, a leader waits for \(counted(toChoose, "vote")) to choose a value, and needs "
-      + "\(counted(toCommit, "matching vote")) to commit it."
+      + "\(counted(toCommit, "matching vote")) for a fast commit."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var rule: Rule? = .r4
     if settings.appendsEagerly { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
@@ -126,9 +124,11 @@ extension EventWording {
       case .afterwards(.fastTrack(_, let closure)):
         (needs, math, rule, progress, isClosed) = (sentence(claim) + ".", [], closure?.rule, "; the fast track is closed", true)
       case .placed(_, _, content) where !isClosed:
-        (needs, math, rule) = (sentence(claim) + ", and a fast commit needs \(toCommit) voters that have it.", Array(math.suffix(1)), .r5)
+        (needs, math, rule) = (
+          sentence(claim) + ", and a fast commit needs \(counted(toCommit, "matching vote")).", Array(math.suffix(1)), .r5
+        )
       case .placed(_, _, let placed) where placed != content:
-        (needs, math, rule) = (sentence(claim) + ", so this vote is too late.", [], .r4)
+        (needs, math, rule) = (sentence(claim) + ", so this vote is too late.", [], nil)
         if !isClosed { progress = ", but has chosen another value" }
       default: break
       }

@@ -42,10 +42,10 @@ extension EventWording {
         + (message.index == 0
           ? "This append starts at the beginning of the log." : "This append starts right after index \(message.index).")
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
-    case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) that the current term is \(message.term)."
+    case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) about term \(message.term)."
     case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
     case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election immediately."
-    case .propose: "\(from) forwarded its client's proposal, because only the leader appends to the log."
+    case .propose: "\(from) forwarded its client's proposal."
     case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) broadcast this proposal instead of sending it through the leader."
     case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
@@ -53,7 +53,7 @@ extension EventWording {
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
     case .fastVote:
       message.reject
-        ? "This is not a vote, but a reply to \(to)'s proposal." : "\(from) reported the first value that it stored at each index."
+        ? "This is not a vote, but a reply to \(to)'s proposal." : "A fast vote reports what its sender has stored."
     default: ""
     }
   }
@@ -71,7 +71,7 @@ extension EventWording {
       case .transferLeader, .propose: "The message is not resent, so the client has to retry."
       case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
-      case .appendResponse, .heartbeat, .heartbeatResponse: "The message is not resent, because the next one of its kind supersedes it."
+      case .appendResponse, .heartbeat, .heartbeatResponse: "Such a message is never resent."
       case .readIndex, .readIndexResponse: "The client retries a read that has had no reply."
       case .fastProposal:
         "A proposer resends its value until it knows what is committed at that index"
@@ -122,7 +122,7 @@ extension EventWording {
     case .membership:
       return line(node, "already has that configuration: the change goes through the log but has no effect", .membership)
     case .entries(let commit):
-      return line(node, "ignores the entries: it has already committed up to index \(commit)", .neutral, .logMatching)
+      return line(node, "ignores the entries: it has already committed up to index \(commit)")
         .because("The append starts within the committed entries, which never change, so the reply only reports the commit index.")
     case .refusal(let index, let follower, let progress) where progress.state != .snapshot && index <= progress.match:
       let text: String = "ignores the rejection: \(nodeName(follower)) has already acknowledged index \(progress.match)"

@@ -21,7 +21,7 @@ struct EventWording {
 
     /// Adds the reason that is shown when the user asks for an explanation of the line.
     func because(_ text: @autoclosure () -> String) -> Line { adding { $0.why = text() } }
-    /// Adds a general statement about Raft to the explanation. It is presented as true only if its ``Assumptions`` hold.
+    /// Adds a general statement about Raft to the explanation. It is printed only if its ``Assumptions`` hold.
     func inGeneral(_ text: @autoclosure () -> String) -> Line { adding { $0.principle = text() } }
     func comparing(_ numbers: @autoclosure () -> [String]) -> Line { adding { $0.arithmetic = numbers() } }
 
@@ -77,15 +77,11 @@ struct EventWording {
   /// Returns the paragraph that explains a line. It is empty if there is nothing to add.
   func paragraph(of line: Line) -> String {
     let remarks: [String] = claims.remarks.map { sentence($0) + "." }
-    // Put the warning and the principle that may not hold after the remarks. Otherwise the warning would seem to apply to the remarks too.
-    func doubting(_ reason: String) -> [String] {
-      remarks + ["\(reason.asSentence). What follows is true of a correct cluster, but may not be true here. \(line.principle)"]
-    }
     let rest: [String] =
       switch claims.premise {
-      case .afterwards(let rule)? where line.principle.isEmpty: ["\(sentence(.afterwards(rule)))."] + remarks
-      case .afterwards(let rule)?: doubting(sentence(.afterwards(rule)))
-      case .diskFault(let fault)? where !line.principle.isEmpty: doubting(fault.summaryText(in: event))
+      case .afterwards(let rule)?: remarks + ["\(sentence(.afterwards(rule)))."]
+      case .diskFault(let fault)? where !line.principle.isEmpty:
+        remarks + ["\(fault.summaryText(in: event)), so Raft's guarantees may not hold."]
       default: [line.principle] + remarks
       }
     return ([line.why] + rest).filter { !$0.isEmpty }.joined(separator: " ")

@@ -24,9 +24,7 @@ struct FastTallyBuilder {
     guard let raft = cluster.leaderNode?.raft else { return nil }
     let leader: Replica = raft.replica
     (self.cluster, self.values, self.leader) = (cluster, values, leader)
-    votes = cluster.network.messages.lazy.map { $0.message }.filter {
-      $0.kind == .fastVote && $0.to == leader.id && !$0.reject && $0.term == leader.term
-    }
+    votes = cluster.messagesInFlight(.fastVote).filter { $0.to == leader.id && !$0.reject && $0.term == leader.term }
     let counted: [FastTally] = raft.fastStatus.tallies
     let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.freshSlotEntries).map { $0.index })
     let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.knownCommit }.map {
@@ -43,7 +41,7 @@ struct FastTallyBuilder {
     let candidates: [Candidate] = candidates(of: record)
     tally.options = candidates.map { candidate in
       let marks: [NodeID: VoteTally.Mark] = Dictionary(keepingFirst: voters.map { ($0, mark(of: $0, for: candidate)) })
-      var option: VoteTally.Option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).tag), marks: marks)
+      var option: VoteTally.Option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
       option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
       return option
     }
@@ -58,6 +56,7 @@ struct FastTallyBuilder {
     let supporters: [NodeID] = candidates.filter { $0.content == chosen?.content }.flatMap { $0.counted + $0.inFlight }
     // Nobody else votes for a value that the leader itself proposed.
     if let chosen, supporters.isEmpty || supporters == [leader.id] && (isSplit || chosen.content.node == leader.id) {
+      for position in tally.options.indices { tally.options[position].hasLost = tally.options[position].marks[leader.id] != .own }
       tally.note = "the leader already has \(values.label(chosen)) at this index"
       return tally
     }

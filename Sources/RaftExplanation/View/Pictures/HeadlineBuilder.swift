@@ -104,7 +104,7 @@ struct HeadlineBuilder {
       return "As the leader, \(nodeName(node)) appends it at index \(index)."
     }
     let forward: Link? = record.context.sent.first { $0.kind == .propose }?.link
-    return forward.map { "\(nodeName($0.from)) forwards it to \(nodeName($0.to)), its leader." } ?? ""
+    return forward.map { "\(nodeName($0.from)) forwards it to \(nodeName($0.to))." } ?? ""
   }
 
   private func decisive(_ node: NodeID, _ decision: Decision) -> Headline? {

@@ -55,7 +55,7 @@ private struct InspectorViewBuilder {
     if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader, !isDown {
       rows.append(.field("progress", Self.text(of: progress)))
     }
-    rows += node.waitingWrites.map { .field("writes", $0.storageWrite.text) }
+    rows += node.waitingWrites.indices.map { .field("writes", node.news(inWrite: $0).text) }
     if let replica {
       rows.append(.field("election timeout", "\(replica.randomizedElectionTimeout) ticks, \(replica.electionElapsed) elapsed"))
     }

@@ -38,7 +38,7 @@ struct LogViewBuilder {
     let isRepairing: Bool = cluster.nodes.contains { $0.isAlive && progress?[$0.id].map { $0.state != .replicate } == true }
     return cluster.nodes.enumerated().map { row, node in
       var view: NodeView = NodeView(id: node.id, name: nodeName(node.id), role: role(of: node, members), term: node.currentHardState.term)
-      view.pendingWrites = node.waitingWrites.map { $0.storageWrite.text }
+      view.pendingWrites = node.waitingWrites.indices.map { node.news(inWrite: $0).text }
       if let replica = node.raft?.replica, replica.randomizedElectionTimeout > 0,
         [.follower, .candidate, .preCandidate].contains(view.role)
       {

@@ -153,7 +153,7 @@ public struct MessageHistory: Hashable, Sendable {
     case .roleChanged(.leader, let term, _): Note(kind: .elected, node: node, text: "\(name) is elected in term \(term)")
     case .recovered(let index, _, _, _, _): Note(kind: .decision, node: node, text: "\(name) recovers index \(index)")
     case .quorumLost: Note(kind: .other, node: node, text: "\(name) steps down")
-    case .snapshotRestored: Note(kind: .other, node: node, text: "\(name) installs a snapshot")
+    case .snapshotRestored(_, rebased: true): Note(kind: .other, node: node, text: "\(name) installs a snapshot")
     default: nil
     }
   }

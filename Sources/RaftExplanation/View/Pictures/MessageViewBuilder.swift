@@ -4,11 +4,54 @@ import RaftSimulation
 
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.
 struct MessageViewBuilder {
-  let values: ValueNames
-  let settings: ClusterSettings
+  /// The parts of a message that its label depends on.
+  private struct Gist: Equatable {
+    let kind: MessageKind
+    let term: Term
+    let index: LogIndex
+    let commit: LogIndex
+    let fastCommit: LogIndex
+    let reject: Bool
+    let hasHint: Bool
+    let isForRead: Bool
+    let entries: [Entry]
 
-  func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
-    var view: MessageView = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: item.message))
+    init(_ message: Message) {
+      (kind, term, reject, entries) = (message.kind, message.term, message.reject, message.entries)
+      index = message.kind == .snapshot ? message.snapshot?.index ?? 0 : message.index
+      (commit, fastCommit) = (message.commit, message.fastCommit)
+      (hasHint, isForRead) = (message.rejectHint != 0, !message.context.isEmpty)
+    }
+  }
+
+  private static let recentCountMax: Int = 8
+
+  private let values: ValueNames
+  private let settings: ClusterSettings
+  /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
+  private var gists: [Gist] = []
+  private var labels: [MessageView] = []
+
+  init(values: ValueNames, settings: ClusterSettings) { (self.values, self.settings) = (values, settings) }
+
+  private mutating func labelled(_ item: InFlightMessage) -> MessageView {
+    let gist = Gist(item.message)
+    if let position = gists.lastIndex(of: gist) {
+      return MessageView(number: item.number, from: item.sender, to: item.message.to, contentOf: labels[position])
+    }
+    let view = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: gist))
+    if gists.count == Self.recentCountMax { _ = (gists.removeFirst(), labels.removeFirst()) }
+    gists.append(gist)
+    labels.append(view)
+    return view
+  }
+
+  /// Not inlined, because the compiler would then copy the network for every message.
+  @inline(never)
+  mutating func views(in network: Network) -> [MessageView] { network.messages.map { view(of: $0, status: network.status(of: $0)) } }
+
+  private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
+    var view: MessageView = labelled(item)
     view.delay = item.delay
     view.isDelayKnown = item.isDelayKnown(with: settings)
     view.isReceiverDown = status == .receiverDown
@@ -24,7 +67,7 @@ struct MessageViewBuilder {
     return view
   }
 
-  func view(of ended: MessageHistory.EndedMessage) -> MessageView {
+  mutating func view(of ended: MessageHistory.EndedMessage) -> MessageView {
     var view: MessageView = view(of: ended.item, status: .inFlight)
     view.status = ended.wasReceived ? .received : .lost
     view.endedIn = ended.event
@@ -32,21 +75,22 @@ struct MessageViewBuilder {
     return view
   }
 
-  private func content(of message: Message) -> MessageView.Content {
+  private func content(of message: Gist) -> MessageView.Content {
     var content: MessageView.Content = MessageView.Content(kind: message.kind, verb: Self.verb(of: message), purpose: message.kind.purpose)
     let entries: [Entry] = message.entries
     switch message.kind {
     case .propose: content.value = values.label(entries)
-    case .append where entries.isEmpty: content.value = "(commit \(max(message.commit, message.fastCommit)))"
-    case .fastVote where message.reject && message.rejectHint != 0: content.detail = "index \(message.index)"
+    case .append where entries.isEmpty:
+      content.value = message.fastCommit > message.commit ? "(fast commit \(message.fastCommit))" : "(commit \(message.commit))"
+    case .fastVote where message.reject && message.hasHint: content.detail = "index \(message.index)"
     case .append, .fastProposal, .fastVote:
       content.value = values.label(entries)
       content.detail = Self.indexes(of: entries)
       if message.kind != .append, let last = entries.last { content.rivalRank = values.rivalRank(of: last.content, at: last.index) }
     // This reply acknowledges nothing. It tells a stale leader about the new term.
-    case .appendResponse where message.index == 0 && !message.reject: (content.verb, content.detail) = ("reply", "term \(message.term)")
-    case .appendResponse, .readIndexResponse: content.detail = "index \(message.index)"
-    case .snapshot: content.detail = "index \(message.snapshot?.index ?? 0)"
+    case .appendResponse where message.index == 0 && !message.reject:
+      (content.verb, content.detail, content.purpose) = ("reply", "term \(message.term)", .other)
+    case .appendResponse, .readIndexResponse, .snapshot: content.detail = "index \(message.index)"
     case .voteResponse where !entries.isEmpty:
       content.verb = "yes, reports"
       content.value = values.label(entries)
@@ -60,13 +104,13 @@ struct MessageViewBuilder {
   }
 
   /// Returns the word for a token, if the verb is too long or says too little.
-  private static func word(of message: Message, value: String) -> String? {
+  private static func word(of message: Gist, value: String) -> String? {
     switch message.kind {
     case .append where message.entries.isEmpty: "commit"
     case .propose, .fastProposal, .append: value
     case .fastVote, .appendResponse: message.reject ? "no" : nil
     case .vote, .preVote: "vote?"
-    case .voteResponse: message.reject ? "no" : "yes"
+    case .voteResponse, .preVoteResponse: message.reject ? "no" : "yes"
     case .snapshot: "snap"
     case .heartbeat, .readIndex: "read?"
     case .heartbeatResponse, .readIndexResponse: "ok"
@@ -80,19 +124,20 @@ struct MessageViewBuilder {
     return first == last ? "index \(first)" : "indexes \(first)-\(last)"
   }
 
-  private static func verb(of message: Message) -> String {
+  private static func verb(of message: Gist) -> String {
     switch message.kind {
     case .propose: "forward"
     case .fastProposal: "propose"
-    case .fastVote: !message.reject ? "vote" : message.rejectHint == 0 ? "ask for value" : "reject"
+    case .fastVote: !message.reject ? "vote" : message.hasHint ? "reject" : "ask for value"
     case .append: "append"
     case .appendResponse: message.reject ? "reject" : "ack"
     case .vote: "request vote"
     case .preVote: "pre-vote"
-    case .voteResponse, .preVoteResponse: message.reject ? "no" : "yes"
+    case .voteResponse: message.reject ? "no" : "yes"
+    case .preVoteResponse: message.reject ? "pre-vote no" : "pre-vote yes"
     case .snapshot: "snapshot"
-    case .heartbeat: message.context.isEmpty ? "heartbeat" : "confirm read"
-    case .heartbeatResponse: message.context.isEmpty ? "heartbeat ack" : "read confirmed"
+    case .heartbeat: message.isForRead ? "confirm read" : "heartbeat"
+    case .heartbeatResponse: message.isForRead ? "read confirmed" : "heartbeat ack"
     case .readIndex: "read request"
     case .readIndexResponse: "read reply"
     case .timeoutNow: "campaign now"

@@ -10,7 +10,7 @@ struct QuorumTallyBuilder {
 
   private let cluster: Cluster
   private let values: ValueNames
-  /// The in-flight messages on each link, as indexes into `cluster.network.messages`. Thousands of messages can be in flight, and this
+  /// The in-flight replies on each link, as indexes into `cluster.network.messages`. Thousands of messages can be in flight, and this
   /// lookup table avoids scanning all of them for every voter.
   private var positions: [Link: [Int]] = [:]
 
@@ -18,7 +18,7 @@ struct QuorumTallyBuilder {
     self.cluster = cluster
     self.values = values
     let messages: [InFlightMessage] = cluster.network.messages
-    for position in messages.indices {
+    for position in messages.indices where messages[position].message.kind.isResponse && !messages[position].isHeartbeat {
       positions[Link(from: messages[position].message.from, to: messages[position].message.to), default: []].append(position)
     }
   }
@@ -66,7 +66,7 @@ struct QuorumTallyBuilder {
       tally.options = [VoteTally.Option(label: label, marks: marks)]
       let counted: LogIndex = cluster.countedIndex(for: last, at: replica.id)
       let of: String = counted == last ? "" : " of index \(counted)"
-      tally.thresholds = copies(of: counted).thresholds("copy" + of, "copies" + of, to: "commit")
+      tally.thresholds = copies(of: counted).thresholds("ack" + of, "acks" + of, to: "commit")
       if counted != last {
         tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
       }

@@ -17,7 +17,7 @@ struct ReportTallyBuilder {
   var open: [VoteTally] {
     let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter { $0.isRunning }.map(cluster.includingOwnVote)
     guard !running.isEmpty else { return [] }
-    let responses: [Message] = cluster.network.messages.compactMap { $0.message.kind == .voteResponse ? $0.message : nil }
+    let responses: [Message] = cluster.messagesInFlight(.voteResponse)
     return running.flatMap { election -> [VoteTally] in
       let grants: [Message] = responses.filter { $0.to == election.candidate && $0.term == election.term && !$0.reject }
       let own: [Entry] = cluster.node(election.candidate)?.raft.map { Array($0.replica.slots.entries) } ?? []

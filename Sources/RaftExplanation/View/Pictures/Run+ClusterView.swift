@@ -17,7 +17,7 @@ extension Run {
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    let messages: MessageViewBuilder = MessageViewBuilder(values: values, settings: settings)
+    var messages = MessageViewBuilder(values: values, settings: settings)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)
@@ -26,8 +26,8 @@ extension Run {
     view.term = cluster.nodes.filter { $0.isAlive || cluster.leader == nil }.map { $0.currentHardState.term }.max() ?? 0
     view.fastTrack = fastTrackState
     view.network = network(linkView, members)
-    view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }
-    let ended: [MessageView] = history.messages.map(messages.view)
+    view.messages = messages.views(in: cluster.network)
+    let ended: [MessageView] = history.messages.map { messages.view(of: $0) }
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
     view.time = cluster.time
     view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
@@ -64,7 +64,7 @@ extension Run {
           && members.votersOutgoing.count(where: running.contains) >= members.classicQuorumOutgoing
       }
     }
-    network.impairedLinkCount = links.impairments.count
+    network.impairedLinkCount = Set(links.impairments.map { min($0.link, $0.link.reversed) }).count
     return network
   }
 }

@@ -36,7 +36,7 @@ extension Run {
       case .heal?, .reconnect?: return "healed"
       default: return mark.kind == .fault ? "fault" : "repair"
       }
-    case .membership: return "new members"
+    case .membership: return "membership"
     case .violation: return "violation"
     case .recovery: return "recovery"
     case .snapshot: return "snapshot"

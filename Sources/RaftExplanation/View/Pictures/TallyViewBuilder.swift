@@ -20,14 +20,16 @@ struct TallyViewBuilder {
       position < countMax ? votes?.tally(record) : VoteTally(title: "index \(record.index)", purpose: .fastTrack)
     }
     let room: Int = min(countMax - fast.count, Self.recentCommitCount)
-    let others: [VoteTally] = builder.reads + builder.entries
+    // Votes for a value that has lost its index matter less than the entry that took it.
+    let pending: [VoteTally] =
+      fast.filter { !$0.hasLoser } + builder.reads + builder.entries + fast.filter { $0.hasLoser }
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
     guard recovered.isCommitted else {
-      return elections + reports.open + recovered.tallies + fast + others + decided(builder, with: [], commitCount: room)
+      return elections + reports.open + recovered.tallies + pending + decided(builder, with: [], commitCount: room)
     }
-    return elections + reports.open + fast + others
+    return elections + reports.open + pending
       + decided(builder, with: recovered.tallies.map { (recovered.event, $0) }, commitCount: room)
   }
 
@@ -56,9 +58,13 @@ struct TallyViewBuilder {
       }
       tally.thresholds += count.thresholds("equal vote", "equal votes", to: "commit fast")
     } else {
-      tally.thresholds = count.thresholds("copy", "copies", to: "commit")
+      tally.thresholds = count.thresholds("ack", "acks", to: "commit")
     }
     tally.outcome = .reached(isFast ? "FAST" : cluster.settings.fastPath ? "classic" : "committed")
     return tally
   }
+}
+
+extension VoteTally {
+  fileprivate var hasLoser: Bool { options.contains { $0.hasLost } }
 }

@@ -15,20 +15,21 @@ struct ValueNames {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
     var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []
-    var previous: [Entry] = []
+    var recent: [[Entry]] = []
     func add(_ item: InFlightMessage) {
       let entries: [Entry] = item.message.entries
-      // Skip entries that equal those of the previous message, as in a broadcast, because decoding values is expensive.
-      if !entries.isEmpty && entries != previous {
+      // Skip entries that equal those of a recent message, as in a broadcast, because decoding values is expensive.
+      if !entries.isEmpty && !recent.contains(entries) {
         for position in entries.indices where position < 2 || position == entries.count - 1 {
           values.append(entries[position].displayValue)
         }
-        previous = entries
+        recent = recent.suffix(3) + [entries]
       }
       if item.message.kind == .fastProposal { proposed += entries.map { (item.number, $0.index, $0.content) } }
     }
     for ended in history.messages { add(ended.item) }
-    for item in cluster.network.messages { add(item) }
+    let inFlight: [InFlightMessage] = cluster.network.messages
+    for position in inFlight.indices where !inFlight[position].message.entries.isEmpty { add(inFlight[position]) }
     for case let held? in window.rows.joined() {
       values.append(held.text)
       if held.isSelfApproved { proposed.append((.max, held.entry.index, held.entry.content)) }

@@ -27,9 +27,9 @@ extension Claim {
       case .fastVotes(let index): node.slotEntries.contains { $0.index == index }
       case .votes, .confirmations: false
       }
-    case .pendingWrites(let id, let count, let first):
+    case .pendingWrites(let id, let count, let latest):
       guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
-      return first.map((0..<count).map(node.news).contains) ?? true
+      return latest.map((0..<count).map(node.news).contains) ?? true
     case .count(let receiver, let count): return count.quorum.counts(at: receiver, in: cluster).contains(count)
 
     case .leads(let node, let term): return cluster.running(node).map { $0.role == .leader && $0.term == term } ?? false

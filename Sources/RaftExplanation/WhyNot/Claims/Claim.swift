@@ -20,8 +20,8 @@ indirect enum Claim: Hashable, Sendable {
   /// An entry is waiting for a quorum. The node has stored the entry, but its reply was lost: the reply has not been counted, is not in
   /// flight, and is not waiting for a disk write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has `count` writes queued for its disk. `first` is the oldest of them that changes the stored state.
-  case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
+  /// The node has `count` writes queued for its disk. `latest` is the newest of them that changes the stored state.
+  case pendingWrites(node: NodeID, count: Int, latest: StorageWrite?)
   case count(receiver: NodeID, count: Quorum.Count)
 
   // MARK: Leaders and elections
@@ -118,7 +118,7 @@ indirect enum Claim: Hashable, Sendable {
   case after(inputs: [Input], claim: Claim)
   /// The node would respond with `verdict` if messages arrived in order. `overtaking`, if set, is a message to deliver ahead of the others.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// The node would respond with `verdict` once the in-flight messages have been delivered. Unlike in `wouldRespond`, the node is not yet
+  /// The node would respond with `verdict` after other messages have reached it. Unlike in `wouldRespond`, the node is not yet
   /// in the state that causes this response.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)

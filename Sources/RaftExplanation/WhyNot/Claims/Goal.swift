@@ -37,11 +37,12 @@ struct Goal: Hashable, Sendable {
   func outcome(from start: Cluster, to end: Cluster) -> Outcome? {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
     var outcome: Outcome = Outcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
-    if outcome.replaced != nil { return outcome }
     if case .commit(let index, _) = subject, let term = start.actingLeader.flatMap(start.running)?.term {
       outcome.replacesLeader = end.commits[index].map { $0.entry.term > term } == true
     }
+    if outcome.replaced != nil { return outcome }
     outcome.areFastProposalsOff = subject == .fastTrack && !end.fastProposalsOn
+    outcome.lacksFastQuorum = subject == .fastTrack && end.actingLeader.map(end.hasFastQuorum) == false
     if case .catchesUp(let id, let leader, _) = result, let node = start.node(id) {
       outcome.onlyRestarts = !node.isAlive && node.lastLogPosition == end.node(leader)?.lastLogPosition
     }
@@ -83,11 +84,12 @@ struct Outcome: Hashable, Sendable {
   var replacesLeader: Bool = false
   /// Whether the fast track opens while no node may propose on it.
   var areFastProposalsOff: Bool = false
+  var lacksFastQuorum: Bool = false
   /// Whether the node that catches up was down, and already had the whole log.
   var onlyRestarts: Bool = false
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []
-  /// The entries of ``endangered`` whose index is already committed with an entry from before the new leader's term.
+  /// The entries of ``endangered`` that no node has any more, or whose index is committed with another value.
   var superseded: [Entry] = []
   /// Committed entries that the new leader lacks. This is possible only with a disabled rule or a faulty disk.
   var lost: [Entry] = []
@@ -106,8 +108,12 @@ struct Outcome: Hashable, Sendable {
       }
     }
     endangered.sort { $0.index < $1.index }
-    let term: Term = end.running(leader)?.term ?? 0
-    superseded = endangered.filter { entry in end.commits[entry.index].map { $0.entry.term < term && $0.entry.data != entry.data } == true }
+    // When a node is elected, it has not overwritten anything yet.
+    let term: Term? = result == .elected(leader) ? end.running(leader)?.term : nil
+    superseded = endangered.filter { entry in
+      if term == nil && !end.nodes.contains(where: { $0.entry(at: entry.index)?.data == entry.data }) { return true }
+      return end.commits[entry.index].map { $0.entry.term < term ?? .max && $0.entry.data != entry.data } == true
+    }
     let known: LogIndex = start.running(leader)?.knownCommit ?? 0
     guard let log = end.replica(of: leader)?.log, known < start.commits.lastIndex else { return }
     lost = (known + 1...start.commits.lastIndex).compactMap { start.commits[$0]?.entry }.filter { entry in

@@ -11,7 +11,11 @@ struct Wording {
   /// Provides the cluster's settings and the names of its values.
   let explainer: Explainer
 
-  private static let inOrder: String = "if all messages were delivered in order"
+  private static let inOrder: String = "if delivery continued in order"
+
+  /// A node that lacks an entry may have a self-approved one at that index.
+  private var approval: String { explainer.settings.fastPath ? "leader-approved " : "" }
+  private var entry: String { approval + "entry" }
 
   /// Renders claims as sentences, without the final period.
   func sentences(_ claims: [Claim]) -> String { Self.sentences(phrases(claims)).joined(separator: ". ") }
@@ -62,10 +66,10 @@ struct Wording {
       (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
     case .replyMissing(let node, let receiver, let quorum):
       (node, "has stored \(Self.stored(quorum)) has not reached \(nodeName(receiver)) and is not in flight")
-    case .pendingWrites(let node, let count, let first):
+    case .pendingWrites(let node, let count, let latest):
       (
         node,
-        (first.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
+        (latest.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
           + " (\(counted(count, "write")) queued)"
       )
     case .count(_, let count): (nil, "\(count.title): \(count.progress)")
@@ -76,7 +80,7 @@ struct Wording {
     case .knowsNoLeader(let node): (node, "does not know of a leader")
     case .deposed(let node, let term, let others):
       (node, "is a stale leader, because \(subject(others, "has", "have")) moved past term \(term)")
-    case .higherTerm(let node, let term, let other): (node, "has moved on from term \(other) to term \(term)")
+    case .higherTerm(let node, let term, let other): (node, "is in term \(term), which is later than term \(other)")
     case .campaigning(let nodes, let isPreVote):
       (
         nodes.count == 1 ? nodes[0] : nil,
@@ -91,9 +95,12 @@ struct Wording {
     case .votedFor(let node, let other, let term): (node, "voted for \(other == node ? "itself" : nodeName(other)) in term \(term)")
     case .newerLog(let node, let last, let candidate, let other):
       (node, "has a more up-to-date log: it \(logEnd(last)), while \(nodeName(candidate))'s \(logEnd(other))")
-    case .lease(let node, let leader, _) where node == leader: (node, "ignores vote requests while it is the leader (check-quorum is on)")
     case .lease(let node, let leader, let ticks):
-      (node, "ignores vote requests until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
+      (
+        node,
+        "ignores vote requests outside a leadership transfer "
+          + (node == leader ? "while it leads" : "until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
+      )
     case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
     case .timeoutNowLost(_, let node):
       (node, "has not campaigned, and no \(MessageKind.timeoutNow) is on its way to it")
@@ -112,11 +119,11 @@ struct Wording {
           + "\(nodeName(leader)) will treat it as committed once index \(own) commits"
       )
     case .holds(let node, let index, let value): (node, "has \(value.phrase) at index \(index)")
-    case .nothingAt(let leader, let index): (leader, "has no entry at index \(index) yet")
-    case .nothingProposed: (nil, "nothing has been proposed for that index")
+    case .nothingAt(let leader, let index): (leader, "has no \(entry) at index \(index) yet")
+    case .nothingProposed: (nil, "no proposal for that index is under way")
     case .pending(let proposal): (nil, "\(proposal.value.phrase) \(Self.place(of: proposal))")
     case .appendLost(let node, let leader, let index, let loss):
-      (node, "is missing entry \(index), " + (loss.map(Self.cause) ?? "although \(nodeName(leader)) has sent it"))
+      (node, "is missing \(entry) \(index), " + (loss.map(Self.cause) ?? "although \(nodeName(leader)) has sent it"))
     case .proposalLost(let request): (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message")
     case .proposalStranded(let request, let node, let index):
       (
@@ -125,10 +132,11 @@ struct Wording {
           + "conflicts with another leader's entries"
       )
 
-    case .noLeaderToFollow(let node): (node, "cannot catch up, because there is no current leader")
+    case .noLeaderToFollow(let node): (node, "has no current leader to catch up with")
     case .commitUnknown(let node, _, let index): (node, "does not know yet that index \(index) is committed")
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
-    case .lacks(let node, _, let first, let last): (node, "is missing \(first < last ? "entries" : "entry") \(indexes(first, last))")
+    case .lacks(let node, _, let first, let last):
+      (node, "is missing \(first < last ? approval + "entries" : entry) \(indexes(first, last))")
     case .unacknowledged(let node, let leader, let last):
       (node, "has the whole log on disk, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
     case .conflict(let node, let leader, let index):
@@ -181,7 +189,7 @@ struct Wording {
     case .readDropped(_, let ticks):
       (
         nil,
-        "no leader has it in its queue, and no request or reply is in flight. The client retries every \(counted(ticks, "tick"))"
+        "no leader has it in its queue, and neither the request nor a read index is in flight. The client retries every \(counted(ticks, "tick"))"
       )
     case .readAwaitsApply(_, let node, let index, let applied):
       (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
@@ -216,8 +224,9 @@ struct Wording {
         Self.response(verdict, of: node)
           + (overtaking == nil ? "" : " if the vote request arrived before the messages now in flight")
       )
-    case .wouldRespondLater(let node, let verdict):
-      (nil, "once the messages in flight have arrived, \(nodeName(node)) \(Self.response(verdict, of: node, isLater: true))")
+    case .wouldRespondLater(let node, .refuses(_, _, .logNotUpToDate, _, _)):
+      (node, "would refuse \(Self.inOrder), because by then its own log would be more up to date")
+    case .wouldRespondLater(let node, let verdict): (nil, "\(Self.inOrder), \(nodeName(node)) \(Self.response(verdict, of: node))")
     case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
@@ -229,7 +238,7 @@ struct Wording {
         nil,
         "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
       )
-    case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
+    case .wouldEnd(_, let outcome): (nil, "if this event is followed only by deliveries in order, \(outcome.text)")
     case .noFastCommit(_, _, _, .classicTrack):
       (
         nil,
@@ -309,15 +318,15 @@ extension Wording {
     return "\(message.kind) #\(item.number) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
   }
 
-  private static func response(_ verdict: Verdict, of node: NodeID, isLater: Bool = false) -> String {
+  private static func response(_ verdict: Verdict, of node: NodeID) -> String {
     switch verdict {
     case .grants(let candidate, let term, let isPreVote):
       "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
     case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
-    case .refuses(_, _, .logNotUpToDate, _, _) where isLater: "would refuse, because its own log would be more up to date"
     case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
       "would refuse, because \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
-    case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry at index \(previous)"
+    case .rejectsAppend(_, let previous):
+      "would reject an append that starts after index \(previous), because it has no matching entry there"
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
     case .refusesProposal(_, .gateClosed(_, let term)): "cannot cast a fast vote, because it has no entry from term \(term) yet"
     case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
@@ -385,25 +394,24 @@ extension Quorum.Count {
 
 extension Outcome {
   var text: String {
-    let noop: String = replacesLeader ? "there is a new election, and the winner's no-op" : "the leader's no-op"
     let what: String =
       switch result {
       case .commits(let index, let value, let track):
-        "\(value == .noop ? noop : value.phrase) commits at index \(index)"
+        (replacesLeader ? "there is a new election, and " : "") + "\(value == .noop ? "a no-op" : value.phrase) commits at index \(index)"
           + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
       case .elected(let node): "\(nodeName(node)) is elected"
-      case .fastTrackOpens:
-        areFastProposalsOff ? "the leader is ready for the fast track, but fast proposals are still switched off" : "the fast track opens"
+      case .fastTrackOpens where areFastProposalsOff: "the leader is ready for the fast track, but fast proposals are still switched off"
+      case .fastTrackOpens: "the fast track opens" + (lacksFastQuorum ? ", but faults leave too few voters for a fast commit" : "")
       case .reads(let node, let key, let value): "\(nodeName(node)) answers that \(Self.reading(key, value))"
       case .catchesUp(let node, let leader, _) where onlyRestarts:
         "\(nodeName(node)) is running again, and is up to date with \(nodeName(leader))"
       case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) through index \(last)"
       }
-    if let replaced { return "\(what), replacing \(replaced.phrase)" }
+    if let replaced { return "\(what), instead of \(replaced.phrase)" }
     let leader: String = if case .elected(let node) = result { nodeName(node) } else { "The leader" }
     if !lost.isEmpty { return "\(what). \(leader) then lacks the committed \(valuesAt(lost)), so safety is violated" }
     let atRisk: [Entry] = endangered.filter { !superseded.contains($0) }
-    return what + (superseded.isEmpty ? "" : ". By then, \(valuesAt(superseded)) \(superseded.count == 1 ? "has" : "have") been replaced")
+    return what + (superseded.isEmpty ? "" : ". The log does not keep \(valuesAt(superseded))")
       + (atRisk.isEmpty ? "" : ". \(leader) does not have \(valuesAt(atRisk)), and could overwrite \(atRisk.count == 1 ? "it" : "them")")
   }
 

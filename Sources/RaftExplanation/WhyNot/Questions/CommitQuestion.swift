@@ -111,6 +111,8 @@ struct CommitQuestion: Question {
       return Findings(goal: goal, status: .impossible, summary: [.notYet(subject: goal.subject), claim], rule: .r4)
     }
     var findings: Findings = Findings(goal: goal, status: .happened, summary: [claim], rule: record.track == .fast ? .r5 : .r6)
+    // A given state was committed by no rule.
+    if record.event == 0 { findings.rule = nil }
     if let leader = cluster.actingLeader, let unaware = facts(.unaware(leader: leader, first: index, last: index)).first {
       findings.summary.append(unaware)
       findings.rule = .r6
@@ -130,7 +132,7 @@ struct CommitQuestion: Question {
   private func addAcknowledgements(at leader: NodeID, to findings: inout Findings) {
     let counted: LogIndex = cluster.countedIndex(for: index, at: leader)
     findings.summary += olderTerm(at: leader)
-    if counted != index { findings.rule = .r6 }
+    if counted != index { findings.rule = .commitRule }
     addQuorum(.acknowledgements(index: counted), at: leader, to: &findings)
     for id in cluster.nodes.map({ $0.id }) { findings.add(facts(.learnerNotCounted(node: id, leader: leader, index: counted)), to: id) }
   }
@@ -210,8 +212,8 @@ struct CommitQuestion: Question {
         })
     else { return false }
     // Omit the vote count if the leader has appended a value but has not tallied any votes yet. In that state, the leader's own vote would
-    // be missing from the count.
-    if !candidates.isEmpty || cluster.node(leader)?.logEntry(at: index) == nil {
+    // be missing from the count. Nobody else votes for a no-op.
+    if cluster.node(leader)?.logEntry(at: index).map({ !candidates.isEmpty && !$0.data.isEmpty }) ?? true {
       findings.rule = .r5
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }

@@ -24,7 +24,7 @@ struct ElectQuestion: Question {
     let opening: RecordingCluster = opening
     if opening.state.running(id)?.role == .follower {
       findings.summary += facts(replica.campaignRejectionReason().map { .cannotCampaign(node: id, denial: $0) })
-      findings.rule = replica.campaignRejectionReason() == .installing ? .snapshots : .oneChange
+      findings.rule = nil
       findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id)), to: id)
       findings.search = goal.search(in: cluster)
       return findings
@@ -32,7 +32,7 @@ struct ElectQuestion: Question {
     findings.search = safestSearch(opening.inputs)
     addPrediction(to: &findings)
     addBallots(to: &findings)
-    let isLosing: Bool = findings.summary.contains { $0.predicted == .wouldWin(candidates: [id], winner: nil) }
+    let isLosing: Bool = findings.rule == nil || findings.summary.contains { $0.predicted == .wouldWin(candidates: [id], winner: nil) }
     if isLosing, let rule = findings.stateClaims.lazy.compactMap(Self.rule).first { findings.rule = rule }
     return findings
   }
@@ -44,6 +44,7 @@ struct ElectQuestion: Question {
     case .newerLog: .r8
     case .lease: .leaderLease
     case .votedFor: .oneVote
+    case .higherTerm: .terms
     default: nil
     }
   }
@@ -112,7 +113,7 @@ struct ElectQuestion: Question {
     let opponents: [NodeID] = script.state.opponents(of: id)
     if !opponents.isEmpty, let term = script.state.running(id)?.term {
       findings.summary.append(afterOpening(.cannotWin(node: id, term: term, opponents: opponents)))
-      findings.rule = .oneVote
+      findings.rule = nil
     } else if forecast.isComplete && script.state.running(id)?.role != .leader {
       findings.summary.append(afterOpening(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
     }

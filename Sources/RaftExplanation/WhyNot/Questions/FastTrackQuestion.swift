@@ -9,7 +9,7 @@ struct FastTrackQuestion: Question {
     let goal: Goal = Goal(subject: .fastTrack)
     guard cluster.settings.fastPath else { return Findings(goal: goal, status: .impossible, summary: [.fastPathOff], rule: .r17) }
     guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
-      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)] + facts(.fastProposalsOff), rule: .r3))
+      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)] + facts(.fastProposalsOff)))
     }
     let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
     var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
@@ -37,7 +37,13 @@ struct FastTrackQuestion: Question {
   /// Tries a proposal from each node on a copy of the cluster. If no proposal commits on the fast track, explains why the proposal with the
   /// most votes did not reach a fast quorum.
   private func addMissingFastQuorum(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
-    let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
+    guard cluster.fastProposalsOn else {
+      for voter in replica.tracker.voterNodes where !cluster.hasFastQuorum(at: leader) {
+        findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
+      }
+      return
+    }
+    let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
     guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
     let voters: [NodeID] = replica.tracker.voterNodes
     let needed: Int = replica.fastCommitQuorum(voters: voters.count)

@@ -7,7 +7,7 @@ extension Question {
   func addQuorum(_ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
     let counts: [Quorum.Count] = quorum.counts(at: receiver, in: cluster)
     findings.needs += counts.map { .count(receiver: receiver, count: $0) }
-    if counts.contains(where: { $0.half != .all }), [.r1, .r5, .r6].contains(findings.rule) { findings.rule = .jointQuorums }
+    if counts.contains(where: { $0.half != .all }), [.r1, .r5, .r6, .commitRule].contains(findings.rule) { findings.rule = .jointQuorums }
     addRows(for: Set(counts.flatMap { $0.voters }).sorted(), quorum, at: receiver, to: &findings)
   }
 

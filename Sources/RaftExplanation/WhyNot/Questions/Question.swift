@@ -83,7 +83,7 @@ extension Question {
   func pendingWrites(of id: NodeID) -> [Claim] {
     guard cluster.hasWaitingWrites(id), let node = cluster.node(id) else { return [] }
     return [
-      .pendingWrites(node: id, count: node.waitingWrites.count, first: node.waitingWrites.indices.map(node.news).first { $0.isReliedOn })
+      .pendingWrites(node: id, count: node.waitingWrites.count, latest: node.waitingWrites.indices.map(node.news).last { $0.isReliedOn })
     ]
   }
 
