@@ -26,6 +26,7 @@ extension SequenceNote {
 
   /// Whether this event lets an earlier message go on.
   fileprivate func frees(_ message: MessageView) -> Bool {
+    guard message.status != .blocked else { return false }
     guard message.status.isPending || (message.status == .received && message.endedIn ?? 0 > event) else { return false }
     return kind == .restart ? message.to == node : links.contains(NodeLink(from: message.from, to: message.to))
   }

@@ -67,7 +67,7 @@ import Testing
     let view = run.clusterView()
     #expect(run.lines(of: run.cursor).map(\.kind) == [.neutral, .refused])
     #expect(run.headline(view)?.detail == "S2 drops the request: it does not know of a leader in term 2.")
-    #expect(view.sequence.compactMap(\.note).last?.text == "S2 knows no leader and drops it")
+    #expect(view.sequence.compactMap(\.note).last?.text == "S2 has no leader for the request")
   }
 
   @Test("The diagram shows a wipe, and a changed partition is not called healed") func notes() throws {

@@ -28,7 +28,7 @@ import Testing
     Case("nodes=5 tuned", "propose 2 x; drop all MsgFastProp; deliver 2>1", "", "‘x’ has 1 vote. A fast commit needs 4 matching votes."),
     Case(
       "nodes=5 tuned", "propose 2 x; drop all MsgFastProp; deliver 2>1 MsgFastVote; crash 2; tick 2", "",
-      "after waiting 2 ticks. It has 1 vote, but only with the ID of a value that it has not received"),
+      "after waiting 2 ticks. It has 1 vote, but only by ID, and has received no value"),
     Case(
       "nodes=3 classic slow-disks", stalled, "not lag 3",
       "S3 has not caught up. It has not written ‘k=a’ at index 2 to disk yet (1 write queued). It has a stalled disk"),
@@ -58,6 +58,7 @@ import Testing
     Case("nodes=3 fast", "isolate 3; propose 1 x; settle", "not lag 3", "It is missing leader-approved entry 2."),
     Case("nodes=3 fast", "crash 1", "not fast", "Then the fast track opens, but faults leave too few voters for a fast commit."),
     Case("nodes=3 classic", "propose 1 x; drop all; crash 1; campaign 2; step 2", "not commit 2", "Then a no-op commits at index 2"),
+    Case("nodes=3 classic", "lie 3; propose 1 x; settle; crash 3; restart 3; step 9", "not commit", "Run `propose 1 new`"),
     Case("nodes=3 fast", "read 1 k; drop all", "not read", "Read index rule"),
     Case("nodes=5 classic", "campaign 2; deliver 2>3; duplicate 3>2; deliver 3>2; deliver 3>2", "", "has already counted S3's vote: 2 for"),
     Case(

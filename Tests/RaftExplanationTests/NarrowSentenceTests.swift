@@ -125,7 +125,7 @@ import Testing
     #expect(commit.track == .classic && kinds == [.classicCommit])
   }
 
-  @Test("A write with nothing in it is not called a removal") func emptyWrite() { #expect(StorageWrite().text == "nothing new") }
+  @Test("A write with nothing in it is not called a removal") func emptyWrite() { #expect(StorageWrite().text == "no new data") }
 
   @Test("An acknowledgement in flight counts for a group of entries only if it covers all of them") func partialAcknowledgement() throws {
     let tally = try #require(Self.run("nodes=3 classic", "propose 1 a; deliver 1>2; propose 1 b").clusterView().tallies.first)

@@ -43,7 +43,7 @@ extension WhyNotEndTests {
       cluster: "nodes=3 fast", lines: settled + "contend 1 y 2 x", subject: .commit(index: 2, content: nil), absent: ["Fast votes"]),
     Case(
       lines: settled + "propose 1 a; drop 1>2; deliver 1>3; propose 1 b; drop 1>2", subject: .elect(2),
-      present: ["S3 has a more up-to-date log: it ends at index 2"], absent: ["once the messages in flight"]),
+      present: ["S3 has a more up-to-date log: it ends at index 2"], absent: ["because by then"]),
     // The deposed leader still has the fast track open.
     Case(
       cluster: "nodes=3 fast", lines: settled + "campaign 2; deliver 2>3", subject: .fastTrack,

@@ -30,7 +30,7 @@ import Testing
       why.paragraph
         == "S1, S3, S4 and S5 have ‘x’ at index 2. The leader knows that from their votes in this term. A fast quorum is 4 of the 5 "
         + "voters. All earlier indexes are already committed. Any later leader hears from at least 3 voters, and at least 2 of those "
-        + "will report ‘x’. That is a majority, so that leader will recover the value."
+        + "have stored ‘x’. That is a majority, so that leader recovers the value if its own log lacks it."
     )
     #expect(why.arithmetic == ["4 ≥ 4"])
     #expect(why.rule == .r5)

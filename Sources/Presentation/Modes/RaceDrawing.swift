@@ -123,7 +123,9 @@ struct RaceDrawing {
     guard let lead = RaceLead.latest(mode.race.rows, unit: mode.unit) else {
       return Banner(text: "\(nodeName(row.request.client)) proposes \(row.tag)", role: .text)
     }
-    guard let track = lead.track else { return Banner(text: "It is a tie", role: .text) }
+    guard let track = lead.track else {
+      return Banner(text: mode.race.rows.count > 1 ? "The last proposal is a tie" : "It is a tie", role: .text)
+    }
     return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)", role: lead.role)
   }
 

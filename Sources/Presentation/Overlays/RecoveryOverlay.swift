@@ -135,7 +135,8 @@ struct RecoveryOverlay: Component {
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
     let who =
-      (report.needsMajority ? "no majority reported the same entry" : "no voter reported an entry") + (late.isEmpty ? "" : " in time")
+      report.needsMajority
+      ? "no entry was reported by a majority of the counted voters" : "no voter reported an entry" + (late.isEmpty ? "" : " in time")
     return [StyledText("index \(end)   \(who), so the no-op goes here", .dim)]
       + late.map { line(of: $0, isLate: true) + StyledText($0.index == end ? "" : ", for index \($0.index)", .dim) }
   }

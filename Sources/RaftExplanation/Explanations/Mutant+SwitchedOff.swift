@@ -48,6 +48,11 @@ extension Mutant {
 extension ClusterSettings {
   /// The mutants that can change a run. Classic Raft never reaches the rules for fast votes and commits, or for recovery.
   var activeMutants: [Mutant] {
-    mutants.filter { fastPath || $0.switchedOff.isEmpty || !$0.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9, .r12].contains) }
+    let fastOnly: [BrokenRule] = [.voteBeforeDurable, .incarnationForgotten, .namedBeforeIncarnationDurable]
+    return mutants.filter { mutant in
+      guard !fastPath else { return true }
+      if !mutant.rules.isEmpty && mutant.rules.allSatisfy(fastOnly.contains) { return false }
+      return mutant.switchedOff.isEmpty || !mutant.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9, .r12].contains)
+    }
   }
 }

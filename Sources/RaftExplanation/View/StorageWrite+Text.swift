@@ -13,7 +13,7 @@ extension StorageWrite {
       if state.commit > 0 { parts.append("commit \(state.commit)") }
       if parts.isEmpty { parts.append("incarnation \(state.incarnation)") }
     }
-    if parts.isEmpty { return slotWrites.isEmpty ? "nothing new" : "removal of old self-approved entries" }
+    if parts.isEmpty { return slotWrites.isEmpty ? "no new data" : "removal of old self-approved entries" }
     return parts.joined(separator: "; ")
   }
 

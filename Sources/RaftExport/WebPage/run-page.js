@@ -205,7 +205,7 @@ function drawMessages(view) {
   const xOf = (id) => 78 + spacing * view.nodes.findIndex((node) => node.id === id);
   const labelX = 60 + spacing * view.nodes.length;
   const writes = view.nodes.flatMap((node) =>
-    [...node.writes.map((text) => `is writing ${text}`), ...(node.hiddenWrites > 0 ? [`has ${node.hiddenWrites} more waiting`] : [])]
+    [...node.writes.map((text) => `queued a write: ${text}`), ...(node.hiddenWrites > 0 ? [`has ${node.hiddenWrites} more waiting`] : [])]
       .map((text) => ({ mark: "{ }", ink: "text", node: node.id, text: `${node.name} ${text}` })));
   const rows = [...view.rows, ...writes];
   const height = 26 + 20 * Math.max(rows.length, 12);

@@ -106,7 +106,7 @@ struct SequenceDrawing {
       canvas.hit(row, .event(note.event))
     case .write(let node, let position, let text):
       canvas.write(StyledText("{ }", .text, .bold), row: 0, column: (lanes.column(of: node) ?? 1) - 1, in: row)
-      canvas.write(StyledText("\(view.name(of: node)) is writing \(text)"), row: 0, in: label)
+      canvas.write(StyledText("\(view.name(of: node)) queued a write: \(text)"), row: 0, in: label)
       canvas.hit(row, .write(node, position: position))
     }
     if line.followsGap { canvas.write(StyledText("⋮", .dim), row: 0, column: lanes.gutter - 1, in: row) }

@@ -183,7 +183,8 @@ extension EventWording {
           .because("\(why) If another leader has been elected, the answer may be stale.")
         : line(node, text, .read, .readIndex)
           .because(why)
-          .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every earlier commit.")
+          .inGeneral(
+            "A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every commit before the read.")
     case .readPostponed(let noop, _):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, settings.fastPath ? .r16 : .noop)
         .because("Until then, a new leader may not know how far its predecessor had committed.")

@@ -159,7 +159,7 @@ extension EventWording {
     let needed: String = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
     let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
     return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
-      .because("Too few votes are left for a quorum. Election timeouts are random, which makes another split unlikely.")
+      .because("Too few votes are left for a quorum.")
   }
 }
 

@@ -47,7 +47,11 @@ extension EventWording {
     case .forwarded(let node, let leader, let request):
       let (text, task): (String, String) =
         switch request {
-        case .proposal: ("forwards the proposal to its leader, \(nodeName(leader))", "add new entries to the log")
+        case .proposal:
+          (
+            "forwards the proposal to its leader, \(nodeName(leader))",
+            settings.fastPath ? "order a proposal that takes the classic track" : "add new entries to the log"
+          )
         case .read: ("asks its leader, \(nodeName(leader)), for a read index", "assign a read index")
         case .transfer: ("forwards the transfer request to its leader, \(nodeName(leader))", "transfer leadership")
         }
@@ -130,7 +134,7 @@ extension EventWording {
         entries.append((index, explainer.name(of: effect, at: index)))
       }
       return line(node, "applies \(valuesAt(entries))")
-        .because("\(nodeName(node)) knows that the log is committed up to index \(entries.last?.index ?? first).")
+        .because("\(nodeName(node)) knows that index \(entries.last?.index ?? first) is committed.")
         .inGeneral("Every node applies the same entries in the same order, so they all reach the same state.")
     case .applicationHeld(let node, let isHeld):
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
@@ -252,7 +256,7 @@ extension EventWording {
       ? "The write will now survive a crash."
       : write.hardState?.incarnation ?? 0 > 0
         ? "A node increments this number each time it starts and includes it in every content ID, so that no ID is reused after a crash."
-        : "No other node depends on this write."
+        : "This write has no entry, term or vote."
     return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, write.isReliedOn ? .r11 : nil)
       .because(why)
   }

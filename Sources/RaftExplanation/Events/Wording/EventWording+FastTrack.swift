@@ -109,7 +109,7 @@ extension EventWording {
     let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
     let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
     var needs: String =
-      "While the fast track is open, a leader waits for \(counted(toChoose, "vote")) to choose a value, and needs "
+      "While the fast track is open, a leader chooses a value after \(counted(toChoose, "vote")) or a timeout, and needs "
       + "\(counted(toCommit, "matching vote")) for a fast commit."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var rule: Rule? = .r4
@@ -218,8 +218,8 @@ extension EventWording {
     let witnesses: Int = classic + quorum - voters
     let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
     let argument: String =
-      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). "
-      + "That is \(isSafe ? "a majority, so that leader will recover the value" : "not a majority, so that leader may miss the value")."
+      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those have stored \(value). "
+      + "That is \(isSafe ? "a majority, so that leader recovers the value if its own log lacks it" : "not a majority, so that leader may miss the value")."
     // If both tracks reach their quorum in one step, the run records a classic commit.
     var isTied: Bool = false
     for case .decision(node, .committedClassic(let from, let to, _)) in facts where from < index && index <= to {
@@ -249,7 +249,7 @@ extension EventWording {
     let rival: ContentID? = reports.map { $0.content }.first { other in !other.isNone && reports.count { $0.content == other } >= majority }
     let principle: String =
       rival != nil
-      ? "If a value was committed on the fast track, a majority of the nodes that elect the next leader will report it."
+      ? "If a new leader lacks a value that was committed on the fast track, a majority of the nodes that elected it report that value."
       : "If no value has a majority, none was committed at this index. The most frequently reported value then wins, "
         + "and ties go to the lowest content ID."
     let isSafe: Bool = !settings.mutants.contains(where: Assumptions(disks: .all).areBroken)

@@ -36,6 +36,7 @@ extension EventWording {
     case _ where item.forwardedBy != nil:
       "\(nodeName(item.sender)) is not the leader, so it forwards the request from the client at \(from)."
     case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
+    case .heartbeatResponse where !message.context.isEmpty: "\(from) has answered a heartbeat that checks the leadership for a read."
     case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."
     case .append:
       "\(leading(message.from)). "
@@ -71,10 +72,9 @@ extension EventWording {
       case .transferLeader, .propose: "The message is not resent, so the client has to retry."
       case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
       case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
-      case .appendResponse, .heartbeat, .heartbeatResponse: "Such a message is never resent."
       case .readIndex, .readIndexResponse: "The client retries a read that has had no reply."
       case .fastProposal:
-        "A proposer resends its value until it knows what is committed at that index"
+        "Unless it crashes, a proposer resends its value until it knows what is committed at that index"
           + (settings.boundsProposals ? ", for at most two election timeouts." : ".")
       default: ""
       }

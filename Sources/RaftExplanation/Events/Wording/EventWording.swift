@@ -117,7 +117,7 @@ struct EventWording {
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? everyone)"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
     case .repeatedVote(let candidate, let voter): "\(nodeName(candidate)) has already counted a reply from \(nodeName(voter))"
-    case .votesWithoutValue(_, _, let count): "It has \(counted(count, "vote")), but only with the ID of a value that it has not received"
+    case .votesWithoutValue(_, _, let count): "It has \(counted(count, "vote")), but only by ID, and has received no value"
     case .countsOwnEntries(let node, let index):
       "As the leader, \(nodeName(node)) now counts its own copy of the entries up to index \(index) toward a quorum"
     case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"

@@ -127,7 +127,7 @@ public struct MessageHistory: Hashable, Sendable {
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) starts")
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
     case .linksHealed(let links): Note(kind: .heal, text: input == .heal ? "links are healed" : reconnection(of: links), links: links)
-    case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) knows no leader and drops it")
+    case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) has no leader for the request")
     case .denied(let node, .handingOver), .denied(let node, .removed), .denied(let node, .tailFull):
       Note(kind: .other, node: node, text: "\(nodeName(node)) drops the request")
     case .diskFailed(let fault):

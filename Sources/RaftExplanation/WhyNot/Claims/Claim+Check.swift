@@ -27,9 +27,9 @@ extension Claim {
       case .fastVotes(let index): node.slotEntries.contains { $0.index == index }
       case .votes, .confirmations: false
       }
-    case .pendingWrites(let id, let count, let latest):
+    case .pendingWrites(let id, let count, let only):
       guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
-      return latest.map((0..<count).map(node.news).contains) ?? true
+      return only.map((0..<count).map(node.news).contains) ?? true
     case .count(let receiver, let count): return count.quorum.counts(at: receiver, in: cluster).contains(count)
 
     case .leads(let node, let term): return cluster.running(node).map { $0.role == .leader && $0.term == term } ?? false

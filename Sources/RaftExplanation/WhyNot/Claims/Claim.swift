@@ -20,8 +20,8 @@ indirect enum Claim: Hashable, Sendable {
   /// An entry is waiting for a quorum. The node has stored the entry, but its reply was lost: the reply has not been counted, is not in
   /// flight, and is not waiting for a disk write.
   case replyMissing(node: NodeID, receiver: NodeID, quorum: Quorum)
-  /// The node has `count` writes queued for its disk. `latest` is the newest of them that changes the stored state.
-  case pendingWrites(node: NodeID, count: Int, latest: StorageWrite?)
+  /// The node has `count` writes queued for its disk. `only` is set if just one of them stores an entry, term or vote.
+  case pendingWrites(node: NodeID, count: Int, only: StorageWrite?)
   case count(receiver: NodeID, count: Quorum.Count)
 
   // MARK: Leaders and elections

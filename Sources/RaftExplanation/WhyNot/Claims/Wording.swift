@@ -66,10 +66,10 @@ struct Wording {
       (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
     case .replyMissing(let node, let receiver, let quorum):
       (node, "has stored \(Self.stored(quorum)) has not reached \(nodeName(receiver)) and is not in flight")
-    case .pendingWrites(let node, let count, let latest):
+    case .pendingWrites(let node, let count, let only):
       (
         node,
-        (latest.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
+        (only.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
           + " (\(counted(count, "write")) queued)"
       )
     case .count(_, let count): (nil, "\(count.title): \(count.progress)")

@@ -21,10 +21,8 @@ struct CommitQuestion: Question {
       findings = leaderless(findings)
       let lost: [Claim] = index <= (cluster.nodes.map { $0.lastLogIndex }.max() ?? 0) + 1 ? lostProposal : []
       // A proposal that is in no log has nothing to do with an index that holds another value.
-      if case .proposalLost? = lost.first, cluster.nodes.contains(where: { $0.logEntry(at: index)?.data.isEmpty == false }) {
-        return findings
-      }
-      findings.summary += lost
+      let isTaken: Bool = cluster.nodes.contains { $0.logEntry(at: index)?.data.isEmpty == false }
+      if case .proposalStranded? = lost.first { findings.summary += lost } else if !isTaken { findings.summary += lost }
       return findings
     }
     findings.search = goal.search(in: cluster, candidates: steps)
@@ -212,8 +210,8 @@ struct CommitQuestion: Question {
         })
     else { return false }
     // Omit the vote count if the leader has appended a value but has not tallied any votes yet. In that state, the leader's own vote would
-    // be missing from the count. Nobody else votes for a no-op.
-    if cluster.node(leader)?.logEntry(at: index).map({ !candidates.isEmpty && !$0.data.isEmpty }) ?? true {
+    // be missing from the count. Nobody else votes for a no-op, or for a value that the leader proposed.
+    if cluster.node(leader)?.logEntry(at: index).map({ !candidates.isEmpty && !$0.data.isEmpty && $0.content.node != leader }) ?? true {
       findings.rule = .r5
       findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
     }

@@ -58,8 +58,10 @@ struct FastTrackQuestion: Question {
         findings.add([.after(inputs: [best.input], claim: refusal.claim(about: voter, in: cluster))], to: voter)
       }
       findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
+      let isSaid: Bool = findings.rows[voter]?.contains(.wouldProposeClassic(node: voter, reason: .noLeader)) == true
       findings.add(
-        facts(.knowsNoLeader(node: voter)) + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)
+        facts(isSaid ? nil : .knowsNoLeader(node: voter))
+          + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)
     }
     // The leader has to receive the proposal too, so also list the faults on the link from the proposer to the leader.
     findings.add(claims(cluster.faults(on: Link(from: best.proposer, to: leader), [.fastProposal])), to: best.proposer)

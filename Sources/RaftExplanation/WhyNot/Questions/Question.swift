@@ -82,9 +82,9 @@ extension Question {
 
   func pendingWrites(of id: NodeID) -> [Claim] {
     guard cluster.hasWaitingWrites(id), let node = cluster.node(id) else { return [] }
-    return [
-      .pendingWrites(node: id, count: node.waitingWrites.count, latest: node.waitingWrites.indices.map(node.news).last { $0.isReliedOn })
-    ]
+    // Of several writes, it is not known which one matters.
+    let writes: [StorageWrite] = node.waitingWrites.indices.map(node.news).filter { $0.isReliedOn }
+    return [.pendingWrites(node: id, count: node.waitingWrites.count, only: writes.count == 1 ? writes[0] : nil)]
   }
 
   func transfer(at leader: NodeID) -> [Claim] {

@@ -188,6 +188,7 @@ extension StepTarget {
       take(.tick(nil))
       ticks += 1
     }
-    return (ticks, false)
+    // The condition can be met while messages never stop.
+    return (ticks, condition(state))
   }
 }

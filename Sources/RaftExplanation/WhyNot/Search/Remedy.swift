@@ -32,7 +32,7 @@ struct Remedy: Hashable, Sendable {
       let remedy: Remedy? = run(faults, on: cluster, goal: goal, cost: &cost) { state, done in
         // Never run the same action twice in a row, unless it is a proposal.
         guard let next = action(state) else { return nil }
-        if case .propose = next { return state.isSettled ? next : nil }
+        if case .propose = next { return state.isSettled || done.isEmpty ? next : nil }
         return done.last == next ? nil : next
       }
       return isStrict && remedy?.outcome.replaced != nil ? nil : remedy
