@@ -104,7 +104,7 @@ struct AnswerWitness {
 
   /// If the answer claims that a proposal would not commit on the fast track, checks the claim by proposing at each running node.
   private static func falseMissingFastQuorum(_ answer: WhyNot, _ run: Run) -> String? {
-    guard answer.subject == .fastTrack, answer.headline.contains("would not commit on the fast track") else { return nil }
+    guard answer.subject == .fastTrack, answer.headline.contains(". However, ") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
       var after = run
       after.apply(.propose(node: node.id, value: "new"))

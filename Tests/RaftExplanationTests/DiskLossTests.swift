@@ -106,6 +106,6 @@ import Testing
     let lie = try why(story, "S2's disk lost writes that it had acknowledged (see event \(accepted.event - 1));")
     #expect(lie.paragraph.hasPrefix("A node that forgets its writes may vote twice"))
     let crash = try why(story, "crashes and loses its memory, along with the writes that its disk only pretended to make")
-    #expect(!crash.paragraph.contains("no other node relies"))
+    #expect(!crash.paragraph.contains("No other node relies"))
   }
 }

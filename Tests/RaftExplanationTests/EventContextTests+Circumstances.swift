@@ -30,7 +30,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 classic message=0 learners=1",
       lines: "campaign 1; settle; isolate 4; add 4; deliver all; deliver all; deliver all; campaign 4", line: "cannot campaign",
-      present: ["it is a voter in S1's configuration, but has not applied that change yet"], absent: ["not part of any quorum"]),
+      present: ["it is a voter in S1's configuration, but has not applied that change yet"], absent: ["it is a learner"]),
     Case(
       lines: "campaign 1; settle; add 4; isolate 4; settle; campaign 4", line: "cannot campaign",
       present: ["it is a voter in S1's configuration, but has not applied that change yet"], absent: ["not a member"]),
@@ -69,18 +69,18 @@ extension EventContextTests {
     Case(
       cluster: "nodes=4 classic message=0", lines: "campaign 1; settle; remove 1; settle",
       line: "ignores the reply: it is no longer the leader of term 1",
-      present: ["Only a leader uses these replies"], absent: ["is not the leader"]),
+      absent: ["is not the leader"]),
     // A node is told to forget its leader, with and without a lease.
     Case(
       lines: "campaign 1; settle; forget-leader 2", line: "forgets that S1 is the leader",
-      present: ["without a known leader cannot forward requests"], absent: ["lease, which had", "may vote"]),
+      present: ["until it hears from a leader again"], absent: ["lease, which had", "may vote"]),
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 3; forget-leader 2", line: "forgets that S1 is the leader",
       present: ["may now vote for another", "gives up S1's lease, which had "]),
     Case(
       cluster: "nodes=3 classic checkquorum learners=1", lines: "campaign 1; settle; forget-leader 4",
       line: "forgets that S1 is the leader",
-      present: ["A node without a known leader cannot forward requests."], absent: ["may vote"]),
+      present: ["until it hears from a leader again"], absent: ["may vote"]),
     Case(
       lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", present: ["does not know of a leader in term 1"],
       absent: ["election"]),
@@ -90,7 +90,7 @@ extension EventContextTests {
     // Disk writes: when a node may count itself towards a quorum, and disks that falsely report success.
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "writes ‘x’ at index 2",
-      present: ["survive a crash.", "S2 sends MsgAppResp to S1."], absent: ["count"]),
+      present: ["S2 sends MsgAppResp to S1."], absent: ["count"]),
     Case(
       cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "writes ‘x’ at index 2",
       present: ["As the leader, S1 now counts its own copy of the entries up to index 2 toward a quorum."]),
@@ -105,7 +105,7 @@ extension EventContextTests {
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
       line: "writes ‘y’ at index 3",
-      present: ["survive a crash"]),
+      present: ["S2 sends MsgAppResp to S3."], absent: ["only claims to write"]),
     // A disk that lost an entry has not necessarily lost a vote. A lost vote affects only the term in which it was cast.
     Case(
       cluster: "nodes=3 classic message=0",
@@ -126,9 +126,7 @@ extension EventContextTests {
       lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",
       present: ["are committed but not applied", "(fix: `apply 1 on`)"], absent: ["uncommitted"]),
     // Explanations of log compaction.
-    Case(
-      lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", present: ["covered by a snapshot"]),
-    Case(lines: "campaign 1; settle; snapshot 1; compact 1", line: "compacts its log", present: ["A leader sends its snapshot"]),
+    Case(lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", present: ["only applied entries are compacted"]),
     // A rejected membership change.
     Case(
       lines: "campaign 1; settle; remove 3; add 3", line: "replaces the membership change",

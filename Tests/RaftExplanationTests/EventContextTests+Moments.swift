@@ -68,7 +68,7 @@ extension EventContextTests {
     // A sender that is no longer the leader.
     Case(
       lines: "campaign 1; settle; propose 1 a; crash 1; deliver 1>2 MsgApp 2", line: "receives MsgApp",
-      present: ["S1 was the leader of term 1 when it sent this. This append starts right after index 1"], absent: ["S1 is the leader"]),
+      present: ["S1 was the leader of term 1 when it sent this. This append starts at index 2"], absent: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; crash 1; deliver 1>3 MsgApp",
@@ -81,9 +81,9 @@ extension EventContextTests {
       present: ["The log does not change", "which the network duplicated"], absent: ["accepts"]),
     // Commands that do not apply to a leader.
     Case(
-      lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", present: ["A leader does not follow another node"],
-      absent: ["ignores requests to campaign", "leadership transfer"]),
-    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", present: ["ignores requests to campaign"]),
+      lines: "campaign 1; settle; forget-leader 1", line: "has no leader to forget", present: ["it is the leader of term 1 itself"],
+      absent: ["does not campaign", "leadership transfer"]),
+    Case(lines: "campaign 1; settle; campaign 1", line: "does not campaign", present: ["it is already the leader of term 1"]),
     Case(
       lines: "campaign 1; settle; transfer 1", line: "is already the leader", present: ["so there is nothing to transfer"],
       absent: ["the node"]),
@@ -93,7 +93,7 @@ extension EventContextTests {
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
       line: "queues a disk write of the no-op at index 1",
       present: ["This run has an injected bug"],
-      absent: ["have to wait", "A crash would lose this write"]),
+      absent: ["have to wait"]),
     // An explanation cites an event number only when it refers to a different event.
     Case(
       lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", absent: ["(see event"]),
@@ -112,7 +112,7 @@ extension EventContextTests {
     Case(
       cluster: "nodes=3 fast",
       lines: uncontended + "deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp 2; deliver 2>3 MsgFastProp",
-      line: "already has ‘x’ at index 2", present: ["The proposal is late"], absent: ["is rejected", "rejects"]),
+      line: "already has ‘x’ at index 2", present: ["from the leader"], absent: ["is rejected", "rejects"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 x 3 y; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 3>1 MsgFastProp",

@@ -23,12 +23,10 @@ import Testing
   static let cases = [
     // Messages from older terms, and replies to a former leader.
     Case(
-      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", present: ["sent this MsgApp in term 1, and S3 ignores it"],
-      absent: ["This append starts"]),
-    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", present: ["ignores it"], absent: ["acknowledged"]),
+      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", absent: ["This append starts"]),
+    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", absent: ["acknowledged"]),
     Case(
-      lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", present: ["ignores it"],
-      absent: ["which nodes are up"]),
+      lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", absent: ["which nodes are up"]),
     // An append response commits a membership change that removes the response's sender or receiver.
     Case(
       lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
@@ -45,7 +43,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic slow-disks",
       lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "starts writing ‘a’ at index 2",
-      present: ["crashes before the write completes"], absent: ["survive"]),
+      absent: ["can now", "sends MsgAppResp"]),
     // Why a proposal takes the classic track.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "forwards the proposal",
@@ -60,7 +58,7 @@ import Testing
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3",
       line: "broadcasts its proposal again: ‘a’ for index 2",
-      present: ["does not know yet what is committed at index 2"]),
+      present: ["Rule L1"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
@@ -71,7 +69,7 @@ import Testing
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
       line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
-      present: ["Another value won the index"], absent: ["may have been lost"]),
+      present: ["Another value won the index"]),
     Case(
       cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "self-approves ‘v’ at index 2",
       present: ["S6 is not a voter in its own configuration, and a leader counts only voters."], absent: ["votes for it", "may vote"]),

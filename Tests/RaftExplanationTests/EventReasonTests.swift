@@ -32,7 +32,7 @@ import Testing
     Case(
       lines: snapshot,
       present: [
-        "gets no confirmation of its snapshot from S3", "The snapshot covers the log up to index 2",
+        "gets no confirmation of its snapshot from S3", "replaces its log with the snapshot at index 2",
         "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
       ], absent: ["did not reach"]),
     // A follower commits only up to the last index at which its log is known to match the leader's.

@@ -32,7 +32,9 @@ import Testing
   @Test(
     "Any request that aborts a transfer is reported",
     arguments: ["transfer 1", "transfer 3 from 3; deliver 3>1", "transfer 1 from 3; deliver 3>1"])
-  func endedTransfer(lines: String) throws { #expect(try story("transfer 2; \(lines)").texts.contains("abandons the transfer to S2")) }
+  func endedTransfer(lines: String) throws {
+    #expect(try story("transfer 2; \(lines)").texts.contains("abandons the transfer to S2 for a newer request"))
+  }
 
   @Test("A node's higher term is given as the reason that it cannot catch up") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))

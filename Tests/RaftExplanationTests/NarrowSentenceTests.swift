@@ -18,10 +18,32 @@ import Testing
       ("nodes=3 fast yields", "", .noFastCommit(leader: 1, voters: [1], needed: 3, hindrance: .classicTrack)),
       ("nodes=1 fast", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .classicTrack)),
       ("nodes=3 fast", "crash 3", .noFastCommit(leader: 1, voters: [1, 2], needed: 3, hindrance: .missingVotes(proposer: 2))),
+      ("nodes=1 fast eager learners=1", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .soleVoter)),
+      ("nodes=3 fast", "campaign 2", .noFastCommit(leader: 1, voters: [1, 3], needed: 3, hindrance: .leaderChanges)),
     ])
   func noFastCommit(cluster: String, lines: String, claim: Claim) throws {
     let run = try Self.run(cluster, lines)
     #expect(run.whyNot(.fastTrack).claims.dropFirst().first == claim && claim.holds(in: run.cluster))
+  }
+
+  @Test("A node that would avoid the fast track, or keep another value, says why") func unrecordedReasons() throws {
+    let lagging = try Self.run("nodes=3 fast tuned", "isolate 1; tick 3")
+    #expect(lagging.whyNot(.fastTrack).claims.contains(.wouldForward(node: 2, hasStaleSlots: false)))
+    #expect(!Claim.wouldForward(node: 2, hasStaleSlots: true).holds(in: lagging.cluster))
+    #expect(try !Claim.wouldForward(node: 2, hasStaleSlots: false).holds(in: Self.run("nodes=3 fast tuned").cluster))
+
+    let taken = try Self.run("nodes=3 fast", "propose 3 x; drop all; crash 3; restart 3; cut 3>1")
+    let refusal = Claim.wouldRespond(node: 3, verdict: .keepsSlot(index: 2), overtaking: nil)
+    #expect(taken.whyNot(.fastTrack).claims.map(\.predicted).contains(refusal))
+  }
+
+  @Test("A stale self-approved entry is not called a missing vote") func staleSlot() throws {
+    let fresh = try Self.run("nodes=5 fast bound-proposals", "propose 3 x; drop all")
+    let stale = try Self.run("nodes=5 fast bound-proposals", "propose 3 x; drop all; crash 3; restart 3")
+    let missing = Claim.replyMissing(node: 3, receiver: 1, quorum: .fastVotes(index: 2))
+    let expired = Claim.staleSlot(node: 3, index: 2, value: .text("x"))
+    #expect(missing.holds(in: fresh.cluster) && !expired.holds(in: fresh.cluster))
+    #expect(!missing.holds(in: stale.cluster) && stale.whyNot(.commit(index: 2, content: nil)).claims.contains(expired))
   }
 
   @Test(

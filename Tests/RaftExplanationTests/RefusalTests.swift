@@ -68,7 +68,9 @@ import Testing
       "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp",
       "ignores the reply: it has already won the election for term 1",
       nil),
-    Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2", .leadershipTransfer),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2 for a newer request",
+      .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nadd 2",
       "already has that configuration: the change goes through the log but has no effect", nil),

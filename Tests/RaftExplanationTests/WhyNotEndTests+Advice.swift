@@ -154,10 +154,10 @@ extension WhyNotEndTests {
 
   private static let fastTracks = [
     // A fast vote needs working links only from the proposer to the voter and from the voter to the leader.
-    Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, absent: ["would not commit"]),
+    Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, absent: ["However"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; cut 1>2; cut 1>3; cut 1>4; cut 1>5", subject: .fastTrack,
-      absent: ["would not commit"]
+      absent: ["However"]
     ),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; block 3>1 MsgFastVote", subject: .fastTrack,

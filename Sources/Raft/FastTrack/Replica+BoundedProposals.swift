@@ -62,7 +62,7 @@ extension Replica {
 
   /// Whether the node holds a self-approved entry that is no longer fresh (rule E5).
   @inline(__always)
-  var hasStaleSlots: Bool { tracksFreshness && slots.fresh.count < slots.count }
+  package var hasStaleSlots: Bool { tracksFreshness && slots.fresh.count < slots.count }
 
   /// Records that the node has just received the proposal that it holds at `index`.
   @inline(__always)

@@ -7,17 +7,14 @@ extension RejectionReason {
     func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.summaryText(in: event) }) }
     let unapplied: String =
       "A node uses its old configuration until it has applied the change, and a majority of the old voters may no longer be a quorum."
-    let learners: String = "A learner replicates the log but is not a voter, so it is not part of any quorum and cannot be elected."
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
     switch self {
     case .noLeader(let term):
-      let principle: String = "This request has to go through a leader, so the client has to retry later."
-      return ("drops the request: it does not know of a leader in term \(term)", .throughLeader, principle)
+      return ("drops the request: it does not know of a leader in term \(term)", .throughLeader, "The client has to retry.")
     case .handingOver(let successor):
       let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
       return ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
-    case .removed:
-      return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, "")
+    case .removed: return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, "")
     case .tailFull(let bytes, let committed, _, let proposed, let limit):
       let state: String = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
       let cause: String =
@@ -25,8 +22,7 @@ extension RejectionReason {
         ? "\(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(limit)"
         : "its self-approved entries must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
       return ("drops the proposal: \(cause)", nil, "Entries use memory until they are applied. The client may retry later.")
-    case .leads(let term):
-      return ("does not campaign: it is already the leader of term \(term)", nil, "A leader ignores requests to campaign.")
+    case .leads(let term): return ("does not campaign: it is already the leader of term \(term)", nil, "")
     case .promotionUnapplied(let leader):
       let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
       return (text, nil, unapplied)
@@ -34,8 +30,8 @@ extension RejectionReason {
       let text: String =
         "cannot campaign: it has not applied a committed membership change yet (applied index \(applied), commit index \(commit))"
       return (text, nil, unapplied)
-    case .learner(node): return ("cannot campaign: it is a learner", .learners, learners)
-    case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, learners)
+    case .learner(node): return ("cannot campaign: it is a learner", .learners, "")
+    case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, "")
     case .stranger(node): return ("cannot campaign: it is not in its own configuration", nil, members)
     case .stranger(let other): return ("ignores the message: \(nodeName(other)) is not in its configuration", nil, members)
     case .successorUnknown(let other): return ("remains the leader: \(nodeName(other)) is not in its configuration", nil, members)
@@ -45,26 +41,24 @@ extension RejectionReason {
     case .alreadyCampaigning:
       return ("ignores the request: it is already campaigning", .leadershipTransfer, "Only a follower acts on a request to take over.")
     case .underWay(let successor):
-      return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "A second request changes nothing.")
-    case .cannotForgetSelf(let term):
-      return ("has no leader to forget: it is the leader of term \(term) itself", nil, "A leader does not follow another node.")
-    case .noLeaderToForget: return ("has no leader to forget", nil, "A node learns of a leader only from that leader's messages.")
+      return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "")
+    case .cannotForgetSelf(let term): return ("has no leader to forget: it is the leader of term \(term) itself", nil, "")
+    case .noLeaderToForget: return ("has no leader to forget", nil, "")
     case .leaseHolds:
       let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
       return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)
-    case .snapshotCurrent(let index):
-      return ("already has a snapshot at index \(index) and has applied nothing since", nil, "A new snapshot would be identical.")
+    case .snapshotCurrent(let index): return ("already has a snapshot at index \(index) and has applied nothing since", nil, "")
     case .noVoterLeft(let index):
       let principle: String = "Without voters the cluster could never elect a leader or commit again. To shut it down, stop its nodes."
       return ("keeps its configuration: the committed change at index \(index) would leave no voters", nil, principle)
-    case .halted: return ("does nothing: it has halted", nil, "A node halts when it detects a broken rule or lost data.")
+    case .halted: return ("does nothing: it has halted", nil, "")
     case .logLost(let commit, let last, let fault?):
       return (
         "has lost entries that it acknowledged: index \(commit) is committed, but its log ends at index \(last)\(blaming([fault]))", .r11,
         "A leader trusts an acknowledgement and never resends those entries."
       )
     case .logLost(let commit, let last, nil):
-      return ("rejects commit index \(commit): its own log ends at index \(last)", .commitIndex, "A node commits only entries that it has.")
+      return ("rejects commit index \(commit): its own log ends at index \(last)", .commitIndex, "")
     case .committedDiffers(let index, let leader, let faults):
       return (
         "rejects the entries from \(nodeName(leader)): it has a different entry committed at index \(index)\(blaming(faults))",

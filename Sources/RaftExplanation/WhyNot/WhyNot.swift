@@ -79,6 +79,8 @@ public struct WhyNot: Hashable, Sendable {
     public var text: String
     /// Whether ``text`` starts with a verb whose subject is the node.
     var startsWithVerb: Bool
+    /// Whether the row starts with the node's answer to a vote request, which several nodes may have in common.
+    var isBallot: Bool
 
     /// The text with the node's name in front.
     public var sentence: String { "\(nodeName(node))\(startsWithVerb ? "" : ":") \(text)" }
@@ -130,7 +132,7 @@ extension WhyNot {
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
     obstacles = findings.rows.sorted { $0.key < $1.key }.map { node, claims in
       let row: (text: String, startsWithVerb: Bool) = wording.row(claims, of: node)
-      return Obstacle(node: node, text: row.text, startsWithVerb: row.startsWithVerb)
+      return Obstacle(node: node, text: row.text, startsWithVerb: row.startsWithVerb, isBallot: claims.first?.predicted.isBallot == true)
     }
     claims = findings.stateClaims
     if findings.status == .pending {
@@ -151,9 +153,7 @@ extension WhyNot {
   public var details: [String] {
     var groups: [(nodes: [NodeID], first: Obstacle)] = []
     for obstacle in obstacles {
-      let isShared: Bool =
-        obstacle.startsWithVerb && ["would grant", "would ignore", "would refuse"].contains(where: obstacle.text.hasPrefix)
-      if isShared, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
+      if obstacle.isBallot, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
         groups[position].nodes.append(obstacle.node)
       } else {
         groups.append(([obstacle.node], obstacle))
@@ -182,6 +182,13 @@ extension WhyNot.Need {
 }
 
 extension Claim {
+  fileprivate var isBallot: Bool {
+    switch self {
+    case .wouldRespond(_, .grants, _), .wouldRespond(_, .refuses, _), .wouldRespondLater(_, .refuses(_, _, .logNotUpToDate, _, _)): true
+    default: false
+    }
+  }
+
   /// A prediction is exported as the claim that it predicts, with the commands that lead there.
   fileprivate var flatStatement: Statement {
     if case .after(let inputs, let inner) = self {

@@ -24,7 +24,6 @@ extension EventWording {
           : "\(half.agreeing.count) of the \(half.voters.count) \(voter)s (\(half.needed) needed)"
       }
       return line(node, "loses its quorum: it has heard from \(heard)", .fault, .checkQuorum)
-        .because("Too few voters have answered within an election timeout, so it cannot tell whether it has been replaced.")
         .comparing(count.comparisons)
     case .transferStarted(let to):
       return line(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
@@ -51,8 +50,7 @@ extension EventWording {
       let sent: String = "the \(count == 1 ? "entry" : "entries") that \(nodeName(leader)) sent for \(indexRange(previous.index + 1, last))"
       if let had = claims.details.first { return line(node, "already has \(sent)", .neutral, .r7).because("\(sentence(had)).") }
       return line(node, "accepts \(entries)", .leaderApproved, .r7)
-        .because("\(nodeName(leader))'s append starts \(previous.index > 0 ? "right after " + logPosition(previous) : "at index 1").")
-        .inGeneral(previous.index > 0 ? matching : "There is no earlier entry that could conflict.")
+        .inGeneral(previous.index > 0 ? matching : "")
     case .appendRejected(let leader, let previous, let ownTerm, let hint):
       let start: String = hint == 0 ? "start from the beginning of the log" : "look for a match at or before index \(hint)"
       let own: String =
@@ -60,7 +58,7 @@ extension EventWording {
         ? "its \(explainer.log) has no entry \(previous.index)"
         : "its own entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
       let text: String = "rejects the append: \(own). It tells \(nodeName(leader)) to \(start)"
-      return line(node, text, .refused, .r7).because("An append is accepted only if the entry before it matches.")
+      return line(node, text, .refused, .r7)
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
     case .frontiersLearned(let leader, let commit, let fast):
@@ -76,25 +74,21 @@ extension EventWording {
       var text: String = "replaces its log with the snapshot at \(logPosition(position))"
       for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
       return line(node, text, .leaderApproved, .snapshots)
-        .because("\(name) needs entries that the leader has compacted. The snapshot covers the log up to index \(position.index).")
     case .snapshotRestored(let position, _):
       let text: String = "keeps its log: it already has every entry in the snapshot at \(logPosition(position))"
       return line(node, text, .leaderApproved, .snapshots)
     case .snapshotSent(let to, let position):
       let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)) in place of entries that it has compacted"
       return line(node, text, .neutral, .snapshots)
-        .because("\(name) pauses replication to \(nodeName(to)) until it learns whether the snapshot arrived.")
     case .snapshotWithheld(let to, let position):
       let text: String = "needs a newer snapshot, because the one at index \(position.index) does not list \(nodeName(to)) as a member"
       return line(node, text, .refused)
-        .because("\(nodeName(to)) would reject the current snapshot, so \(name) asks its application for a newer one.")
 
     // MARK: The fast track
 
     case .fastProposed(let index, let content, let attempt): return fastProposed(node, index, content, attempt)
     case .fastProposalRepeated(let index, let content):
       return line(node, "broadcasts its proposal again: \(explainer.quoted(content)) for index \(index)", .selfApproved, .l1)
-        .because("\(name) does not know yet what is committed at index \(index), and messages may have been lost.")
     case .classicProposed(let leader, let reason): return classicProposed(node, leader, reason)
     case .proposalSettled(let outcome): return settled(node, outcome)
     case .slotFilled(let index, let content, _, let lastTerm, let term): return slotFilled(node, index, content, lastTerm, term)
@@ -104,7 +98,6 @@ extension EventWording {
       let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
       let text: String = "discards its self-approved \(explainer.quoted(content)) at index \(index): \(winner) another value for that index"
       return line(node, text, .selfApproved, .r7)
-        .because("A leader's entry replaces a self-approved one.")
     case .demoted(let index, let content, let term):
       let text: String =
         "truncates \(explainer.quoted(content)) (term \(term)) from its log after a conflict, but keeps a self-approved copy at index \(index)"
@@ -119,7 +112,6 @@ extension EventWording {
       let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
       let receiver: String = leader == node ? "" : " to \(nodeName(leader))"
       return line(node, "\(text) for \(indexRange(first, last))\(receiver)", .selfApproved, .r2)
-        .because("A fast vote tells the leader which value \(name) has stored at an index.")
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
     case .fastVoteIgnored(let voter, let index, let reason):
@@ -131,7 +123,6 @@ extension EventWording {
         }
       let vote: String = reason == .repeated ? "repeated vote" : "vote"
       return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused)
-        .inGeneral("A leader counts one vote per voter at each index, and only at uncommitted indexes near the end of its log.")
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
@@ -152,8 +143,6 @@ extension EventWording {
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
       let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " (commit index \(commit))")"
       return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
-        .inGeneral(
-          "A majority has replicated \(name)'s no-op and no membership change is under way, so it may now commit on the fast track.")
     case .fastTrackClosed(let reason):
       return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
         .because(
@@ -177,14 +166,9 @@ extension EventWording {
       return line(node, text, .refused, rule).because("Two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
-      let why: String = "The read can be answered once index \(index) is applied."
-      return settings.readsByLease
-        ? line(node, "\(text), relying on its lease", .read, .leaseReads)
-          .because("\(why) If another leader has been elected, the answer may be stale.")
-        : line(node, text, .read, .readIndex)
-          .because(why)
-          .inGeneral(
-            "A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every commit before the read.")
+      if settings.readsByLease { return line(node, "\(text), relying on its lease", .read, .leaseReads) }
+      return line(node, text, .read, .readIndex)
+        .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every commit before the read.")
     case .readPostponed(let noop, _):
       return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, settings.fastPath ? .r16 : .noop)
         .because("Until then, a new leader may not know how far its predecessor had committed.")
@@ -192,7 +176,6 @@ extension EventWording {
       let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
       let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
       return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : isStale ? .terms : nil)
-        .because(isStale ? "\(nodeName(from)) sent this message in an older term, so it may be out of date." : "")
     case .readFailed(let what, let error, let ticks):
       return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
     case .halted(let reason):
@@ -211,11 +194,9 @@ extension EventWording {
         .because("A leader counts replicas only for entries of its own term. Once the no-op commits, so do all earlier entries.")
     case .proposal:
       line(node, "appends \(value == EntryValue.noop.phrase ? "a no-op" : value) at \(place)", .leaderApproved, .leaderAppendOnly)
-        .because("A leader puts the proposals that it accepts at the end of its log, and replicates them.")
     case .confChange:
       line(node, "appends \(value) at \(place)", .membership, .oneChange)
         .because("The change is stored as an entry in the log. It takes effect at each node when that node applies it.")
-        .inGeneral("The next change has to wait until the leader has applied this one.")
     case .barrier:
       line(node, "appends a no-op at index \(position.index), which must commit before the fast track reopens", .membership, .r14)
         .because("Votes cast under the old configuration must not count under the new one.")
@@ -238,7 +219,7 @@ extension EventWording {
     let entries: String = valuesAt(zip(positions, contents).map { ($0.index, explainer.quoted($1, at: $0)) })
     let text: String = "discards \(entries) (\(first == last ? "term \(first)" : "terms \(first) to \(last)")): \(cause)"
     return line(node, text, .fault, .logMatching)
-      .because("\(leading(leader)). A follower discards the first entry that conflicts with the leader's log, and everything after it.")
+      .because("\(leading(leader)).")
       .inGeneral("Every leader has all entries that were committed before its election.")
   }
 

@@ -25,7 +25,7 @@ extension EventWording {
         .because("\(causeOfElection(name)) \(name) moves to term \(term) and votes for itself.")
     case .preCandidate:
       line(node, "becomes a pre-candidate and stays in term \(term)", .election, .preVote)
-        .because("\(causeOfElection(name)) Before raising its term, \(name) asks whether a quorum would vote for it.")
+        .because(causeOfElection(name))
     case .follower: follows(node, term, leader, was: before ?? NodeStateSummary(role: .follower, term: term))
     }
   }
@@ -49,17 +49,14 @@ extension EventWording {
         )
         .inGeneral(leader == nil ? "" : "Only a leader sends this kind of message, and each term has at most one leader.")
     }
-    let refused: String = "So many voters refused \(name) that it cannot reach a quorum."
     let hasLostQuorum: Bool = facts.contains { if case .decision(node, .quorumLost) = $0 { true } else { false } }
     return switch was.role {
     case .leader where hasLostQuorum:
       line(node, "steps down as leader of term \(term): it has not heard from a quorum", .election, .checkQuorum)
     case .leader:
       line(node, "steps down as leader of term \(term): it is no longer a voter", .election)
-        .because("It has applied a membership change that removes it as a voter.")
-    case .candidate: line(node, "loses the election for term \(term)", .election, .r1).because("\(refused) It becomes a follower again.")
-    case .preCandidate:
-      line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
+    case .candidate: line(node, "loses the election for term \(term)", .election, .r1)
+    case .preCandidate: line(node, "loses the pre-vote and does not start an election", .election, .r1)
     case .follower:
       line(node, "is \(was.phrase) with no known leader", .election)
         .because("Neither a node's role nor its leader is stored on disk.")
@@ -91,21 +88,18 @@ extension EventWording {
     var text: String =
       "refuses \(nodeName(candidate))'s \(preVote ? "pre-vote" : "vote") request for term \(term): "
       + reason.phrase(voter: node, candidate: candidate, last, own)
-    let refusal: Line = line(node, text, .refused, reason.rule)
     switch reason {
-    case .votedFor, .leaderKnown: return refusal.because("A node votes once per term, and not in a term whose leader it knows.")
-    case .staleTerm: return refusal.because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
+    case .votedFor, .leaderKnown, .staleTerm, .belowCompacted: return line(node, text, .refused, reason.rule)
     case .logNotUpToDate:
-      return refusal.because("The candidate's log is less up to date and may lack committed entries.").comparing([Self.compare(last, own)])
-    case .belowCompacted:
-      return refusal.because("\(nodeName(node)) has compacted entries that the candidate lacks, so it cannot report them.")
+      return line(node, text, .refused, reason.rule).because("The candidate may lack committed entries.").comparing([
+        Self.compare(last, own)
+      ])
     case .leaseNotExpired(let ticks):
       text =
         before?.leader == node
         ? "it is the leader of term \(before?.term ?? 0), and check-quorum is on"
         : "it follows \(before.map { nodeName($0.leader) } ?? "a leader"), whose lease lasts \(counted(ticks, "more tick"))"
       return line(node, "ignores \(nodeName(candidate))'s request for term \(term): \(text)", .refused, .leaderLease)
-        .because("During a lease, only a vote request for a leadership transfer gets an answer.")
     }
   }
 
@@ -142,7 +136,7 @@ extension EventWording {
       }
     let text: String = "\(verb) \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
     return line(node, text, .election, isJoint ? .jointQuorums : .r1)
-      .because(outcome + (preVote ? " Pre-votes are not binding, and a node may grant several." : ""))
+      .because(outcome)
       .inGeneral(preVote ? "" : "Any two quorums share a voter, and each voter votes once per term, so at most one candidate can win.")
       .comparing(count.comparisons)
   }
@@ -159,7 +153,6 @@ extension EventWording {
     let needed: String = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
     let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
     return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
-      .because("Too few votes are left for a quorum.")
   }
 }
 

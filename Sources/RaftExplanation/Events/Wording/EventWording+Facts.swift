@@ -9,9 +9,7 @@ extension EventWording {
     func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("a change in the network", nil, text, kind) }
     func messageFault(_ text: String, _ kind: LineKind = .fault) -> Line { network(text, kind).about(.messageFault) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
-    func host(_ node: NodeID, _ text: String, _ kind: LineKind) -> Line {
-      line(node, text, kind).because("This simulates a fault or its repair, and is not a step of the protocol.")
-    }
+    func host(_ node: NodeID, _ text: String, _ kind: LineKind) -> Line { external("a fault or its repair", node, text, kind) }
     func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link.phrase)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
     func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
@@ -45,18 +43,9 @@ extension EventWording {
     case .denied(let node, let reason): return rejected(node, reason)
     case .unneeded(let node, let reason): return ignored(node, reason)
     case .forwarded(let node, let leader, let request):
-      let (text, task): (String, String) =
-        switch request {
-        case .proposal:
-          (
-            "forwards the proposal to its leader, \(nodeName(leader))",
-            settings.fastPath ? "order a proposal that takes the classic track" : "add new entries to the log"
-          )
-        case .read: ("asks its leader, \(nodeName(leader)), for a read index", "assign a read index")
-        case .transfer: ("forwards the transfer request to its leader, \(nodeName(leader))", "transfer leadership")
-        }
-      return line(node, text, request == .read ? .read : .neutral, .throughLeader)
-        .because("Only the leader can \(task). \(nodeName(node)) is not the leader, and believes that \(nodeName(leader)) is.")
+      if request == .read { return line(node, "asks its leader, \(nodeName(leader)), for a read index", .read, .throughLeader) }
+      let what: String = request == .proposal ? "proposal" : "transfer request"
+      return line(node, "forwards the \(what) to its leader, \(nodeName(leader))", .neutral, .throughLeader)
 
     // MARK: The network and the clocks
 
@@ -101,20 +90,16 @@ extension EventWording {
     case .crashed(let node, let point): return crashed(node, point)
     case .writesLost(let node, let count):
       return line(node, "loses \(counted(count, "write")) that had not reached its disk", .fault, .r11)
-        .because("Writes that are queued for a slow disk exist only in memory.")
-        .inGeneral(Self.durability)
     case .restarted(let node, let applied):
       return line(node, "restarts from its disk\(applied == 0 ? "" : ", with entries applied up to index \(applied)")", .heal)
         .inGeneral("A node restarts with the term, vote and log that had reached its disk.")
-    case .joined(let node):
-      return line(node, "starts with an empty log", .membership).because("\(nodeName(node)) is new and has to get the log from the leader.")
+    case .joined(let node): return line(node, "starts with an empty log", .membership)
     case .writeWaits(let node, let write, let count):
       let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r11).areBroken)
       let text: String =
         "queues a disk write of \(write.phrase(at: node))\(count > 1 ? ", behind \(counted(count - 1, "other write"))" : "")"
         + (isSafe ? "; replies that depend on the write have to wait" : "")
       return line(node, text, .neutral, .r11)
-        .inGeneral("A crash would lose this write, so every reply that depends on it waits until it is on disk.")
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
     case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault)
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal)
@@ -134,7 +119,6 @@ extension EventWording {
         entries.append((index, explainer.name(of: effect, at: index)))
       }
       return line(node, "applies \(valuesAt(entries))")
-        .because("\(nodeName(node)) knows that index \(entries.last?.index ?? first) is committed.")
         .inGeneral("Every node applies the same entries in the same order, so they all reach the same state.")
     case .applicationHeld(let node, let isHeld):
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
@@ -153,13 +137,10 @@ extension EventWording {
         ? "gets no confirmation of its snapshot from \(nodeName(to)) and treats the transfer as failed"
         : "learns that its snapshot \(succeeded ? "has reached" : "did not reach") \(nodeName(to))"
       return line(node, text, .neutral, .flowControl)
-        .because("A leader pauses replication to a node until it learns whether the snapshot arrived.")
     case .compacted(let node, let index):
       return line(node, "compacts its log up to index \(index)", .neutral, .r12)
-        .because("These entries are applied and covered by a snapshot. A leader sends its snapshot to a node that still needs them.")
     case .applicationRestored(let node, let index):
       return line(node, "restores its state machine from the snapshot at index \(index)")
-        .because("The snapshot holds the state as of index \(index), so the entries up to that index do not have to be applied.")
     case .confirming(let node, _):
       return line(node, "asks a quorum to confirm its leadership before it serves the read", .read, .readIndex)
         .because(
@@ -167,8 +148,7 @@ extension EventWording {
     case .readAnswered(let answer):
       let text: String = "answers the read (read index \(answer.request.index ?? 0)): \(Outcome.reading(answer.request.key, answer.value))"
       return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .readIndex)
-        .because("\(nodeName(answer.request.node)) has applied its log up to the read index, so it can answer from its own store.")
-        .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
+        .inGeneral(settings.readsByLease ? "" : "The store includes every write committed before the read began.")
     case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read)
     case .readsLost(let node, let reads):
       let text: String = "loses the pending \(reads.count == 1 ? "read" : "reads") of \(list(reads.map { "‘\($0.key)’" }))"
@@ -195,18 +175,15 @@ extension EventWording {
         )
     case .forgot(let node, let leader, nil):
       return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election)
-        .because("A node without a known leader cannot forward requests.")
     case .forgot(let node, let leader, let ticks?):
       return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
         .because("It gives up \(nodeName(leader))'s lease, which had \(counted(ticks, "tick")) left.")
-    case .transferReplaced(let node, let former):
-      return abandons(node, former, "", "A newer request replaces the transfer that is under way.")
+    case .transferReplaced(let node, let former): return abandons(node, former, " for a newer request")
     case .transferGivenUp(let node, let successor, let ticks):
-      let why: String = "A leader accepts no proposals during a transfer, so it waits at most one election timeout."
-      return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))", why)
+      return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))")
+        .because("A leader accepts no proposals during a transfer, so it waits at most one election timeout.")
     case .handedOver(let node, let handover): return handedOver(node, handover)
-    case .successorDemoted(let node, let successor):
-      return abandons(node, successor, ", which is no longer a voter", "Only a voter can be elected.")
+    case .successorDemoted(let node, let successor): return abandons(node, successor, ", which is no longer a voter")
 
     // MARK: Facts that give context for another event-log line
 
@@ -216,17 +193,14 @@ extension EventWording {
     }
   }
 
-  private static let durability: String =
-    "A vote or an acknowledgement is sent only after the writes that it depends on are on disk, so no other node relies on what was only in memory."
-
-  private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String, _ why: String) -> Line {
-    line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer).because(why)
+  private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String) -> Line {
+    line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer)
   }
 
   private func crashed(_ node: NodeID, _ point: CrashPoint) -> Line {
     for case .diskFailed(let fault) in facts where fault.node == node {
       let text: String = "crashes and loses its memory, along with the writes that its disk only pretended to make"
-      return line(node, text, .fault).because("Other nodes may rely on those writes.")
+      return line(node, text, .fault)
     }
     let text: String =
       switch point {
@@ -234,14 +208,13 @@ extension EventWording {
       case .beforeWrite: "crashes before writing to disk: the write and its unsent messages are lost"
       case .afterWrite: "crashes after writing to disk: the write survives, but its unsent messages are lost"
       }
-    return line(node, text, .fault).inGeneral(Self.durability)
+    return line(node, text, .fault).inGeneral("No other node relies on what was only in memory, because replies wait for the disk.")
   }
 
   private func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> Line {
     let rest: String = waiting == 0 ? "" : "; \(counted(waiting, "more write")) queued"
     if facts.contains(.crashed(node, .beforeWrite)) {
       return line(node, "starts writing \(write.phrase(at: node)) to disk", .neutral, .r11)
-        .because("\(nodeName(node)) crashes before the write completes.")
     }
     if write.isEmpty {
       return line(node, "completes a queued write that has no new data\(rest)")
@@ -251,14 +224,9 @@ extension EventWording {
       let text: String = "believes it has written \(write.phrase(at: node)), but its disk only pretended to\(rest)"
       return line(node, text, .fault, .r11).because("\(sentence(.lyingDisk(node: node))). \(nodeName(node)) cannot detect that.")
     }
-    let why: String =
-      write.isReliedOn
-      ? "The write will now survive a crash."
-      : write.hardState?.incarnation ?? 0 > 0
-        ? "A node increments this number each time it starts and includes it in every content ID, so that no ID is reused after a crash."
-        : "This write has no entry, term or vote."
+    let isStart: Bool = !write.isReliedOn && write.hardState?.incarnation ?? 0 > 0
     return line(node, "writes \(write.phrase(at: node)) to disk\(rest)", .neutral, write.isReliedOn ? .r11 : nil)
-      .because(why)
+      .because(isStart ? "This number grows with each start and is part of every content ID, so that no ID is reused after a crash." : "")
   }
 
   private func leaseOverrun(_ overrun: LeaseOverrun) -> Line {

@@ -13,24 +13,19 @@ extension EventWording {
     for case .proposalSent(_, _, let only) in claims.details { receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? everyone) }
     let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
     return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
-      .because(
-        attempt > 1
-          ? "Another value won the index that \(nodeName(node)) tried before."
-          : "A proposer picks the first index that it believes to be free.")
+      .because(attempt > 1 ? "Another value won the index that \(nodeName(node)) tried before." : "")
   }
 
   func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
     let what: String =
       leader.flatMap { $0 == node ? nil : "forwards the proposal to \(nodeName($0)) on the classic track" } ?? "uses the classic track"
     return line(node, "\(what): \(reason.words.text)", .neutral, reason.words.rule)
-      .because("On the classic track, the leader appends a proposal and replicates it.")
   }
 
   func settled(_ node: NodeID, _ outcome: FastOutcome) -> Line {
     switch outcome {
     case .committed(let content, let index):
       line(node, "learns that its proposal \(explainer.quoted(content)) is committed at index \(index)", .neutral, .l1)
-        .because("\(nodeName(node)) no longer has to resend the proposal.")
     case .reproposed(let content, let from, let to):
       line(
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
@@ -38,7 +33,6 @@ extension EventWording {
       .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
     case .unknown(let content, let index) where settings.boundsProposals && facts.hasTick:
       line(node, "gives up on its proposal \(explainer.quoted(content)) for index \(index) after two election timeouts", .refused, .e4)
-        .because("\(nodeName(node)) reports the outcome as unknown, and does not send the proposal again.")
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
         .because("A snapshot contains the result of the entries, but not the entries themselves.")
@@ -78,7 +72,6 @@ extension EventWording {
     return switch reason {
     case .covered(_, content):
       line(node, "already has \(explainer.quoted(content)) at index \(index) from the leader", .leaderApproved)
-        .because("The proposal is late, so there is nothing to store or vote for.")
     case .covered(let last, let other):
       line(
         node, "\(what): \(other.isNone ? "its log already reaches index \(last)" : "its log already has \(explainer.quoted(other)) there")",
@@ -90,9 +83,6 @@ extension EventWording {
         .because("Until a leader of that term has sent it one, \(nodeName(node))'s log may be out of date, so it must not vote.")
     case .beyondWindow(let last):
       line(node, "\(what): it accepts proposals only up to index \(last)", .refused, .l5)
-        .because(
-          "A node accepts proposals only within a fixed window past the end of its log, so that self-approved entries cannot pile up."
-        )
     }
   }
 
@@ -147,6 +137,7 @@ extension EventWording {
     _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ share: Int, of votes: Int, _ ownSlot: ContentID, voters: Int,
     _ cause: DecisionCause
   ) -> Line {
+    let noGaps: String = "A log cannot have gaps."
     let (when, rule, why): (String, Rule?, String) =
       switch cause {
       case .quorum:
@@ -154,11 +145,7 @@ extension EventWording {
           ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose a value", .r4,
           "Choosing only puts the value in the leader's log. A commit takes a fast quorum of votes or a majority of acknowledgements."
         )
-      case .eager where votes == 0 && ownSlot.isNone:
-        (
-          " immediately, to fill the gap below a later proposal", .l3,
-          "A log cannot have gaps, and waiting for votes here would stall the later proposal."
-        )
+      case .eager where votes == 0 && ownSlot.isNone: (" immediately, to fill the gap below a later proposal", .l3, noGaps)
       case .eager:
         (
           " without waiting for a quorum of votes", settings.appendsEagerly && !ownSlot.isNone ? .e1 : nil,
@@ -166,21 +153,10 @@ extension EventWording {
         )
       case .overdue(let ticks):
         // With these settings, the leader may have been waiting for the proposal itself.
-        (
-          " after waiting \(counted(ticks, "tick"))\(settings.appendsEagerly || settings.votesByContentID ? "" : " for a quorum")", .l3,
-          "A leader does not leave an index open forever."
-        )
-      case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
-      case .askedAlone:
-        (
-          " immediately, because a retry was sent to it alone", nil,
-          "No other votes will come for that retry, so the leader decides every open index at once."
-        )
-      case .fastTrackClosed:
-        (
-          " immediately, because the fast track is closed", nil,
-          "Fast votes cannot commit anything now, so the leader does not wait for them."
-        )
+        (" after waiting \(counted(ticks, "tick"))\(settings.appendsEagerly || settings.votesByContentID ? "" : " for a quorum")", .l3, "")
+      case .classicFollows: (" now, because a classic entry has to follow it", .l3, noGaps)
+      case .askedAlone: (" immediately, because a retry was sent to it alone", nil, "No other votes will come for that retry.")
+      case .fastTrackClosed: (" immediately, because the fast track is closed", nil, "Fast votes cannot commit anything now.")
       }
     // The leader's self-approved entry affects which value it chooses, even before its own vote is counted.
     let own: String? =

@@ -28,9 +28,7 @@ extension EventWording {
   private func purpose(of item: InFlightMessage) -> String {
     let message: Message = item.message
     let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
-    for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts {
-      return "\(from) sent this \(message.kind) in term \(message.term), and \(to) ignores it."
-    }
+    for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts { return "" }
     return switch message.kind {
     case .transferLeader: "\(nodeName(item.sender)) forwards the request to make \(from) the leader, because only the leader can do that."
     case _ where item.forwardedBy != nil:
@@ -38,23 +36,17 @@ extension EventWording {
     case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
     case .heartbeatResponse where !message.context.isEmpty: "\(from) has answered a heartbeat that checks the leadership for a read."
     case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."
-    case .append:
-      "\(leading(message.from)). "
-        + (message.index == 0
-          ? "This append starts at the beginning of the log." : "This append starts right after index \(message.index).")
+    case .append: "\(leading(message.from)). This append starts at index \(message.index + 1)."
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
     case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) about term \(message.term)."
     case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
     case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election immediately."
-    case .propose: "\(from) forwarded its client's proposal."
-    case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
+    case .readIndexResponse: "The read may be answered once index \(message.index) is applied."
     case .fastProposal where message.context.isEmpty: "\(from) broadcast this proposal instead of sending it through the leader."
     case .fastProposal: "\(from) sent this retry to the leader only, because another value won the index that it tried first."
     case .fastVote where message.reject && message.rejectHint == 0:
       "\(from) has received a vote for a value that it knows only by ID, so it asks for the value."
-    case .fastVote:
-      message.reject
-        ? "This is not a vote, but a reply to \(to)'s proposal." : "A fast vote reports what its sender has stored."
+    case .fastVote: message.reject ? "This is not a vote, but a reply to \(to)'s proposal." : "A vote reports what its sender has stored."
     default: ""
     }
   }
@@ -102,9 +94,6 @@ extension EventWording {
         let text: String =
           "has received part \((message?.hintPart ?? 0) + 1) of \(voter)'s \(parts)-part reply; the vote counts once all parts have arrived"
         return line(node, text, .refused, .r9)
-          .because(
-            "\(voter)'s reply lists more entries than fit in one message, and a new leader may need all of them to recover committed entries."
-          )
       }
       let cause: String =
         switch role {
@@ -114,11 +103,9 @@ extension EventWording {
         case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
         }
       return line(node, "ignores the reply: \(cause)", .refused)
-        .because("Each reply counts once, and only until the election or pre-vote is decided.")
     case .acknowledgement(_, let term, let hasLed):
       let text: String = "ignores the reply: it is \(hasLed ? "no longer" : "not") the leader of term \(term)"
       return line(node, text, .refused, hasLed ? nil : .terms)
-        .because("Only a leader uses these replies, to learn which nodes are up and which entries they have.")
     case .membership:
       return line(node, "already has that configuration: the change goes through the log but has no effect", .membership)
     case .entries(let commit):
@@ -133,7 +120,6 @@ extension EventWording {
       let cause: String =
         progress.state == .snapshot ? "it is already sending \(nodeName(follower)) a snapshot" : "it has sent a newer append since"
       return line(node, "ignores the rejection: \(cause)", .refused, .flowControl)
-        .because("The rejection is stale: it answers an earlier append.")
     }
   }
 }

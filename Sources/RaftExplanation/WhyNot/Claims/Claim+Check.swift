@@ -24,7 +24,7 @@ extension Claim {
       return switch quorum {
       case .acknowledgements(let index):
         node.logEntry(at: index).map { $0.term == cluster.node(receiver)?.logEntry(at: index)?.term } == true
-      case .fastVotes(let index): node.slotEntries.contains { $0.index == index }
+      case .fastVotes(let index): node.slotEntries.contains { $0.index == index } && node.raft?.replica.isFresh(at: index) != false
       case .votes, .confirmations: false
       }
     case .pendingWrites(let id, let count, let only):
@@ -204,6 +204,13 @@ extension Claim {
       return cluster.facts(proposingAt: leader).contains { if case .denied(leader, .tailFull) = $0 { true } else { false } }
     case .wouldProposeClassic(let node, let reason):
       return cluster.facts(proposingAt: node).contains { if case .decision(node, .classicProposed(_, reason)) = $0 { true } else { false } }
+    case .wouldForward(let node, let hasStaleSlots):
+      let facts: [Fact] = cluster.facts(proposingAt: node)
+      return facts.contains { if case .forwarded(node, _, .proposal) = $0 { true } else { false } }
+        && !facts.contains { if case .decision(node, .classicProposed) = $0 { true } else { false } }
+        && cluster.settings.fastPath && cluster.replica(of: node)?.hasStaleSlots == hasStaleSlots
+    case .staleSlot(let node, let index, let value):
+      return cluster.replica(of: node).map { !$0.isFresh(at: index) && $0.slots.entry(at: index).map(EntryValue.init) == value } == true
     case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
     case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
     case .noFastCommit(let leader, let voters, let needed, let hindrance):

@@ -126,6 +126,10 @@ indirect enum Claim: Hashable, Sendable {
   /// The leader has reached its limit of uncommitted bytes.
   case wouldDropProposal(leader: NodeID)
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
+  /// The node would forward a proposal for a reason that the core does not record: it has stale entries, or else it suspects that it lags.
+  case wouldForward(node: NodeID, hasStaleSlots: Bool)
+  /// The node has a self-approved entry at the index that it no longer votes for (rule E5).
+  case staleSlot(node: NodeID, index: LogIndex, value: EntryValue)
   case wouldCommit(entry: Entry, commits: Bool)
   case wouldEnd(goal: Goal, outcome: Outcome)
   /// No node could get a new proposal committed on the fast track. `voters` is the largest set of nodes that would vote for such a
@@ -146,6 +150,7 @@ enum Verdict: Hashable, Sendable {
   case refuses(candidate: NodeID, term: Term, VoteRefusal, candidateLast: EntryPosition, ownLast: EntryPosition)
   case rejectsAppend(leader: NodeID, previous: LogIndex)
   case refusesProposal(index: LogIndex, SlotRefusal)
+  case keepsSlot(index: LogIndex)
   case follows(leader: NodeID, term: Term)
 
   init?(_ decision: Decision) {
@@ -155,6 +160,7 @@ enum Verdict: Hashable, Sendable {
       self = .refuses(candidate: candidate, term: term, reason, candidateLast: candidateLast, ownLast: ownLast)
     case .appendRejected(let leader, let previous, _, _): self = .rejectsAppend(leader: leader, previous: previous.index)
     case .slotRefused(let index, _, let reason): self = .refusesProposal(index: index, reason)
+    case .slotTaken(let index, let held, let proposed) where held != proposed: self = .keepsSlot(index: index)
     case .roleChanged(.follower, let term, let leader?): self = .follows(leader: leader, term: term)
     default: return nil
     }

@@ -232,6 +232,12 @@ struct Wording {
     case .wouldWin(let candidates, nil):
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
     case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
+    case .wouldForward(let node, let hasStaleSlots):
+      (
+        node,
+        "would not use the fast track: it \(hasStaleSlots ? "has a stale self-approved entry" : "assumes that it is behind the leader")"
+      )
+    case .staleSlot(let node, let index, let value): (node, "has \(value.phrase) at index \(index), but does not vote for a stale proposal")
     case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
     case .wouldCommit(let entry, let commits):
       (
@@ -239,12 +245,10 @@ struct Wording {
         "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
       )
     case .wouldEnd(_, let outcome): (nil, "if this event is followed only by deliveries in order, \(outcome.text)")
-    case .noFastCommit(_, _, _, .classicTrack):
-      (
-        nil,
-        "however, a value proposed now would not commit on the fast track. The leader proposes on the classic track, and no other node "
-          + "would use the fast track"
-      )
+    case .noFastCommit(_, _, _, .classicTrack): (nil, "however, no node would propose on it now. A leader never does")
+    case .noFastCommit(let leader, _, _, .soleVoter): (nil, "however, \(nodeName(leader)) is the only voter, so it needs no fast quorum")
+    case .noFastCommit(let leader, _, _, .leaderChanges):
+      (nil, "however, after a new proposal, \(nodeName(leader)) would lose its leadership \(Self.inOrder)")
     case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)):
       (nil, "however, a value proposed now at \(nodeName(proposer)) would lose index \(index) to another entry \(Self.inOrder)")
     case .noFastCommit(_, let voters, let needed, .missingVotes(let proposer)):
@@ -330,6 +334,7 @@ extension Wording {
     case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
     case .refusesProposal(_, .gateClosed(_, let term)): "cannot cast a fast vote, because it has no entry from term \(term) yet"
     case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
+    case .keepsSlot(let index): "would not vote for a new proposal at index \(index), because it would already have another value there"
     case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because it accepts proposals only up to index \(last)"
     }
   }

@@ -52,6 +52,8 @@ struct FastTrackQuestion: Question {
       for case .decision(proposer, .classicProposed(_, let reason)) in cluster.facts(proposingAt: proposer) {
         findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
       }
+      findings.add(
+        facts(cluster.replica(of: proposer).map { .wouldForward(node: proposer, hasStaleSlots: $0.hasStaleSlots) }), to: proposer)
     }
     for voter in voters where !best.voters.contains(voter) && (voter != leader || !cluster.faults(of: leader).isEmpty) {
       if let refusal = best.refusals[voter] {

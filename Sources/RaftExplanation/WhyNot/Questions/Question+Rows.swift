@@ -49,7 +49,10 @@ extension Question {
     {
       return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
     }
-    let missing: [Claim] = facts(.replyMissing(node: voter, receiver: receiver, quorum: quorum))
+    var missing: [Claim] = facts(.replyMissing(node: voter, receiver: receiver, quorum: quorum))
+    if case .fastVotes(let index) = quorum, let entry = cluster.node(voter)?.entry(at: index) {
+      missing += facts(.staleSlot(node: voter, index: index, value: EntryValue(entry)))
+    }
     if forecast.origins[voter] != nil {
       return missing + pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)]
     }

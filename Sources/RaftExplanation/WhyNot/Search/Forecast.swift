@@ -93,7 +93,10 @@ struct FastProbe {
     case lostIndex(LogIndex, proposer: NodeID)
     /// Too few votes reach the leader.
     case missingVotes(proposer: NodeID)
-    /// No single cause is certain. For example, the leader changes or the votes arrive too late.
+    /// The leader's own copy is a majority, so the classic track commits in the same step.
+    case soleVoter
+    case leaderChanges
+    /// No single cause is certain. For example, the votes arrive too late.
     case other
   }
 
@@ -113,7 +116,7 @@ struct FastProbe {
     switch hindrance {
     case .classicTrack: 0
     case .lostIndex: 1
-    case .missingVotes, .other: 2
+    case .missingVotes, .soleVoter, .leaderChanges, .other: 2
     }
   }
 
@@ -148,16 +151,22 @@ struct FastProbe {
     }
     voters = heard.filter { cluster.isVoter($0, at: leader) }.sorted()
     let after: RunningNode? = forecast.end.running(leader)
-    if after?.term != before.term || after?.fastStatus.closedReason != nil {
+    if after?.term != before.term || after?.role != .leader {
+      hindrance = .leaderChanges
+    } else if after?.fastStatus.closedReason != nil {
       hindrance = .other
     } else if hasRival {
       hindrance = index <= leading?.lastLogIndex ?? 0 ? .lostIndex(index, proposer: proposer) : .other
+    } else if voters.count < before.fastCommitQuorum(voters: before.tracker.voterNodes.count) {
+      hindrance = .missingVotes(proposer: proposer)
     } else {
-      hindrance =
-        voters.count < before.fastCommitQuorum(voters: before.tracker.voterNodes.count) ? .missingVotes(proposer: proposer) : .other
+      hindrance = before.tracker.voterNodes == [leader] ? .soleVoter : .other
     }
     for case .decision(let node, .slotRefused(index, content, let reason)) in forecast.facts where node != leader {
       refusals[node] = .refusesProposal(index: index, reason)
+    }
+    for case .decision(let node, .slotTaken(index, let held, content)) in forecast.facts where node != leader && held != content {
+      refusals[node] = .keepsSlot(index: index)
     }
   }
 }
