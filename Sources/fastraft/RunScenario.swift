@@ -13,7 +13,7 @@ struct RunScenario: ParsableCommand {
     usage: Fastraft.runUsage,
     discussion: """
       Prints each event with its explanation. If an expectation or a safety property fails, it reports the first failure with its file and \
-      line, and exits with status 1. --trace writes a trace for validation against a TLA+ specification. The etcd format is for \
+      line, and exits with status 1. --trace writes a state trace for validation against a TLA+ specification. The etcd format is for \
       etcd/raft's specification, and covers only classic Raft. The full format also covers the fast track and all other features, and can \
       be checked with fastraft validate.
       """)

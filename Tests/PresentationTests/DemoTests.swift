@@ -33,6 +33,7 @@ import Testing
     let run = driver.application.run
     #expect(run.cluster.network.messages.count { $0.message.to == 3 } == (drops ? 0 : 1))
     #expect(try ShareToken.open(try ShareToken(run).text).run.settings.dropsWhenDown == drops)
+    #expect(driver.shows("S3 down") == drops)
     guard !drops else { return }
     driver.command("deliver 1>3")
     let rows = lines(driver)
@@ -84,6 +85,26 @@ import Testing
   @Test("the logs show the leader's next and match index during a repair") func repair() throws {
     let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\ncampaign 2\nplay until leader 2")
     #expect(driver.shows("next match") && lines(driver).count { $0.hasSuffix("    2     0 │") } == 2)
+  }
+
+  @Test("an index that is listed for both tracks says what each row counts") func bothTracks() {
+    let driver = ScreenDriver.opening()
+    driver.type("p\nL")
+    let rows = lines(driver, 240, 60).filter { $0.contains("index 2 x ") }
+    #expect(rows.count == 2 && rows.first?.contains("3 votes") == true && rows.last?.contains("1 ack") == true)
+  }
+
+  @Test("an election is suggested only at a node that can win it", arguments: [(2, true), (3, false)])
+  func electionHint(node: Int, canWin: Bool) throws {
+    let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\ncut 1 3\npropose 1 x\nsettle\ncrash 1\nheal\ndrop all")
+    driver.type("G" + String(repeating: "k", count: 3) + String(repeating: "j", count: node - 1))
+    #expect(driver.picture(200, 50).contains("to start an election at S\(node)") == canWin)
+  }
+
+  @Test("a race names the proposal that its verdict is about, and offers its other views at 80x24") func raceVerdict() {
+    let driver = ScreenDriver.opening()
+    driver.type("FPL")
+    #expect(driver.picture(120, 36).contains(/wins by \d+ ms for ‘[xy]’/) && driver.picture(80, 24).contains("E view"))
   }
 
   @Test("clicking a node offers its actions") func menu() throws {

@@ -59,7 +59,8 @@ import Testing
     let driver = try ScreenDriver()
     let main = driver.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or heal  Space one way only"), ("w", "j k lines  Space scroll"), ("W", "Tab next topic"), ("R", "h l elections"),
+      ("c", "Enter cut or reconnect  Space one way only"), ("w", "j k lines  Space scroll"), ("W", "Tab next topic"),
+      ("R", "h l elections"),
       ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k scroll"),
       (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "j k scroll"),
     ] {

@@ -17,6 +17,17 @@ import Testing
     application.frame(size: Size(width: width, height: height), glyphs: .unicode).picture() + "\n"
   }
 
+  @Test("The next and match index stay in view when the repair reaches an early entry", arguments: [(80, 24), (100, 30), (120, 36)])
+  func repair(width: Int, height: Int) throws {
+    var application = try application("log-repair")
+    var pictures: [String] = []
+    for _ in 0..<12 {
+      pictures.append(picture(&application, width, height))
+      application.handle(.enter)
+    }
+    #expect(pictures.contains { $0.contains(/S1 follower.*(\s3\s+0|\n?.*next 3, match 0)/) })
+  }
+
   @Test("Enter advances to a question, and answering it shows the question again with the right answer marked")
   func reading() throws {
     var application = try application("the-fast-track")

@@ -40,10 +40,7 @@ import Testing
     driver.type("]]]]]")
     driver.wait(8000)
     #expect(driver.application.run.cursor > 3000)
-    var run = driver.application.run
-    run.seek(to: try #require(run.records(1...run.cursor).last { !$0.isRoutine }).number)
-    let headline = try #require(run.headline(run.clusterView()))
-    #expect(run.cursor < 100 && driver.shows(headline.lead))
+    #expect(driver.shows("learns from S1 that the log is committed up to index 2"))
     #expect(driver.shows("S1 commits x FAST, 2 delays"))
     driver.type(" hl")
     #expect(driver.shows("S1 commits x FAST, 2 delays"))

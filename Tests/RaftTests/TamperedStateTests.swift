@@ -63,7 +63,7 @@ import Testing
         == "leads term 2 without a quorum of grants")
     var classic = try Classic.led(3)[2].replica
     classic.log.fast = 1
-    #expect(violation(of: classic) == "the fast path is off, but 0 slots are filled, and 1 is committed fast")
+    #expect(violation(of: classic) == "the fast track is off, but 0 slots are filled, and 1 is committed fast")
   }
 
   @Test func leader() throws {

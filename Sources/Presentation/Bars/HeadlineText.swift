@@ -56,14 +56,15 @@ extension HeadlineText {
       return "Press \(keys.name(of: .forward)) to \(isWrite ? "complete the next write" : "deliver the next message")."
     }
     guard let node = run.cluster.running(context.ui.selectedNode) else { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
-    if view.leader == nil {
-      return node.role == .leader || node.replica.campaignRejectionReason() != nil
-        ? "Press \(keys.name(of: .playPause)) to let time pass." : "Press \(keys.name(of: .campaign)) to start an election at \(selected)."
+    if view.leader == nil && node.role != .leader && node.replica.campaignRejectionReason() == nil && run.cluster.mayWin(node.replica.id) {
+      return "Press \(keys.name(of: .campaign)) to start an election at \(selected)."
     }
     if !view.network.sides.isEmpty {
       return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
     }
-    guard run.cluster.acceptsProposal(at: context.ui.selectedNode) else { return "Press \(keys.name(of: .playPause)) to let time pass." }
+    guard view.leader != nil, run.cluster.acceptsProposal(at: context.ui.selectedNode) else {
+      return "Press \(keys.name(of: .playPause)) to let time pass."
+    }
     return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
   }
 }

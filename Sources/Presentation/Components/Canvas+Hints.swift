@@ -25,6 +25,9 @@ extension Canvas {
   /// Draws a line of clickable, widely spaced hints inside a pane, truncated to fit.
   mutating func writeHints(_ keyHints: [KeyHintSpec], keyStyle: Style = Style(.dim), row: Int, in rect: Rect) {
     var line = StyledText()
+    var keyHints: [KeyHintSpec] = keyHints
+    // Leave a hint out rather than cut it.
+    while keyHints.count > 1 && hints(keyHints).reduce(-3, { $0 + glyphs.show($1.text).columns + 3 }) > rect.width { keyHints.removeLast() }
     for hint in hints(keyHints) {
       if !line.isEmpty { line.append("   ", .dim) }
       line.append(hint.keyText, keyStyle)

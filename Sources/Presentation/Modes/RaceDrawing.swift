@@ -53,9 +53,12 @@ struct RaceDrawing {
       guard view == chosen || least + 2 <= spare else { break }
       (heights[view], spare) = (least, spare - least)
     }
+    if let rows = heights[.logs], heights.count > 1, spare >= nodeCount + 12 {
+      (heights[.logs], spare) = (rows + nodeCount + 2, spare - nodeCount - 2)
+    }
     // The bars keep their share whatever they hold, so that the clusters don't move.
     var free: Rect = area
-    drawBars(in: free.takeBottom(6 + min(max(spare, 0), 4) + max(spare - 4, 0) / 2))
+    drawBars(in: free.takeBottom(6 + min(max(spare, 0), 4) + min(max(spare - 4, 0) / 2, 4)))
     let order: [RaceMode.View] = RaceMode.View.allCases.filter { heights[$0] != nil }
     for view in order.dropFirst().reversed() { draw(view, in: free.takeBottom(heights[view] ?? 0)) }
     draw(order[0], in: free)
@@ -120,13 +123,14 @@ struct RaceDrawing {
         role: .leader)
     }
     if let waitText = row.waitText { return Banner(text: "No winner: \(waitText)", role: .candidate) }
-    guard let lead = RaceLead.latest(mode.race.rows, unit: mode.unit) else {
+    guard let (lead, tag) = RaceLead.latest(mode.race.rows, unit: mode.unit) else {
       return Banner(text: "\(nodeName(row.request.client)) proposes \(row.tag)", role: .text)
     }
     guard let track = lead.track else {
-      return Banner(text: mode.race.rows.count > 1 ? "The last proposal is a tie" : "It is a tie", role: .text)
+      return Banner(text: "\(mode.race.rows.count > 1 ? "‘\(tag)’" : "It") is a tie", role: .text)
     }
-    return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)", role: lead.role)
+    let scope: String = mode.race.rows.count { $0.proposedAt == row.proposedAt } > 1 ? " for ‘\(tag)’" : ""
+    return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)\(scope)", role: lead.role)
   }
 
   /// Whether the leader has crashed or changed since the last proposal committed.

@@ -28,12 +28,13 @@ struct RaceLead {
     }
   }
 
-  /// Returns the winning track's lead for the most recent proposal. If several proposals were made simultaneously, uses the one with the
+  /// Returns the most recent proposal's value and lead. If several proposals were made simultaneously, uses the one with the
   /// largest margin. Returns nil until both clusters have committed all of those proposals.
-  static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
+  static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> (lead: RaceLead, tag: String)? {
     let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }
     guard last.allSatisfy({ $0.marginMilliseconds != nil }) else { return nil }
-    return last.max { abs($0.marginMilliseconds ?? 0) < abs($1.marginMilliseconds ?? 0) }.flatMap { RaceLead([$0], unit: unit) }
+    guard let row = last.max(by: { abs($0.marginMilliseconds ?? 0) < abs($1.marginMilliseconds ?? 0) }) else { return nil }
+    return RaceLead([row], unit: unit).map { ($0, row.tag) }
   }
 
   /// The leading track, or nil for a tie.

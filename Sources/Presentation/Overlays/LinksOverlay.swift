@@ -5,12 +5,12 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The link matrix, with senders as rows and receivers as columns. The user can cut or heal a link, or act on all of its messages at once.
+/// The link matrix, with senders as rows and receivers as columns. The user can cut or reconnect a link, or act on all of its messages at once.
 struct LinksOverlay: Component {
   static let place = "the link matrix"
   private static let cutting = [
-    KeyHintSpec(.cutBothWays, label: "cut or heal", help: "Cut or heal the link in both directions."),
-    KeyHintSpec(.cutOneWay, label: "one way only", help: "Cut or heal this direction only."),
+    KeyHintSpec(.cutBothWays, label: "cut or reconnect", help: "Cut or reconnect the link in both directions."),
+    KeyHintSpec(.cutOneWay, label: "one way only", help: "Cut or reconnect this direction only."),
   ]
   private static let moving = [KeyHintSpec.rows("row", place: .bar), KeyHintSpec(.columnLeft, .columnRight, label: "column", place: .bar)]
   private static let healing = [
@@ -25,15 +25,15 @@ struct LinksOverlay: Component {
   ]
   static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", openedBy: .links)
   static let bindings = [
-    KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or heal both directions."),
-    KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or heal one direction."),
+    KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or reconnect both directions."),
+    KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or reconnect one direction."),
     KeyBinding(onTop: [.character("i")], .isolate, "In the link matrix: isolate the selected row's node."),
     KeyBinding(onTop: [.character("e")], .deliverLink, "In the link matrix: deliver all messages on the link."),
     KeyBinding(onTop: [.character("S")], .releaseLink, "In the link matrix: release the link's held messages."),
   ]
   static let openingKey = OpeningKey(
     [.character("c")], .links, .network, "cut",
-    "Open the link matrix to cut or heal links, or to deliver all messages on a link."
+    "Open the link matrix to cut or reconnect links, or to deliver all messages on a link."
   ) { context in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
 
   /// Whether the cluster has a single node, and therefore no links.

@@ -10,15 +10,16 @@ package struct Control: Hashable, Sendable {
   /// Whether it is the button that moves the user on.
   package let isPrimary: Bool
   fileprivate let key: KeyEvent
+  fileprivate let action: Action?
 
   /// The name of the button's key.
   package var name: String { KeyName.text(key) }
 
-  fileprivate init(_ label: String, _ key: KeyEvent, isPrimary: Bool = false) {
+  fileprivate init(_ label: String, _ key: KeyEvent, action: Action? = nil, isPrimary: Bool = false) {
     // A hint may go on to explain itself after a semicolon.
     let short: Substring = label.prefix { $0 != ";" }
     self.label = short.count == 1 ? String(short) : short.prefix(1).uppercased() + short.dropFirst()
-    self.key = key
+    (self.key, self.action) = (key, action)
     self.isPrimary = isPrimary
   }
 }
@@ -55,7 +56,7 @@ extension ClusterScreen {
   /// Keeps the common buttons in the same places: the way back, the way on, and then up and down.
   private func arranged(_ controls: [Control], first: KeyEvent?) -> [Control] {
     func rank(_ control: Control) -> Int {
-      control.key == first ? 0 : control.isPrimary ? 1 : control.label == "Up" ? 2 : control.label == "Down" ? 3 : 4
+      control.key == first ? 0 : control.isPrimary ? 1 : control.action == .rowUp ? 2 : control.action == .rowDown ? 3 : 4
     }
     return (0...4).flatMap { place in controls.filter { rank($0) == place } }
   }
@@ -81,7 +82,9 @@ extension ClusterScreen {
       return spec.actions.compactMap { action in
         let keys: [KeyEvent] = keyMap.keys(of: action).filter { keyMap.action(for: $0, among: keyHints) == action }
         let label: String = spec.actions.count == 1 ? spec.label : Self.directions[action] ?? action.name
-        return keys.first.map { Control(label, $0, isPrimary: $0 == .enter || action == .confirm || (action == .forward && isReadOnly)) }
+        return keys.first.map {
+          Control(label, $0, action: action, isPrimary: $0 == .enter || action == .confirm || (action == .forward && isReadOnly))
+        }
       }
     }
   }
@@ -98,7 +101,9 @@ extension ClusterScreen {
       let names: [String] = spec.fixedKeys.split(separator: " ").map { String($0) }
       return names.compactMap { name in
         KeyName.key(name).map {
-          Control(names.count == 1 ? spec.label : $0 == .up ? "up" : $0 == .down ? "down" : name, $0, isPrimary: $0 == .enter)
+          let action: Action? = $0 == .up ? .rowUp : $0 == .down ? .rowDown : nil
+          let label: String = names.count == 1 ? spec.label : action.flatMap { Self.directions[$0] } ?? name
+          return Control(label, $0, action: action, isPrimary: $0 == .enter)
         }
       }
     }

@@ -90,7 +90,9 @@ extension ClusterScreen {
       guard bookmark != current.position, let record = run.record(of: run.cursor) else { continue }
       let hold: Double = Pace.hold(after: record)
       (current.position, current.pace) = (bookmark, Pace(at: record.time, holding: hold))
-      if !record.isRoutine { current.headline.add(eventHeadline, isUrgent: hold > 0 || !isPacing) }
+      // A delivery without a visible effect, such as a late acknowledgement, must not replace the news of a commit.
+      guard !record.isRoutine, record.delivered == nil || !isPacing || run.mainLine(of: run.cursor)?.kind != .neutral else { continue }
+      current.headline.add(eventHeadline, isUrgent: hold > 0 || !isPacing)
     }
     playback.scene = current
     return count > 0 || current.headline.shown != headline || (isMovingPicture && current.pace.time != time)

@@ -9,7 +9,9 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
   case transcript
 
   /// The panes of a cluster that Tab visits.
-  static let focusable: [Pane] = [.logs, .messages, .votes, .events]
+  static let focusable: [Pane] = [.logs] + lower
+  /// The panes that take turns below the logs when only one fits there.
+  static let lower: [Pane] = [.messages, .votes, .events]
 
   public var title: String {
     switch self {

@@ -12,7 +12,7 @@ package enum IgnoreCause: Hashable, Sendable {
     case .staleTerm(let term, let own, let isAnswered):
       "term \(term) is older than \(own)" + (isAnswered ? ", and it answers with its own" : "")
     case .fastPathOff: "the fast track is off (R17)"
-    case .senderHasFastPathOff: "its sender has the fast path off (R17)"
+    case .senderHasFastPathOff: "its sender has the fast track off (R17)"
     case .notLeader(let term): "only the leader of term \(term) counts votes"
     }
   }

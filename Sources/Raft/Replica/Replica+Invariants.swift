@@ -28,7 +28,8 @@ extension Replica {
     try invariant(
       log.applying <= log.committed, "index \(log.applying) was handed out to be applied, but only \(log.committed) is committed")
     try invariant(
-      slots.isEmpty && log.fast == 0, "the fast path is off, but \(slots.entries.count) slots are filled, and \(log.fast) is committed fast"
+      slots.isEmpty && log.fast == 0,
+      "the fast track is off, but \(slots.entries.count) slots are filled, and \(log.fast) is committed fast"
     )
   }
 

@@ -121,10 +121,10 @@ package struct Replica: Sendable {
     let wasFast = initial.hardState.incarnation > 0 || !initial.slots.isEmpty || newest?.content.isNone == false
     if config.enableFastPath {
       if !wasFast && newest != nil {
-        throw .fastPathMismatch("storage was written with the fast path off; enableFastPath must stay off (R17)")
+        throw .fastPathMismatch("storage was written with the fast track off; enableFastPath must stay off (R17)")
       }
     } else if wasFast {
-      throw .fastPathMismatch("storage was written with the fast path on; enableFastPath must stay on (R17)")
+      throw .fastPathMismatch("storage was written with the fast track on; enableFastPath must stay on (R17)")
     }
   }
 

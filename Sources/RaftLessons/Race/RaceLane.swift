@@ -5,8 +5,8 @@ import RaftSimulation
 /// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
 ///
 /// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The run's journal records
-/// only inputs, so a retry counts as a new request and is not deduplicated. To avoid committing a value twice, the client never retries
-/// while an earlier attempt is still making progress.
+/// only inputs, so a retry counts as a new request and is not deduplicated. The client never retries while an earlier attempt is making
+/// progress, but a new leader may still commit an attempt that seemed lost, and the value then commits twice.
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {

@@ -36,6 +36,15 @@ extension Cluster {
     return voters.voteResult { id in reach.contains(id) && self.node(id)?.isDiskStalled != true } == .won
   }
 
+  /// Whether the node can reach a quorum of voters whose logs are no more up to date than its own.
+  package func mayWin(_ id: NodeID) -> Bool {
+    guard let replica = running(id)?.replica else { return false }
+    let reach: [NodeID] = reach(of: id)
+    return replica.tracker.config.voters.voteResult { voter in
+      reach.contains(voter) && running(voter).map { replica.log.lastPosition.isUpToDate(with: $0.replica.log.lastPosition) } == true
+    } == .won
+  }
+
   /// Whether some node could become or remain leader. If not, further ticks cannot make progress.
   package var isQuorumAlive: Bool { nodes.contains(where: reachesQuorum) }
 

@@ -139,7 +139,7 @@ enum EventDecoder {
 
   private static func index(_ field: Field, _ fields: Fields) throws(LineError) -> Int {
     let index: Int = try fields.require(field, try fields.number(field))
-    guard index > 0 else { throw LineError("\"\(field.key)\" is below 1, so \(PrintingMistakes.indexesFromZero)") }
+    guard index > 0 else { throw LineError("\"\(field.key)\" is below 1, so \(PrintingMistakes.indexesFromZero)", isIndexBelowOne: true) }
     return index
   }
 

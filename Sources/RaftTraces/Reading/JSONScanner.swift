@@ -3,8 +3,11 @@ struct LineError: Error {
   let cause: String
   /// Whether the line is not valid JSON, as happens when two threads print at once. Otherwise the print statement is wrong.
   let isGarbled: Bool
+  let isIndexBelowOne: Bool
 
-  init(_ cause: String, isGarbled: Bool = false) { (self.cause, self.isGarbled) = (cause, isGarbled) }
+  init(_ cause: String, isGarbled: Bool = false, isIndexBelowOne: Bool = false) {
+    (self.cause, self.isGarbled, self.isIndexBelowOne) = (cause, isGarbled, isIndexBelowOne)
+  }
 }
 
 /// The type and byte range of a JSON value within its line.

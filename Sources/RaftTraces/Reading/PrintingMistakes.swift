@@ -36,7 +36,7 @@ struct PrintingMistakes: Sendable {
   mutating func addDamaged(_ name: EventDecoder.Name?, _ error: LineError, at place: String) {
     let problem: String = "\(place): \(error.cause)"
     // An index of 0 after valid ones is the traced program's own bug.
-    if error.cause.hasSuffix(Self.indexesFromZero) && (name == .log || counts[name?.rawValue ?? 0].valid == 0) { add(problem) }
+    if error.isIndexBelowOne && (name == .log || counts[name?.rawValue ?? 0].valid == 0) { add(problem) }
     if !error.isGarbled { invalid = invalid ?? problem }
     let kind: Int = name?.rawValue ?? counts.count - 1
     counts[kind].damaged += 1

@@ -6,23 +6,25 @@ import RaftVerification
 struct ValidateCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "validate",
-    abstract: "Validate traces against the TLA+ specification with the TLC model checker.",
+    abstract: "Validate state traces against the TLA+ specification with TLC.",
     usage: "fastraft validate <file> ... | fastraft validate --seeds <count> [--classic] [--break <rule>]",
     discussion: """
-      Each file is a scenario, or a trace written by fastraft run --trace-form full. TLC reports the first event that the specification \
-      does not allow. TLC requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless that file is in the .build directory.
+      Each file is a scenario, or a state trace written by fastraft run --trace-form full. TLC reports the first event that the \
+      specification does not allow. TLC requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless that file is in \
+      the .build directory.
 
       Exit status: 0 all traces are accepted; 1 a trace is rejected; 2 a file is unusable, or TLC is missing; 64 a bad argument.
       """,
     aliases: ["traces"])
 
   @Argument(
-    help: ArgumentHelp("Traces, scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
+    help: ArgumentHelp("State traces, scenario files, or names of built-in scenarios.", valueName: "file"),
+    completion: Completions.scenarios)
   var files: [String] = []
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Generate this many random schedules, as fastraft soak does, and validate their traces.", valueName: "count"))
+    help: ArgumentHelp("Generate this many random schedules, as fastraft soak does, and validate them.", valueName: "count"))
   var seeds = 0
 
   @Option(name: .long, help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))

@@ -81,6 +81,7 @@ actor Supervisor {
       if restarted.contains(node) { return report("\(words). It stays down") }
       throw NodeError(words)
     }
+    // Every release of `fastraft` looks for the end of this line, so it must not change.
     report("node \(node) ended \(process.ending); restarting it")
     try start(node)
   }

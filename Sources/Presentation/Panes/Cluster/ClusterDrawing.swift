@@ -26,10 +26,11 @@ struct ClusterDrawing {
     let wave = WaveCaption(view)
     Panel(StyledText(title + (wave.delay.map { ": delay \($0)" } ?? ""), .title, .bold))
       .draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    let hidden: Int = draw(in: rect.inset(), places: &places, on: &canvas)
+    let (hidden, isStacked): (Int, Bool) = draw(in: rect.inset(), places: &places, on: &canvas)
     var key: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more in flight", .warning)] : []
     if let caption = wave.text(width: rect.width - 5) {
       key.append(StyledText(caption, .text))
+      if isStacked { key.append(StyledText("+1: one more follows", .dim)) }
     } else {
       if view.messages.contains(where: { $0.status == .blocked }) { key.append(StyledText("ø", .linkCut) + StyledText(" blocked", .dim)) }
       if view.messages.contains(where: { $0.isRoutine }) { key.append(StyledText("●", .message) + StyledText(" heartbeat", .dim)) }
@@ -39,11 +40,11 @@ struct ClusterDrawing {
     canvas.writeLegend(key, below: rect)
   }
 
-  /// - Returns: The number of messages in flight that did not fit.
-  private func draw(in room: Rect, places: inout TokenPlaces, on canvas: inout Canvas) -> Int {
+  /// - Returns: The number of messages in flight that did not fit, and whether a token stands for several.
+  private func draw(in room: Rect, places: inout TokenPlaces, on canvas: inout Canvas) -> (hidden: Int, isStacked: Bool) {
     guard let geometry = ClusterGeometry(view, in: room) else {
       drawList(in: room, on: &canvas)
-      return view.messages.count { $0.status != .blocked }
+      return (view.messages.count { $0.status != .blocked }, false)
     }
     let cuts: [(text: StyledText, rect: Rect)] = cutLabels(geometry, in: room, canvas.glyphs)
     let tokens = TokenLayout(
@@ -69,7 +70,7 @@ struct ClusterDrawing {
       }
       canvas.hit(item.rect, .message(item.token.message.number))
     }
-    return tokens.hiddenCount
+    return (tokens.hiddenCount, tokens.items.contains { $0.symbol == nil && $0.token.otherCount > 0 })
   }
 
   /// Marks the way ahead of each token with dim dots, and then the way behind it with bright ones.

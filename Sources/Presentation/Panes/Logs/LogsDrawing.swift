@@ -102,13 +102,23 @@ struct LogsDrawing {
       if showsProgress, let progress = node.progress {
         let text: String = "\(progress.next)".padded(toColumns: 5, .right) + "\(progress.match)".padded(toColumns: 6, .right)
         canvas.write(StyledText(text, .leader), row: line, column: table.width, in: rect)
+      } else if let progress = node.progress {
+        // Without their own columns, the indexes go below the node's name, or else after its last entry if there is room.
+        let text = StyledText(" next \(progress.next), match \(progress.match) ", .leader)
+        let filled: Int = columns.columns.lastIndex { node.cells[$0.position].state != .empty }.map { $0 + 1 } ?? 0
+        let end: Int = columns.columns.prefix(filled).reduce(labelWidth) { $0 + $1.width + 1 }
+        if step > 1 && margin == 0 && line + 1 < rect.height - footer.count && Self.wallCount(view) == 0 {
+          canvas.write(text, row: line + 1, in: rect)
+        } else if end + text.columns <= rect.width {
+          canvas.buffer.write(text, row: line, aligned: .right, in: rect)
+        }
       }
       line += 1
     }
     for (offset, text) in footer.enumerated() { canvas.write(text, row: max(rect.height - footer.count, line) + offset, in: rect) }
   }
 
-  /// The next and match indexes give way if they would push a highlighted entry out of view.
+  /// The columns for the next and match indexes give way if they would push a highlighted entry out of view.
   private func hasRoomForProgress(width: Int, _ glyphs: GlyphSet) -> Bool {
     guard width >= 36 else { return false }
     guard !highlights.isEmpty else { return true }

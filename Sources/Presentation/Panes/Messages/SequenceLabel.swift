@@ -44,7 +44,7 @@ struct SequenceLabel {
   private func status(of group: MessageGroup, among statuses: [MessageView.Status]) -> String {
     let parts: [String] = statuses.compactMap { status in
       guard group.messages.contains(where: { $0.status == status }), let some = group.filter({ $0.status == status }) else { return nil }
-      if some.messages.allSatisfy({ $0.isReceiverDown }) && status == .blocked
+      if some.messages.allSatisfy({ $0.isReceiverDown }) && (status == .blocked || status == .lost)
         && (!group.isReply || some.messages.count == group.messages.count)
       {
         return "\(view.list(Set(some.messages.map { $0.to }).sorted())) down"

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftSimulation
 import TerminalUI
 
 /// Draws the vote tallies as a table with one line per log index and value, and one column per node.
@@ -58,6 +59,9 @@ struct VotesDrawing {
 
   private func result(_ option: VoteTally.Option, of tally: VoteTally) -> StyledText {
     switch tally.outcome {
+    // An index may be listed once for each track.
+    case .open where view.tallies.contains(where: { $0.title == tally.title && $0.purpose != tally.purpose }):
+      StyledText(counted(option.count, tally.purpose == .fastTrack ? "vote" : "ack"), .text, .bold)
     case .open: StyledText("\(option.count) of \(option.marks.count)", .text, .bold)
     case .reached where option.hasLost: StyledText()
     case .reached(let word): StyledText(word.count > Self.resultWidth ? glyphs.tick : word, .reached, .bold)

@@ -4,7 +4,7 @@ import Raft
 struct Focus: Sendable {
   var pane: Pane = .logs {
     didSet {
-      if [.messages, .votes, .events].contains(pane) { lowerPane = pane }
+      if Pane.lower.contains(pane) { lowerPane = pane }
       // The event list replaces the messages pane only while the event list has the focus.
       if lowerPane == .events && pane != .events { lowerPane = .messages }
       if pane != .messages { enlargesMessages = false }

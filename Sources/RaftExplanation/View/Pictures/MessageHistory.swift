@@ -10,6 +10,7 @@ public struct MessageHistory: Hashable, Sendable {
     var event: Int
     var wasReceived: Bool
     var changedNothing: Bool = false
+    var wasReceiverDown: Bool = false
   }
 
   /// What the messages of one broadcast, or the replies to it, have in common.
@@ -100,6 +101,8 @@ public struct MessageHistory: Hashable, Sendable {
       case .delivered(let item) where !item.isHeartbeat:
         let isIdle: Bool = item.message.kind == .appendResponse && !item.message.reject && record.facts.allSatisfy(Self.isIdle)
         messages.append(EndedMessage(item: item, event: record.number, wasReceived: true, changedNothing: isIdle))
+      case .lost(let item, .receiverDown) where !item.isHeartbeat:
+        messages.append(EndedMessage(item: item, event: record.number, wasReceived: false, wasReceiverDown: true))
       case .dropped(let item), .lost(let item, _):
         if !item.isHeartbeat { messages.append(EndedMessage(item: item, event: record.number, wasReceived: false)) }
       default: break

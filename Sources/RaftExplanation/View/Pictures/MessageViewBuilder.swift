@@ -70,6 +70,7 @@ struct MessageViewBuilder {
   mutating func view(of ended: MessageHistory.EndedMessage) -> MessageView {
     var view: MessageView = view(of: ended.item, status: .inFlight)
     view.status = ended.wasReceived ? .received : .lost
+    view.isReceiverDown = ended.wasReceiverDown
     view.endedIn = ended.event
     view.isRoutine = ended.changedNothing
     return view

@@ -50,10 +50,11 @@ struct ValueNames {
     label((entry.data.isEmpty ? registry.value(of: entry.content)?.displayText : nil) ?? entry.displayValue)
   }
 
-  /// Returns a label for a batch of entries: `x` or `x,y`, or `x…z` if there are more than two.
+  /// Returns a label for a batch of entries: `x` or `x,y`, or `x…z` if there are more than two. Equal ends would hide the
+  /// values between them, so such a batch is only counted.
   func label(_ entries: [Entry]) -> String {
     guard entries.count > 2, let first = entries.first, let last = entries.last else { return entries.map(label).joined(separator: ",") }
-    return "\(label(first))…\(label(last))"
+    return label(first) == label(last) ? "\(entries.count) entries" : "\(label(first))…\(label(last))"
   }
 
   /// The number of other values that were proposed for the index before this one.
