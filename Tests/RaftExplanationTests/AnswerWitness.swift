@@ -69,6 +69,8 @@ struct AnswerWitness {
   /// Checks the claim that a node cannot be elected, by trying a leadership transfer and several campaigns.
   private static func election(of subject: WhyNot.Subject, _ run: Run) -> String? {
     guard case .elect(let node) = subject else { return nil }
+    // Over a link that loses some messages, an attempt can succeed by luck.
+    if run.cluster.faults.contains(where: { if case .lossy(_, 1..<100) = $0 { true } else { false } }) { return nil }
     let attempts: [(String, [Input])] = [
       ("a transfer", [.transfer(to: node)]), ("two campaigns", [.campaign(node), .campaign(node)]),
       ("a wait and a campaign", Array(repeating: .tick(nil), count: run.settings.electionTicks) + [.campaign(node)]),

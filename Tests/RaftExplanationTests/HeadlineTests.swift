@@ -17,4 +17,10 @@ import Testing
     let headline = try #require(run.headline(run.clusterView()))
     #expect(headline.lead == "S1 commits ‘x’ at index 2." && headline.detail.hasPrefix(expected), "\(headline)")
   }
+
+  @Test("A side of a partition has a quorum only if its links work in both directions", arguments: [("", true), ("cut 3>2", false)])
+  func sideQuorum(cut: String, hasQuorum: Bool) throws {
+    let run = try Story("nodes=3 classic", "isolate 1\n\(cut)").run
+    #expect(run.clusterView().network.sides.map(\.hasQuorum) == [false, hasQuorum])
+  }
 }

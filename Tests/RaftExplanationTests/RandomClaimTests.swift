@@ -114,8 +114,9 @@ struct RandomRun {
 @Suite("Claims in random runs") struct RandomClaimTests {
   @Test("Every claim of every event holds", arguments: RandomRun.Kind.allCases) func events(kind: RandomRun.Kind) {
     var kinds: [String: Int] = [:]
-    // The extra seeds cover a leader that crashes as it commits, and a voter that changes its pre-vote.
-    for seed in Array(Seeds.range(usual: 6)) + [259, 617, 860] {
+    // The extra seeds cover removals that take effect in the middle of an event, merged and duplicated messages, a leader that crashes as
+    // it commits, and a voter that changes its pre-vote.
+    for seed in Array(Seeds.range(usual: 6)) + [95, 259, 342, 450, 454, 617, 860, 947] {
       var random = RandomRun(kind, seed: seed)
       for _ in 1...120 {
         let before = random.run.cluster
@@ -135,8 +136,9 @@ struct RandomRun {
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)
-    // The extra seeds cover advice that depends on timing, an election that needs two campaigns, and a winner that loses its own entry.
-    for seed in Array(Seeds.range(usual: 8)) + [187, 432, 552] {
+    // The extra seeds cover advice that depends on timing, a read through a removed leader, an election that needs two campaigns,
+    // and a winner that loses its own entry.
+    for seed in Array(Seeds.range(usual: 8)) + [187, 333, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }
       for claim in random.run.cluster.waitingRequests(countMax: .max).claims.joined() where !claim.holds(in: random.run.cluster) {

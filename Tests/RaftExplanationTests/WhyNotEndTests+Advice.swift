@@ -80,6 +80,13 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
       subject: .elect(2), isPossible: false, present: ["S3 ignores vote requests outside a leadership transfer until S1's lease expires"]),
+    // A removed node may not know that it was removed, and a removed leader's read index is ignored.
+    Case(
+      cluster: "nodes=3 classic", lines: "campaign 1; settle; isolate 3; remove 3; settle", subject: .elect(3), isPossible: false,
+      present: ["not a member of S1's configuration"]),
+    Case(
+      cluster: "nodes=3 classic leads-when-removed", lines: "campaign 2; settle; remove 2; settle; read 1 k", subject: .read(1),
+      isPossible: false, present: ["S2 is not a member of S1's configuration", "`transfer 1`"]),
     // The answer still gives the reason for a vote that was refused earlier.
     Case(
       lines:

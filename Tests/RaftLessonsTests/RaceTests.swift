@@ -67,6 +67,14 @@ import Testing
     #expect(row.fast.fallBacks.map(\.kind) == [.leaderProposed])
   }
 
+  @Test("A value that a removed node forwards is not blamed on missing votes") func forwarded() throws {
+    var settings = ClusterSettings(nodeCount: 3, seed: 7)
+    settings.options = .tuned
+    var race = Race(settings: settings)
+    for line in ["campaign 1", "settle", "remove 2", "settle", "propose 2 x", "play 200"] { try race.perform(line: line) }
+    #expect(try #require(race.rows.last).fast.fallBacks.map(\.kind) == [.notOpenToProposer])
+  }
+
   @Test("Competing proposals fall back to the classic track, each with a reason") func contention() throws {
     let race = try race(
       """

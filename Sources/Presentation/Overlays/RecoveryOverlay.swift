@@ -79,8 +79,7 @@ struct RecoveryOverlay: Component {
       lines += [
         StyledText(),
         StyledText(
-          "To see a recovery, crash the leader right after a fast commit, :drop all its messages, and start an election. "
-            + "The scenario leader-dies-after-fast-commit shows this. Press \(context.keys.name(of: .gallery)) to find it in the gallery.",
+          "The scenario leader-dies-after-fast-commit shows a recovery. Press \(context.keys.name(of: .gallery)) to find it in the gallery.",
           .explanation),
       ]
     }

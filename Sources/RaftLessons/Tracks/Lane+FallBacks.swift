@@ -10,6 +10,7 @@ extension Lane {
     guard cluster.settings.fastPath, case .decision(let node, let decision) = fact else { return }
     switch decision {
     case .fastProposed(_, let content, attempt: 1):
+      fastProposals.insert(content)
       if let position = latest(of: node, in: record) { contents[position] = content }
     case .classicProposed(_, let reason):
       if let position = latest(of: node, in: record) { addClassic(reason, to: position, record.number) }
@@ -85,8 +86,11 @@ extension Lane {
 }
 
 extension Lane {
-  /// Explains why a fast proposal was committed on the classic track before it could commit on the fast track.
+  /// Explains why a proposal was committed on the classic track, if no earlier decision did.
   func reason(for record: CommitRecord) -> FallBack {
+    guard fastProposals.contains(record.entry.content) else {
+      return FallBack(kind: .notOpenToProposer, text: "the value was not proposed on the fast track", event: record.event)
+    }
     let voters = cluster.running(record.committedBy)?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)
     let votes = votes[record.index] ?? []

@@ -13,6 +13,8 @@ struct Lane<Backend: LaneBackend>: Sendable {
   var losses: MessageLosses
   /// The content ID of each proposal, keyed by its position in ``proposals``.
   var contents: [Int: ContentID] = [:]
+  /// Every value that was proposed on the fast track, including a client's retries.
+  var fastProposals: Set<ContentID> = []
   var votes: [LogIndex: [Vote]] = [:]
   /// Whether a client at S1 proposes another value whenever the log is committed.
   var isLeaderBusy: Bool = false

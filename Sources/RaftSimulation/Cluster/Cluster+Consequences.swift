@@ -78,12 +78,13 @@ extension Cluster {
   /// Records why a node did not start an election.
   mutating func denyCampaign(at position: Int) {
     let (id, leader) = (nodes[position].id, leader)
-    let place = leader.flatMap { self.position(of: $0) }
-    let isVoterForLeader = place.flatMap { place in inspect(place) { $0.replica.tracker.config.voters.contains(id) } } == true
+    let leaderReplica = leader.flatMap { self.position(of: $0) }.flatMap { place in inspect(place) { $0.replica } }
     recordRejection(at: position) { replica in
       let rejection = replica.campaignRejectionReason()
-      // The leader may already count the node as a voter before the node has learned of the change.
-      if let leader, isVoterForLeader, rejection == .learner(id) || rejection == .stranger(id) {
+      // A leader that counts the node as a voter has either applied a promotion first, or has yet to apply a removal.
+      if let leader, let leaderReplica, leaderReplica.tracker.config.voters.contains(id), leaderReplica.log.applied > replica.log.applied,
+        rejection == .learner(id) || rejection == .stranger(id)
+      {
         return .promotionUnapplied(leader: leader)
       }
       return rejection

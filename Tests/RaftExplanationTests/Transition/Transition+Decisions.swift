@@ -108,8 +108,12 @@ extension Transition {
           return entries.first { $0.index == index }?.content ?? ContentID.none == report.content
         }
     case .recoveryEnded(let index, let grants):
-      let reported: [Entry] = answers.filter { grants.contains($0.voter) }.flatMap { $0.entries } + (before.node(id)?.slotEntries ?? [])
-      let reports: [ContentID] = reported.filter { $0.index == index }.map { $0.content }
+      // A voter counts once, even if the network duplicated its answer.
+      let reports: [ContentID] = grants.compactMap { voter in
+        let entries: [Entry] =
+          voter == id ? before.node(id)?.slotEntries ?? [] : answers.filter { $0.voter == voter }.flatMap { $0.entries }
+        return entries.first { $0.index == index }?.content
+      }
       let isMinority: Bool = reports.allSatisfy { content in 2 * reports.count { $0 == content } <= grants.count }
       let isReported: Bool = answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) }
       return (after.settings.boundsProposals ? isMinority : !isReported) && now(id) { $0.leadership?.fast.noop == index }
@@ -183,6 +187,10 @@ extension Transition {
     let facts: [Fact] = record.facts.prefix { $0 != .decision(leader, decision) } + [.decision(leader, decision)]
     for case .decision(leader, .fastVoteCounted(index, leader, let content, _, _, _)) in facts { votes[leader] = content }
     for vote in earlierVotes(at: index, of: leader) { votes[vote.voter] = vote.content }
+    // Once the leader has applied a removal, that node's vote no longer counts.
+    for case .decision(leader, .confChangeApplied(let state)) in facts {
+      votes = votes.filter { (state.voters + state.votersOutgoing).contains($0.key) }
+    }
     return votes
   }
 

@@ -104,7 +104,7 @@ extension Transition {
       return was(node) { $0.transferee == former } && now(node) { $0.transferee != former }
     case .handedOver(let node, let handover):
       return after.commits[handover.lostIndex].map { $0.entry.content != handover.content } == true
-        && (now(node) { $0.role == .leader && $0.log.lastIndex > handover.lostIndex } || sends(node) { $0.kind == .propose })
+        && (ever(node) { $0.role == .leader } && now(node) { $0.log.lastIndex > handover.lostIndex } || sends(node) { $0.kind == .propose })
     case .successorDemoted(let node, let successor): return now(node) { $0.transferee == noNode && !after.isVoter(successor, at: node) }
     case .unneeded(let node, let reason): return was(node) { isIgnored(by: $0, reason) }
     case .denied(let node, let reason): return ever(node) { isRejected(by: $0, reason) }

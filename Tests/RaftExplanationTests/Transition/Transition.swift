@@ -55,7 +55,9 @@ struct Transition {
       return Set(sent.filter { $0.sender == node && $0.message.kind == kind }.map { $0.message.to }).sorted() == receivers
     case .nothingSent: return sent.isEmpty
     case .proposalSent(let node, let index, let only):
-      let proposals: [InFlightMessage] = sent.filter { $0.sender == node && $0.message.kind == .fastProposal && $0.message.index == index }
+      let proposals: [InFlightMessage] = sent.filter {
+        $0.sender == node && $0.message.kind == .fastProposal && $0.message.entries.contains { $0.index == index }
+      }
       let receivers: Set<NodeID> = Set(proposals.map { $0.message.to })
       return only.map { receivers == [$0] } ?? ever(node) { $0.tracker.progress.ids.allSatisfy { $0 == node || receivers.contains($0) } }
     case .voteNotSent(let node): return !sent.contains { $0.sender == node && $0.message.kind == .fastVote && !$0.message.reject }

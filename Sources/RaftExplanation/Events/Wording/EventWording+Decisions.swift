@@ -199,7 +199,6 @@ extension EventWording {
         .because("The change is stored as an entry in the log. It takes effect at each node when that node applies it.")
     case .barrier:
       line(node, "appends a no-op at index \(position.index), which must commit before the fast track reopens", .membership, .r14)
-        .because("Votes cast under the old configuration must not count under the new one.")
     }
   }
 

@@ -60,8 +60,12 @@ extension Run {
         cut.contains(Link(from: $0, to: $1))
       } hasQuorum: { side in
         let running: [NodeID] = side.filter { !links.downNodes.contains($0) }
-        return members.voters.count(where: running.contains) >= members.classicQuorum
-          && members.votersOutgoing.count(where: running.contains) >= members.classicQuorumOutgoing
+        // A leader needs its links to the rest of the quorum to work in both directions.
+        return running.contains { leader in
+          let reached: [NodeID] = running.filter { !cut.contains(Link(from: leader, to: $0)) && !cut.contains(Link(from: $0, to: leader)) }
+          return members.voters.count(where: reached.contains) >= members.classicQuorum
+            && members.votersOutgoing.count(where: reached.contains) >= members.classicQuorumOutgoing
+        }
       }
     }
     network.impairedLinkCount = Set(links.impairments.map { min($0.link, $0.link.reversed) }).count

@@ -53,7 +53,10 @@ extension Cluster {
     for item in network.messages where item.message.kind == .propose { add(item.message.entries, at: item.sender, .message(item)) }
     for node in nodes { add(node.proposedEntries, at: node.id, .proposer) }
     for node in nodes { add(node.logEntries(from: node.knownCommit + 1), at: node.id, .log) }
-    for node in nodes { add(node.slotEntries.filter { $0.index > commits.lastIndex }, at: node.id, .slot) }
+    // Running nodes come first, so that a value is not reported as held up by a crash while another node has it.
+    for node in nodes.filter({ $0.isAlive }) + nodes.filter({ !$0.isAlive }) {
+      add(node.slotEntries.filter { $0.index > commits.lastIndex }, at: node.id, .slot)
+    }
     return found
   }
 }

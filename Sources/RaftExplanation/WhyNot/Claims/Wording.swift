@@ -99,7 +99,8 @@ struct Wording {
       (
         node,
         "ignores vote requests outside a leadership transfer "
-          + (node == leader ? "while it leads" : "until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
+          + (node == leader
+            ? "while it leads" : "until \(nodeName(leader))'s lease expires, after \(counted(ticks, "more tick")) of silence")
       )
     case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
     case .timeoutNowLost(_, let node):
@@ -258,7 +259,8 @@ struct Wording {
           + "\(counted(needed, "vote")), and "
           + (voters.isEmpty ? "none would reach the leader and count" : "only those from \(nodeNames(voters)) would count")
       )
-    case .noFastCommit(_, _, _, .other): (nil, "however, a value proposed now would not commit on the fast track \(Self.inOrder)")
+    case .noFastCommit(_, _, _, .other):
+      (nil, "however, a value proposed now would not commit on the fast track at its first attempt \(Self.inOrder)")
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
     case .wait(_, let wait): (nil, wait.isEnough ? "waiting is enough" : "if you only wait, \(wait.outcome)")

@@ -241,7 +241,8 @@ struct CommitQuestion: Question {
       }
     }
     let link: Link? = cluster.actingLeader.map { Link(from: request.id.client, to: $0) }
-    return [.proposalLost(request: request)] + claims(link.map { cluster.faults(on: $0, [.propose]) } ?? [])
+    return [.proposalLost(request: request)] + facts(link.map { .knowsNoLeader(node: $0.from) })
+      + claims(link.map { cluster.faults(on: $0, [.propose]) } ?? [])
   }
 
   /// Returns the deliveries and writes that would give a leader another vote or acknowledgement at or below the index in question. Deposed

@@ -21,6 +21,7 @@ struct ElectQuestion: Question {
     }
     if replica.role == .follower && !cluster.isVoter(id, at: id) { return nonVoter(findings) }
     if replica.role == .follower, addTransfer(to: &findings) { return findings }
+    findings.summary += facts(cluster.leader.map { .notMember(node: id, viewer: $0) })
     let opening: RecordingCluster = opening
     if opening.state.running(id)?.role == .follower {
       findings.summary += facts(replica.campaignRejectionReason().map { .cannotCampaign(node: id, denial: $0) })

@@ -39,7 +39,9 @@ struct ReadQuestion: Question {
 
   /// Says what the read is waiting for, without searching for a way forward.
   func summary(of read: ReadRequest) -> [Claim] {
-    let start: [Claim] = [.notYet(subject: .read(number))]
+    // A node ignores a read index from a leader that has been removed.
+    let ignored: NodeID? = read.index == nil && cluster.leader != read.node ? cluster.leader : nil
+    let start: [Claim] = [.notYet(subject: .read(number))] + facts(ignored.map { .notMember(node: $0, viewer: read.node) })
     if let index = read.index {
       let applied: LogIndex = cluster.node(read.node)?.application.appliedIndex ?? 0
       return start + [.readAwaitsApply(read: number, node: read.node, index: index, applied: applied)] + facts(.noLeader)
@@ -63,9 +65,11 @@ struct ReadQuestion: Question {
   private func noop(of leader: NodeID) -> LogIndex { cluster.replica(of: leader)?.leadership?.fast.noop ?? 0 }
 
   func action(in state: Cluster) -> Input? {
-    guard let leader = state.leader, let node = state.pendingRead(number)?.node, state.progress(of: node, at: leader) == nil else {
-      return nil
+    guard let leader = state.leader, let node = state.pendingRead(number)?.node else { return nil }
+    if !state.isVoter(leader, at: leader) {
+      return state.nodes.first { $0.isAlive && state.isVoter($0.id, at: leader) }.map { .transfer(to: $0.id) }
     }
+    guard state.progress(of: node, at: leader) == nil else { return nil }
     return state.replica(of: leader)?.tracker.config.voters.isJoint == true ? .leaveJoint : .member(MemberChange(kind: .add, node: node))
   }
 
