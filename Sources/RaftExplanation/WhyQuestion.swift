@@ -62,13 +62,14 @@ public enum WhyQuestion: Hashable, Sendable {
     return node.id
   }
 
-  /// The member with the lowest match index.
+  /// The member with the lowest match index, or with a shorter log than that after a disk fault.
   private static func laggard(in cluster: Cluster) -> NodeID {
     let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
     let rest = cluster.nodes.map { $0.id }.filter { $0 != cluster.leader }
     let members = rest.filter { !cluster.isRemoved($0) }
     let others = members.isEmpty ? rest : members
-    return others.min { (progress?[$0]?.match ?? .max) < (progress?[$1]?.match ?? .max) } ?? 1
+    func reach(_ id: NodeID) -> LogIndex { progress?[id].map { min($0.match, cluster.node(id)?.lastLogIndex ?? 0) } ?? .max }
+    return others.min { reach($0) < reach($1) } ?? 1
   }
 
   private static func mistake(_ words: [String], suggestion: String? = nil) -> CommandFailure {

@@ -79,7 +79,7 @@ import Testing
     driver.type("p")
     driver.press(.enter, .tab)
     driver.type("sF")
-    #expect(shows(driver, "skipped your 1 action on specific messages"))
+    #expect(shows(driver, "skipped 1 action that a race cannot repeat"))
   }
 
   @Test("A scenario keeps its title when it is saved") func title() throws {

@@ -93,7 +93,7 @@ struct RaceMode: Component {
       count == 0
       ? (run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
-      : "skipped your \(count) action\(count == 1 ? "" : "s") on specific messages; "
+      : "skipped \(count) action\(count == 1 ? "" : "s") that a race cannot repeat; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 

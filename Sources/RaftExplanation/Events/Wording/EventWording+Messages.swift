@@ -36,6 +36,7 @@ extension EventWording {
     case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
     case .heartbeatResponse where !message.context.isEmpty: "\(from) has answered a heartbeat that checks the leadership for a read."
     case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."
+    case .append where message.entries.isEmpty: "\(leading(message.from)). This append has no entries."
     case .append: "\(leading(message.from)). This append starts at index \(message.index + 1)."
     case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
     case .appendResponse where message.index == 0: "\(from) replied only to tell \(to) about term \(message.term)."

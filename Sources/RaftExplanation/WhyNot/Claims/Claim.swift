@@ -183,5 +183,12 @@ enum Verdict: Hashable, Sendable {
     return isCurrent ? .wouldRespond(node: id, verdict: self, overtaking: nil) : .wouldRespondLater(node: id, verdict: self)
   }
 
+  var isAboutProposal: Bool {
+    switch self {
+    case .refusesProposal, .keepsSlot: true
+    default: false
+    }
+  }
+
   var isGrant: Bool { if case .grants = self { true } else { false } }
 }

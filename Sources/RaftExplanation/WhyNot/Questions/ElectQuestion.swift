@@ -120,7 +120,7 @@ struct ElectQuestion: Question {
     }
     // A candidate that hears from a leader of its own term gives up, even if every voter would have granted its vote.
     if forecast.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
-      for case .follows(let leader, term) in forecast.verdicts(of: id).prefix(1) {
+      for case .follows(let leader, term) in forecast.verdicts(of: id).filter({ !$0.isAboutProposal }).prefix(1) {
         findings.add([afterOpening(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
       }
     }
