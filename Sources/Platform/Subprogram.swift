@@ -44,13 +44,19 @@ public final class Subprogram {
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     for (number, file) in files.enumerated() { posix_spawn_file_actions_adddup2(&actions, file, Int32(number)) }
+    var flags: Int32 = POSIX_SPAWN_SETSIGMASK
     if isIsolated {
-      guard let names: [String] = try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd") else {
-        throw StartError(description: "\(program): cannot list the open files in /dev/fd")
-      }
-      for file in names.compactMap({ Int32($0) }) where file >= files.count && fcntl(file, F_GETFD) == 0 {
-        posix_spawn_file_actions_addclose(&actions, file)
-      }
+      flags |= POSIX_SPAWN_SETPGROUP
+      #if canImport(Darwin)
+        flags |= POSIX_SPAWN_CLOEXEC_DEFAULT
+      #else
+        guard let names: [String] = try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd") else {
+          throw StartError(description: "\(program): cannot list the open files in /dev/fd")
+        }
+        // Close unused numbers too, because other threads may open sockets before the child starts. Those get the lowest free numbers.
+        let highest: Int32 = names.compactMap { Int32($0) }.max() ?? 0
+        for file in Int32(files.count)...highest + 1024 { posix_spawn_file_actions_addclose(&actions, file) }
+      #endif
     }
     // Give the child an empty signal mask. Worker threads block signals, and the child would otherwise inherit their mask.
     posix_spawnattr_init(&attributes)
@@ -58,7 +64,7 @@ public final class Subprogram {
     var mask: sigset_t = sigset_t()
     sigemptyset(&mask)
     posix_spawnattr_setsigmask(&attributes, &mask)
-    posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | (isIsolated ? POSIX_SPAWN_SETPGROUP : 0)))
+    posix_spawnattr_setflags(&attributes, Int16(flags))
     let words: [UnsafeMutablePointer<CChar>?] = ([program] + arguments).map { strdup($0) }
     let variables: [UnsafeMutablePointer<CChar>?] = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
     defer { for text in words + variables { free(text) } }

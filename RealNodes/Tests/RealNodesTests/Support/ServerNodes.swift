@@ -4,6 +4,7 @@ import Raft
 import RaftRecording
 import RaftServer
 import RaftStorage
+import Testing
 
 /// A state machine that records commands in the order in which they were applied.
 struct History: StateMachine {
@@ -119,7 +120,14 @@ actor ServerNodes {
     let run = runs.removeValue(forKey: id)
     run?.cancel()
     nodes[id] = nil
-    try await run?.value
+    guard let result = await run?.result else { return }
+    // A process that another test is starting holds a copy of the listening socket for a moment, and a restart could not bind the port.
+    try await eventually("the port is free") { @Sendable [port] in
+      let probe = LoopbackSocket()
+      defer { probe.hangUp() }
+      return !probe.connects(to: port + Int(id))
+    }
+    try result.get()
   }
 
   func end() async throws {
