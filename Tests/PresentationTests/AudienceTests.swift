@@ -13,6 +13,16 @@ import Testing
     #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
+  @Test("A lost race is not blamed on the leader's proposing, which both lanes share") func leaderProposes() throws {
+    let text = "cluster nodes=3 seed=764 fast inflight=1 tuned\ncampaign 1\nsettle\nadd 5\nstep 5\ncampaign 1\npropose 1 u"
+    var run = Run(settings: try Scenario.parse(text, file: "race").settings)
+    for line in text.split(separator: "\n").dropFirst() { _ = try run.perform(line: String(line)) }
+    let driver = ScreenDriver(ClusterScreen(run: run))
+    driver.type("FLLLLLL")
+    let picture = driver.picture(180, 50)
+    #expect(picture.contains(/CLASSIC by \d+ ms +│/) && picture.contains("classic track: S1 is the leader"), "\(picture)")
+  }
+
   @Test("A side of a partition counts only its voters") func learnerSide() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
     for line in ["campaign 1", "settle", "learner 4", "settle", "isolate 1"] { _ = try run.perform(line: line) }

@@ -60,7 +60,7 @@ import Testing
       "crash 3; propose 1 a; step 9; propose 2 b; step 2; propose 2 c; propose 4 d; step 7; propose 2 e; remove 2; step 28", "not commit",
       "‘e’ has lost its index to another value, and is waiting at S2 for another attempt. S2 is not a member of S1's configuration. ‘d’"),
     Case("nodes=3 fast", "isolate 3; propose 1 x; settle", "not lag 3", "It is missing leader-approved entry 2."),
-    Case("nodes=3 fast", "crash 1", "not fast", "Then the fast track opens, but faults leave too few voters for a fast commit."),
+    Case("nodes=3 fast", "crash 1", "not fast", "Then the fast track opens at S3, but faults leave too few voters for a fast commit."),
     Case("nodes=3 classic", "propose 1 x; drop all; crash 1; campaign 2; step 2", "not commit 2", "Then a no-op commits at index 2"),
     Case("nodes=3 classic", "lie 3; propose 1 x; settle; crash 3; restart 3; step 9", "not commit", "Run `propose 1 new`"),
     Case("nodes=3 fast", "read 1 k; drop all", "not read", "Read index rule"),

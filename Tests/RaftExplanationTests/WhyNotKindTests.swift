@@ -168,7 +168,8 @@ import Testing
   @Test("A leader decides no index until its leadership transfer times out") func handingOver() throws {
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
-    #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
+    #expect(
+      commit.headline.hasSuffix("S1 is transferring leadership to S4, so no new proposal gets into its leader-approved log meanwhile."))
     #expect(commit.ticks != nil && commit.advice?.outcome.hasPrefix("‘b’ commits at index 2") == true, "\(text(commit))")
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }

@@ -100,16 +100,17 @@ struct RaceBars {
       if row.hasWaited { return StyledText("waiting", .dim) }
       return StyledText(row.fast.isCommitted ? "classic pending" : row.classic.isCommitted ? "fast pending" : "both pending", .dim)
     }
-    let reason = row.fast.fallBacks.first.map { ": \(Self.word(for: $0.kind))" } ?? ""
+    let reason: String = row.fast.fallBacks.first.flatMap { Self.word(for: $0.kind) }.map { ": \($0)" } ?? ""
     return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
   }
 
   /// Returns a short reason why the fast track lost. The full reason is shown on the line below the bars.
-  private static func word(for kind: FallBack.Kind) -> String {
+  private static func word(for kind: FallBack.Kind) -> String? {
     switch kind {
     case .lostIndex, .splitVote: "contention"
     case .missingVotes: "votes missing"
-    case .leaderProposed: "leader proposed"
+    // A leader's proposal takes the classic track in both lanes, so that cannot explain a difference.
+    case .leaderProposed: nil
     case .notOpenToProposer: "fast track closed"
     case .acknowledgedFirst, .decidedAlone: "late votes"
     case .recovered: "new leader"

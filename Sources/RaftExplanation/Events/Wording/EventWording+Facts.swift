@@ -181,7 +181,7 @@ extension EventWording {
     case .transferReplaced(let node, let former): return abandons(node, former, " for a newer request")
     case .transferGivenUp(let node, let successor, let ticks):
       return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))")
-        .because("A leader accepts no proposals during a transfer, so it waits at most one election timeout.")
+        .because("A leader appends no proposals during a transfer, so it waits at most one election timeout.")
     case .handedOver(let node, let handover): return handedOver(node, handover)
     case .successorDemoted(let node, let successor): return abandons(node, successor, ", which is no longer a voter")
 

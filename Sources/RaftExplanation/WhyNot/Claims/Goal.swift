@@ -58,7 +58,7 @@ struct Goal: Hashable, Sendable {
     switch subject {
     case .commit(let index, _): end.commits[index].map { .commits(index, $0.value, end.settings.fastPath ? $0.track : nil) }
     case .elect(let node): .elected(node)
-    case .fastTrack: .fastTrackOpens
+    case .fastTrack: end.actingLeader.map { .fastTrackOpens($0) }
     case .read(let number):
       end.readAnswers.last { $0.request.number == number }.map { .reads($0.request.node, key: $0.request.key, value: $0.value) }
     case .lag(let node):
@@ -72,7 +72,7 @@ struct Outcome: Hashable, Sendable {
   enum Result: Hashable, Sendable {
     case commits(LogIndex, EntryValue, CommitTrack?)
     case elected(NodeID)
-    case fastTrackOpens
+    case fastTrackOpens(NodeID)
     case reads(NodeID, key: String, value: String?)
     case catchesUp(NodeID, leader: NodeID, last: LogIndex)
   }

@@ -102,7 +102,8 @@ struct Wording {
           + (node == leader
             ? "while it leads" : "until \(nodeName(leader))'s lease expires, after \(counted(ticks, "more tick")) of silence")
       )
-    case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
+    case .transferring(let leader, let node):
+      (leader, "is transferring leadership to \(nodeName(node)), so no new proposal gets into its \(approval)log meanwhile")
     case .timeoutNowLost(_, let node):
       (node, "has not campaigned, and no \(MessageKind.timeoutNow) is on its way to it")
 
@@ -249,7 +250,7 @@ struct Wording {
     case .noFastCommit(_, _, _, .classicTrack): (nil, "however, no node would propose on it now. A leader never does")
     case .noFastCommit(let leader, _, _, .soleVoter): (nil, "however, \(nodeName(leader)) is the only voter, so it needs no fast quorum")
     case .noFastCommit(let leader, _, _, .leaderChanges):
-      (nil, "however, after a new proposal, \(nodeName(leader)) would lose its leadership \(Self.inOrder)")
+      (nil, "however, \(Self.inOrder), a value proposed now would not commit fast, and \(nodeName(leader)) would lose its leadership")
     case .noFastCommit(_, _, _, .lostIndex(let index, let proposer)):
       (nil, "however, a value proposed now at \(nodeName(proposer)) would lose index \(index) to another entry \(Self.inOrder)")
     case .noFastCommit(_, let voters, let needed, .missingVotes(let proposer)):
@@ -408,7 +409,8 @@ extension Outcome {
           + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
       case .elected(let node): "\(nodeName(node)) is elected"
       case .fastTrackOpens where areFastProposalsOff: "the leader is ready for the fast track, but fast proposals are still switched off"
-      case .fastTrackOpens: "the fast track opens" + (lacksFastQuorum ? ", but faults leave too few voters for a fast commit" : "")
+      case .fastTrackOpens(let leader):
+        "the fast track opens at \(nodeName(leader))" + (lacksFastQuorum ? ", but faults leave too few voters for a fast commit" : "")
       case .reads(let node, let key, let value): "\(nodeName(node)) answers that \(Self.reading(key, value))"
       case .catchesUp(let node, let leader, _) where onlyRestarts:
         "\(nodeName(node)) is running again, and is up to date with \(nodeName(leader))"
