@@ -2,13 +2,14 @@
 
 import PackageDescription
 
-let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
+/// CI sets `FASTRAFT_STRICT=1`. Elsewhere a newer compiler's warning must not stop the build, and Xcode rejects the flag in a dependency.
+let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
 /// With `FASTRAFT_OPTIMIZED=1`, debug builds optimize the modules in which the tests spend most of their time.
 let optimized: [SwiftSetting] =
   Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))] : []
 
-/// Keeps a module from using all of Foundation just because one of its dependencies imports it.
+/// Makes each file import what it uses. Embedded Swift requires that, and it keeps all of Foundation from leaking in through a dependency.
 let explicitImports: [SwiftSetting] = strict + [.enableUpcomingFeature("MemberImportVisibility")]
 
 /// A product of another package. It is fetched only if one of `traits` is enabled.
@@ -35,7 +36,7 @@ let ncurses: [LinkerSetting] = [
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
 func module(
-  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = strict
+  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = explicitImports
 ) -> Target {
   .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: settings)
 }
@@ -55,11 +56,13 @@ let session: [Target.Dependency] = ["Raft", "RaftSession", "RaftSimulation"]
 
 let libraries: [Target] = [
   .target(name: "CChecksum"),
-  module("Raft", [], settings: strict + optimized),
+  module("Raft", [], settings: explicitImports + optimized),
   module("RaftCoding", ["CChecksum", "Raft"]),
   module("RaftObservation", ["Raft", logging, metrics]),
   module("RaftRecording", ["Raft", "RaftCoding"]),
-  module("RaftServer", ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking),
+  module(
+    "RaftServer", ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking,
+    settings: strict),
   module("RaftStorage", ["Raft", "RaftCoding"]),
   module("RaftTesting", ["Raft"]),
   // Separate from RaftServer, because BoringSSL takes longer to build than everything else.
@@ -68,7 +71,7 @@ let libraries: [Target] = [
     [
       "Raft", "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
       product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
-    ]),
+    ], settings: strict),
 ]
 
 let program: [Target] = [
@@ -93,14 +96,14 @@ let program: [Target] = [
       .map { "WebPage/\($0)" }),
   module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"], exclude: ["Lessons/BuiltIn"]),
   module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"], exclude: ["Scenarios/BuiltIn"]),
-  module("RaftSimulation", ["Raft", "TextFormats"], settings: strict + optimized),
-  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: strict + optimized),
+  module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
+  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: explicitImports + optimized),
   module("RaftTranscripts", ["Raft"]),
   module("RaftVerification", session + ["BuiltInFiles", "TextFormats"]),
-  module("TerminalUI", [], settings: strict + optimized),
+  module("TerminalUI", [], settings: explicitImports + optimized),
   module("TextFormats", []),
-  module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"], settings: explicitImports),
-  module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"], settings: explicitImports),
+  module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
+  module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
   module("WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
   .executableTarget(
     name: "fastraft",
