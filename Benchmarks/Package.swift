@@ -2,7 +2,7 @@
 
 import PackageDescription
 
-let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
+let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
 /// A separate package, so that the library is measured as its users build it: without mutant hooks or `unsafeFlags`.
 let package = Package(

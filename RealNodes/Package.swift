@@ -2,7 +2,7 @@
 
 import PackageDescription
 
-let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
+let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 let server: [Target.Dependency] = ["Raft", "RaftRecording", "RaftServer", "RaftStorage"].map { .product(name: $0, package: "fastraft") }
 
 /// The programs and tests that need swift-nio. They are a separate package, so that building `fastraft` or the core does not fetch it.
