@@ -1,3 +1,5 @@
+import TerminalUI
+
 extension KeyHintSpec {
   /// Returns the hints for the keys that close an overlay, including the key that opened it.
   static func close(_ label: String = "close", openedBy action: Action? = nil) -> [KeyHintSpec] {

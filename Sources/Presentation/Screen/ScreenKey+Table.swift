@@ -1,4 +1,5 @@
 import RaftSession
+import RaftSimulation
 import TerminalUI
 
 extension KeyBinding {

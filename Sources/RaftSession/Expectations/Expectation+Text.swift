@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 
 extension Expectation: CustomStringConvertible {
   /// The expectation as it is written after `expect` in a command.

@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 import TextFormats
 
 /// The naming scheme used to display message kinds. Commands accept the names of both schemes.

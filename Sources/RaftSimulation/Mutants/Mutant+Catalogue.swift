@@ -1,3 +1,5 @@
+import Raft
+
 extension Mutant {
   /// All mutants, in display order. The numbered mutants, such as `M4`, come first, followed by one mutant for each remaining safety check
   /// in the Raft core.

@@ -1,3 +1,5 @@
+import Raft
+
 extension Mutant {
   static let membershipGuards = [
     Mutant(

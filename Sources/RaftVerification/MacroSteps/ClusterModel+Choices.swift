@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 
 /// Executes the steps that are specific to the macro-step search.
 extension ClusterModel where Steps == MacroSteps {

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Reproduces the search's slow disks. A search can mix slow and fast disks, but a simulated cluster with slow disks queues the writes of
