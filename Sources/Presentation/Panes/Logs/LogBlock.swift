@@ -14,7 +14,8 @@ struct LogBlock {
   private var core: String {
     let gap: String = isPadded || glyphs.tick.count > 1 ? " " : ""
     let violation: String = cell.isViolation ? " !!" : ""
-    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.isKnown ? "" : "?" }
+    if !cell.hasEntry && cell.isViolation { return "missing !!" }
+    guard cell.hasEntry else { return cell.isKnown ? "" : "?" }
     var text: String = label
     if showsTerm, let term = cell.term { text += " t\(term)" }
     if showsTerm && !cell.isKnown && label != "?" { text += " t?" }
@@ -54,5 +55,13 @@ struct LogBlock {
     case .committed: Style(termRole ?? .committedFast, [.bold, .reverse])
     case .conflict: Style(.conflict, .reverse)
     }
+  }
+}
+
+extension LogCell {
+  /// The term of an entry that was given by its term alone, so that its value is made up from its index and term.
+  func bareTerm(at index: LogIndex) -> Term? {
+    guard let term, value == "\(index).\(term)" else { return nil }
+    return term
   }
 }

@@ -31,47 +31,80 @@ struct LogColumns {
     Density(isPadded: false, valueLength: 12, minimumWidth: 7, dropsOldTerms: true),
     Density(isPadded: false, valueLength: 8, minimumWidth: 7, dropsOldTerms: true),
   ]
-  /// The position in `densities` from which on columns are narrowed one by one.
-  private static let unpadded: Int = 2
+  /// Positions in `densities`.
+  private enum Level {
+    static let large: Int = 0
+    static let padded: Int = 1
+    static let unpadded: Int = 2
+    static let shortValues: Int = 3
+    static let withoutOldTerms: Int = 4
+    static let tightest: Int = 5
+  }
+
+  /// The least width of a column that shows only values or only terms.
+  private static let briefWidth: Int = 3
   /// The number of most recent log indexes that count as being under discussion. Their terms are always shown.
   private static let recentCount: Int = 2
 
   /// - Parameter isLarge: Whether there is room for blocks that are several rows high.
   init(_ view: ClusterView, width: Int, isLarge: Bool, glyphs: GlyphSet) {
-    var builder = Builder(view: view, glyphs: glyphs)
-    func excess(_ columns: [Column]) -> Int { columns.reduce(-1 - width) { $0 + $1.width + 1 } }
-    for level in (isLarge ? 0 : 1)..<Self.unpadded where view.columns.count * (Self.densities[level].minimumWidth + 1) <= width + 1 {
-      let columns: [Column] = view.columns.indices.map { builder.column($0, level: level) }
-      guard excess(columns) <= 0 else { continue }
-      (self.columns, emptyWidth) = (columns, Self.densities[level].minimumWidth)
+    var builder = Builder(view: view, width: width, glyphs: glyphs)
+    let paddedLevels = isLarge ? [Level.large, Level.padded] : [Level.padded]
+    for level in paddedLevels {
+      guard let all = builder.allColumns(level: level) else { continue }
+      columns = all
+      emptyWidth = Self.densities[level].minimumWidth
       return
     }
-    let last: Int = Self.densities.count - 1
-    // Start from the most compact form of all but the current columns, and keep as many columns as fit. An older entry that has just
-    // changed gets its value back, but not its term, or the columns would shift at almost every step.
-    var columns: [Column] = view.columns.indices.map { position in
-      if position >= view.columns.count - Self.recentCount { return builder.column(position, level: Self.unpadded + 1) }
-      return builder.column(position, level: view.nodes.contains { $0.cells[position].isNew } ? last - 1 : last)
-    }
-    while excess(columns) > 0 && columns.count > Self.recentCount { columns.removeFirst() }
-    if excess(columns) > 0 { columns = columns.map { builder.column($0.position, level: last) } }
-    while excess(columns) > 0 && columns.count > 1 { columns.removeFirst() }
-    // Give the space that is left back: first to the values, from the newest, and then to the terms.
-    for level in [last - 1, Self.unpadded + 1, Self.unpadded] {
-      for place in columns.indices.reversed() {
-        let wider: Column = builder.column(columns[place].position, level: level)
-        let growth: Int = wider.width - columns[place].width
-        if growth >= 0 && growth + excess(columns) <= 0 { columns[place] = wider }
-      }
-    }
-    (self.columns, emptyWidth) = (columns, Self.densities[last].minimumWidth)
+    let compact = builder.compactColumns()
+    columns = builder.widened(compact)
+    emptyWidth = Self.densities[Level.tightest].minimumWidth
   }
 
   private struct Builder {
     let view: ClusterView
+    let width: Int
     let glyphs: GlyphSet
     /// The labels for each length, which are computed when first needed.
     var labels: [Int: ValueLabels] = [:]
+
+    /// Returns every column at one density, or nil if they don't fit.
+    mutating func allColumns(level: Int) -> [Column]? {
+      let leastWidth = view.columns.count * (densities[level].minimumWidth + 1) - 1
+      guard leastWidth <= width else { return nil }
+      let columns = view.columns.indices.map { column($0, level: level) }
+      return spareWidth(columns) >= 0 ? columns : nil
+    }
+
+    /// Returns as many of the latest columns as fit in their compact forms.
+    mutating func compactColumns() -> [Column] {
+      var columns = view.columns.indices.map { column($0, level: compactLevel(at: $0)) }
+      while spareWidth(columns) < 0 && columns.count > recentCount { columns.removeFirst() }
+      if spareWidth(columns) < 0 { columns = columns.map { column($0.position, level: Level.tightest) } }
+      while spareWidth(columns) < 0 && columns.count > 1 { columns.removeFirst() }
+      return columns
+    }
+
+    /// Gives the space that is left back: first to the values, from the newest, and then to the terms.
+    mutating func widened(_ compact: [Column]) -> [Column] {
+      var columns = compact
+      for level in [Level.withoutOldTerms, Level.shortValues, Level.unpadded] {
+        for place in columns.indices.reversed() {
+          let wider = column(columns[place].position, level: level)
+          let growth = wider.width - columns[place].width
+          if growth >= 0 && growth <= spareWidth(columns) { columns[place] = wider }
+        }
+      }
+      return columns
+    }
+
+    /// An older entry that has just changed gets its value back, but not its term, or the columns would shift at almost every step.
+    private func compactLevel(at position: Int) -> Int {
+      if position >= view.columns.count - recentCount { return Level.shortValues }
+      return view.nodes.contains { $0.cells[position].isNew } ? Level.withoutOldTerms : Level.tightest
+    }
+
+    private func spareWidth(_ columns: [Column]) -> Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
 
     private mutating func labels(length: Int) -> ValueLabels {
       if let known: ValueLabels = labels[length] { return known }
@@ -90,7 +123,8 @@ struct LogColumns {
       let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
       let index: LogIndex = view.columns[position].index
       var column = Column(position: position, width: "\(index)".utf8.count, blocks: [])
-      var (hasBare, hasValue): (Bool, Bool) = (false, false)
+      var hasBare = false
+      var hasValue = false
       for node in view.nodes {
         let cell: LogCell = node.cells[position]
         // Most nodes have the same entry, and measuring one is slow.
@@ -99,14 +133,16 @@ struct LogColumns {
           continue
         }
         // Where space is short, an entry that was given by its term alone shows just that number, as in the Raft paper's figures.
-        let bare: String? = density.isPadded ? nil : cell.term.flatMap { cell.value == "\(index).\($0)" ? "\($0)" : nil }
-        if cell.hasEntry { (hasBare, hasValue) = (hasBare || bare != nil, hasValue || bare == nil) }
+        let bare: String? = density.isPadded ? nil : cell.bareTerm(at: index).map { "\($0)" }
+        if cell.hasEntry && bare != nil { hasBare = true }
+        if cell.hasEntry && bare == nil { hasValue = true }
         let block = LogBlock(
           cell: cell, label: bare ?? labels[cell.value], isPadded: density.isPadded, showsTerm: bare == nil && !isBrief, glyphs: glyphs)
         column.blocks.append(block)
         column.width = max(column.width, block.width(latestTerm: view.term))
       }
-      column.width = max(column.width, isBrief || hasBare && !hasValue ? 3 : density.minimumWidth)
+      let hasOnlyTerms = hasBare && !hasValue
+      column.width = max(column.width, isBrief || hasOnlyTerms ? briefWidth : density.minimumWidth)
       return column
     }
   }
