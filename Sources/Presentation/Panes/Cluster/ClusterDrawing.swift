@@ -15,10 +15,6 @@ struct ClusterDrawing {
   /// The run that the view shows, if it is simulated. The view alone does not say whether a node that is down is a voter.
   var run: Run?
 
-  /// With more tokens than this, their trails would cross too often to be of use.
-  private static let trailCountMax: Int = 12
-  private static let cutLabelCountMax: Int = 6
-
   /// Draws the pane with its border and caption.
   ///
   /// - Parameter places: Where the tokens were in the last frame. On return, where they are now.
@@ -42,15 +38,14 @@ struct ClusterDrawing {
 
   /// - Returns: The number of messages in flight that did not fit, and whether a token stands for several.
   private func draw(in room: Rect, places: inout TokenPlaces, on canvas: inout Canvas) -> (hidden: Int, isStacked: Bool) {
-    guard let geometry = ClusterGeometry(view, in: room) else {
+    guard let layout = ClusterLayout(view, at: time ?? view.time, in: room, after: places, glyphs: canvas.glyphs) else {
       drawList(in: room, on: &canvas)
       return (view.messages.count { $0.status != .blocked }, false)
     }
-    let cuts: [(text: StyledText, rect: Rect)] = cutLabels(geometry, in: room, canvas.glyphs)
-    let tokens = TokenLayout(
-      view, at: time ?? view.time, geometry, in: room, avoiding: cuts.map { $0.rect }, after: places, glyphs: canvas.glyphs)
+    let geometry = layout.geometry
+    let tokens = layout.tokens
     places = tokens.places
-    if tokens.items.count <= Self.trailCountMax { drawTrails(tokens.items, in: room, on: &canvas) }
+    for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
     for (side, strip) in zip(view.network.sides, geometry.sides) {
       canvas.buffer.write(caption(side, width: strip.width), row: 0, aligned: .center, in: strip)
       guard strip != geometry.sides.last else { continue }
@@ -60,7 +55,7 @@ struct ClusterDrawing {
     for node in view.nodes {
       if let box = geometry.boxes[node.id] { draw(node, in: box, on: &canvas) }
     }
-    for cut in cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
+    for cut in layout.cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
     for item in tokens.items {
       if let symbol = item.symbol {
         let style = Style(.linkCut, item.token.message.isRoutine ? .bold : [.bold, .reverse])
@@ -71,37 +66,6 @@ struct ClusterDrawing {
       canvas.hit(item.rect, .message(item.token.message.number))
     }
     return (tokens.hiddenCount, tokens.items.contains { $0.symbol == nil && $0.token.otherCount > 0 })
-  }
-
-  /// Marks the way ahead of each token with dim dots, and then the way behind it with bright ones.
-  private func drawTrails(_ items: [TokenLayout.Item], in room: Rect, on canvas: inout Canvas) {
-    for isBehind in [false, true] {
-      for item in items {
-        let (message, reached): (MessageView, Int) = (item.token.message, item.lane.distance(of: item.rect))
-        if !isBehind && (message.isRoutine || message.status != .inFlight) { continue }
-        let isBright: Bool = isBehind && !message.isRoutine
-        var last: Point?
-        for point in item.lane.points {
-          if let last, abs(point.x - last.x) < 2 && point.y == last.y { continue }
-          last = point
-          guard (item.lane.distance(of: point) < reached) == isBehind else { continue }
-          canvas.put(
-            isBright ? "•" : "·", Style(isBright ? message.content.role : .dim), column: point.x - room.x, in: room.row(point.y - room.y))
-        }
-      }
-    }
-  }
-
-  /// Returns a label near the middle of each link that is cut.
-  private func cutLabels(_ geometry: ClusterGeometry, in room: Rect, _ glyphs: GlyphSet) -> [(text: StyledText, rect: Rect)] {
-    var labels: [(text: StyledText, rect: Rect)] = []
-    for cut in view.network.cuts.prefix(Self.cutLabelCountMax) {
-      let text: StyledText = glyphs.show(StyledText("\(cut.text(in: view)) cut", .linkCut, .reverse))
-      let stops: [Rect] = TokenLane(NodeLink(from: cut.from, to: cut.to), geometry, in: room)?.stops(width: text.columns) ?? []
-      let order: [Rect] = stops[(stops.count / 2)...] + stops[..<(stops.count / 2)].reversed()
-      if let rect = order.first(where: { stop in labels.allSatisfy { $0.rect.intersection(stop).isEmpty } }) { labels.append((text, rect)) }
-    }
-    return labels
   }
 
   /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
@@ -161,5 +125,12 @@ struct ClusterDrawing {
       }
       canvas.write(line, row: row, in: room)
     }
+  }
+}
+
+extension ClusterDrawing {
+  init(_ context: RenderContext) {
+    let ui = context.ui
+    self.init(view: context.cluster, selectedNode: ui.selectedNode, time: ui.time, highlights: ui.highlights, run: context.source.run)
   }
 }

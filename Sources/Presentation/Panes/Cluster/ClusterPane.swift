@@ -24,11 +24,7 @@ struct ClusterPane: Component {
     // A still picture depends only on the current event, not on how the user got there.
     if context.ui.time == nil { places = TokenPlaces() }
     canvas.hit(rect, .pane(.logs))
-    ClusterDrawing(
-      view: context.cluster, selectedNode: context.ui.selectedNode, time: context.ui.time, highlights: context.ui.highlights,
-      run: context.source.run
-    )
-    .drawPane(in: rect, places: &places, on: &canvas)
+    ClusterDrawing(context).drawPane(in: rect, places: &places, on: &canvas)
   }
 
   /// The tokens' places are a result of drawing, so they don't make a cached picture out of date.

@@ -32,6 +32,16 @@ struct TokenLane {
 
   var pointsLeft: Bool { ["↖", "←", "↙"].contains(arrow) }
 
+  /// The points for a dotted line: no two are side by side.
+  var spacedPoints: [Point] {
+    var spaced: [Point] = []
+    for point in points {
+      if let last = spaced.last, last.y == point.y, abs(point.x - last.x) < 2 { continue }
+      spaced.append(point)
+    }
+    return spaced
+  }
+
   /// A measure of how far along the lane a rectangle's centre is.
   func distance(of rect: Rect) -> Int { (2 * rect.x + rect.width) * direction.x + 4 * rect.y * direction.y }
 

@@ -8,30 +8,16 @@ struct VotesDrawing {
   let view: ClusterView
   let glyphs: GlyphSet
 
-  /// The width of the count or outcome at the end of a line.
-  private static let resultWidth: Int = 7
+  /// A one-line summary has room for the marks of this many values or candidates.
+  private static let markedOptionCountMax: Int = 3
 
   /// Returns the header and as many tallies as fit, undecided ones first. Tallies with the same quorum thresholds share one explanation.
   func lines(width: Int, height: Int) -> [StyledText] {
     if view.tallies.isEmpty && !view.isComplete { return StyledText("The trace reports no votes here.", .dim).wrapped(toColumns: width) }
-    let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
-    let titleWidth: Int = tallies.map { $0.title.count }.max() ?? 0
-    let wanted: Int = titleWidth + 1 + (tallies.flatMap { $0.options }.map { $0.label.columns }.max() ?? 0) + 1
-    let free: Int = width - Self.resultWidth
-    let step: Int = free - 3 * view.nodes.count >= min(wanted, 15) ? 3 : 2
-    let labelWidth: Int = max(min(wanted, free - step * view.nodes.count), 0)
-
-    let names: [String] = view.nodes.map { String($0.name.suffix(step - 1)).padded(toColumns: step) }
-    var lines: [StyledText] = [StyledText((step == 3 ? "" : "node").padded(toColumns: labelWidth) + names.joined(), .dim)]
-    var explained: Set<[String]> = []
-    var blocks: [[StyledText]] = tallies.enumerated().map { position, tally in
-      var block: [StyledText] = tally.options.enumerated().flatMap { number, option in
-        rows(option, of: tally, title: number == 0 ? tally.title : "", titleWidth: titleWidth, labelWidth: labelWidth, step: step)
-      }
-      guard position == 0 || tally.outcome == .open else { return block }
-      if explained.insert(tally.thresholds.map { $0.text }).inserted { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
-      return block + (tally.note.map { glyphs.show(StyledText("  " + $0, .dim)).wrapped(toColumns: width, hangingIndent: 2) } ?? [])
-    }
+    let tallies = Array(view.tallies.prefix(max(height - 1, 0)))
+    let columns = VoteColumns(tallies, nodeCount: view.nodes.count, width: width, isSpacious: false)
+    var lines = [header(columns.showsNames ? "" : "node", columns)]
+    var blocks = blocks(of: tallies, columns, width: width)
     while blocks.count > 1 && blocks.joined().count >= height { blocks.removeLast() }
     var spare: Int = height - 1 - blocks.joined().count
     for (position, block) in blocks.enumerated() {
@@ -44,17 +30,43 @@ struct VotesDrawing {
     return lines
   }
 
+  private func header(_ title: String, _ columns: VoteColumns) -> StyledText {
+    let names = view.nodes.map { String($0.name.suffix(columns.nodeWidth - 1)).padded(toColumns: columns.nodeWidth) }
+    return StyledText(title.padded(toColumns: columns.labelWidth) + names.joined(), .dim)
+  }
+
+  /// Returns the lines of each tally. The first tally and the undecided ones also get their thresholds and notes.
+  private func blocks(of tallies: [VoteTally], _ columns: VoteColumns, width: Int) -> [[StyledText]] {
+    var explained: Set<[String]> = []
+    return tallies.enumerated().map { position, tally in
+      var block = rows(of: [tally], columns)
+      guard position == 0 || tally.outcome == .open else { return block }
+      let hasNewThresholds = explained.insert(tally.thresholds.map { $0.text }).inserted
+      if hasNewThresholds { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
+      if let note = tally.note { block += glyphs.show(StyledText("  " + note, .dim)).wrapped(toColumns: width, hangingIndent: 2) }
+      return block
+    }
+  }
+
+  /// Formats the options of tallies that share a title, which only the first line shows.
+  private func rows(of tallies: [VoteTally], _ columns: VoteColumns) -> [StyledText] {
+    var lines: [StyledText] = []
+    for tally in tallies {
+      for option in tally.options { lines += rows(option, of: tally, title: lines.isEmpty ? tally.title : "", columns) }
+    }
+    return lines
+  }
+
   /// Formats the votes for one value or candidate. Uses a second line if the label doesn't fit before the per-node vote symbols.
-  private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, titleWidth: Int, labelWidth: Int, step: Int)
-    -> [StyledText]
-  {
+  private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, _ columns: VoteColumns) -> [StyledText] {
     let role: StyleRole = tally.outcome == .open ? tally.purpose.role(rivalRank: option.rivalRank) : .text
-    let head: StyledText = glyphs.show(StyledText(title.padded(toColumns: titleWidth + 1), .dim) + StyledText(option.label, role, .bold))
-    var marks: StyledText = StyledText()
-    for node in view.nodes { marks += mark(option.marks[node.id], role: role).padded(toColumns: step) }
+    let paddedTitle = StyledText(title.padded(toColumns: columns.titleWidth + 1), .dim)
+    let head = glyphs.show(paddedTitle + StyledText(option.label, role, .bold))
+    var marks = StyledText()
+    for node in view.nodes { marks += mark(option.marks[node.id], role: role).padded(toColumns: columns.nodeWidth) }
     marks += result(option, of: tally)
-    if head.columns < labelWidth { return [head.padded(toColumns: labelWidth) + marks] }
-    return [head, StyledText().padded(toColumns: labelWidth) + marks]
+    if head.columns < columns.labelWidth { return [head.padded(toColumns: columns.labelWidth) + marks] }
+    return [head, StyledText().padded(toColumns: columns.labelWidth) + marks]
   }
 
   private func result(_ option: VoteTally.Option, of tally: VoteTally) -> StyledText {
@@ -64,14 +76,20 @@ struct VotesDrawing {
       StyledText(counted(option.count, tally.purpose == .fastTrack ? "vote" : "ack"), .text, .bold)
     case .open: StyledText("\(option.count) of \(option.marks.count)", .text, .bold)
     case .reached where option.hasLost: StyledText()
-    case .reached(let word): StyledText(word.count > Self.resultWidth ? glyphs.tick : word, .reached, .bold)
+    case .reached(let word): StyledText(word.count > VoteColumns.resultWidth ? glyphs.tick : word, .reached, .bold)
     case .failed(let word): StyledText(word, .dim)
     }
   }
 
   private func mark(_ mark: VoteTally.Mark?, role: StyleRole) -> StyledText {
     guard let mark else { return StyledText() }
-    return glyphs.show(StyledText(mark.symbol, mark == .missing ? .dim : mark == .refused || mark == .unreachable ? .linkCut : role))
+    let colour: StyleRole =
+      switch mark {
+      case .missing: .dim
+      case .refused, .unreachable: .linkCut
+      case .counted, .own, .inFlight: role
+      }
+    return glyphs.show(StyledText(mark.symbol, colour))
   }
 
   private func text(of threshold: VoteTally.Threshold) -> StyledText {
@@ -96,17 +114,9 @@ struct VotesDrawing {
   /// Formats only the first contest, with a bar for each threshold, to be read from the back of a room.
   func stageLines(width: Int, height: Int) -> [StyledText] {
     guard let tally = contest.first else { return lines(width: width, height: height) }
-    let options: [(option: VoteTally.Option, tally: VoteTally)] = contest.flatMap { tally in tally.options.map { ($0, tally) } }
-    let titleWidth: Int = tally.title.count
-    let step: Int = width >= 80 ? 6 : width >= 46 && view.nodes.count <= 5 ? 4 : view.nodes.count <= 7 ? 3 : 2
-    let free: Int = width - Self.resultWidth - step * view.nodes.count
-    let labelWidth: Int = max(min(titleWidth + 2 + (options.map { $0.option.label.columns }.max() ?? 0), free), 0)
-    let names: [String] = view.nodes.map { String($0.name.suffix(step - 1)).padded(toColumns: step) }
-    var lines: [StyledText] = [StyledText("".padded(toColumns: labelWidth) + names.joined(), .dim)]
-    for (number, (option, owner)) in options.enumerated() {
-      lines += rows(option, of: owner, title: number == 0 ? tally.title : "", titleWidth: titleWidth, labelWidth: labelWidth, step: step)
-    }
-    let leading: VoteTally = contest.max { $0.thresholds.first?.count ?? 0 < $1.thresholds.first?.count ?? 0 } ?? tally
+    let columns = VoteColumns(contest, nodeCount: view.nodes.count, width: width, isSpacious: true)
+    let lines = [header("", columns)] + rows(of: contest, columns)
+    let leading = contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
     let gap: [StyledText] = lines.count + 2 * leading.thresholds.count + note.count <= height ? [StyledText()] : []
     return lines + gauges(of: leading, width: width).flatMap { gap + [$0] } + note
@@ -129,16 +139,10 @@ struct VotesDrawing {
     guard let tally = contest.first else { return StyledText() }
     let options: [VoteTally.Option] = contest.flatMap { $0.options }
     var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]
-    for option in options {
-      let role: StyleRole = tally.purpose.role(rivalRank: option.rivalRank)
-      var text: StyledText = StyledText(option.label + " ", role, .bold)
-      if options.count <= 3 { for node in view.nodes { text += mark(option.marks[node.id], role: role) } }
-      let count: String =
-        options.count == 1 ? " \(option.count) of \(option.marks.count)" : options.count <= 3 ? " \(option.count)" : "has \(option.count)"
-      parts.append(text + StyledText(count, .text, .bold))
-    }
+    parts += options.map { summary(of: $0, in: tally, optionCount: options.count) }
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
-    if thresholds.count == 2 && thresholds[0].effect == thresholds[1].effect && thresholds[0].isReached == thresholds[1].isReached {
+    let isJoint = thresholds.count == 2 && thresholds[0].effect == thresholds[1].effect
+    if isJoint && thresholds[0].isReached == thresholds[1].isReached {
       // One half of a joint quorum alone would look like the whole, and both rarely fit.
       let both: StyledText =
         thresholds[0].isReached
@@ -148,6 +152,15 @@ struct VotesDrawing {
     // There may not be room for every quorum threshold, so show the unmet ones first. The last one normally determines the outcome.
     return StyledText.joining(
       parts + (thresholds.filter { !$0.isReached } + thresholds.filter { $0.isReached }).map(text), within: width, glyphs)
+  }
+
+  private func summary(of option: VoteTally.Option, in tally: VoteTally, optionCount: Int) -> StyledText {
+    let role = tally.purpose.role(rivalRank: option.rivalRank)
+    var text = StyledText(option.label + " ", role, .bold)
+    guard optionCount <= Self.markedOptionCountMax else { return text + StyledText("has \(option.count)", .text, .bold) }
+    for node in view.nodes { text += mark(option.marks[node.id], role: role) }
+    let count = optionCount == 1 ? " \(option.count) of \(option.marks.count)" : " \(option.count)"
+    return text + StyledText(count, .text, .bold)
   }
 }
 
