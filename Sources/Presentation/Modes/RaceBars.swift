@@ -20,77 +20,114 @@ struct RaceBars {
   let hasEqualDelays: Bool
   let glyphs: GlyphSet
 
-  /// The widths of the text columns to the left and right of the bars.
-  private static let nameColumns: Int = 17
-  private static let valueColumns: Int = 19
-  private static let badgeColumns: ClosedRange<Int> = 18...32
+  /// The widths of the columns of a line, from left to right.
+  private struct Columns {
+    static let proposal: Int = 9
+    static let track: Int = 8
+    let bar: Int
+    static let value: Int = 19
+    let badge: Int
+
+    private static let barMin: Int = 4
+    private static let shortBadge: Int = 18
+    /// A long badge also says why the fast track lost.
+    private static let longBadge: Int = 32
+    private static let widthForLongBadge: Int = 96
+
+    init(width: Int) {
+      badge = width >= Self.widthForLongBadge ? Self.longBadge : Self.shortBadge
+      bar = max(width - Self.proposal - Self.track - Self.value - badge, Self.barMin)
+    }
+  }
+
+  /// A bar is cut short if it is more than this many times as long as the quickest commit.
+  private static let lengthRatioMax: Int64 = 5
 
   /// Returns one group of lines per proposal, for as many recent proposals as fit in `height`. The latest proposal is always included.
   func pairs(width: Int, height: Int) -> [[StyledText]] {
-    let badge: Int = width >= 96 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
-    let room: Int = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
-    var (count, lineCount): (Int, Int) = (0, 0)
+    let columns = Columns(width: width)
+    var count = 0
+    var lineCount = 0
     for row in rows.reversed() {
       lineCount += 2 + reasons(for: row, width: width).count
       if count > 0 && lineCount > height { break }
       count += 1
     }
-    let shown: ArraySlice<RaceRow> = rows.suffix(count)
-    let longest: Int64 = scale(for: shown.flatMap { [$0.fastProgress, $0.classicProgress] })
+    let shown = rows.suffix(count)
+    let longest = scale(for: shown.flatMap { [$0.fastProgress, $0.classicProgress] })
     // Without a gap, the two bars of a proposal would merge with those of the next.
-    let gap: [StyledText] = lineCount + count - 1 <= height ? [StyledText()] : []
+    let hasRoomForGaps = lineCount + count - 1 <= height
     return shown.map { row in
-      let name: StyledText = StyledText(row.tag.cut(toColumns: 8, ellipsis: glyphs.ellipsis).padded(toColumns: 9), .text, .bold)
-      let origin: StyledText = StyledText("from \(nodeName(row.request.client))".padded(toColumns: 9), .dim)
-      let fast: StyledText = line("fast", row.fastProgress, .selfApproved, longest, room) + self.badge(for: row, columns: badge)
-      let classic: StyledText = line("classic", row.classicProgress, .leaderApproved, longest, room)
-      return (row == shown.first ? [] : gap) + [name + fast, origin + classic] + reasons(for: row, width: width)
+      let gap = hasRoomForGaps && row != shown.first ? [StyledText()] : []
+      return gap + pair(for: row, longest: longest, columns) + reasons(for: row, width: width)
     }
+  }
+
+  private func pair(for row: RaceRow, longest: Int64, _ columns: Columns) -> [StyledText] {
+    let tag = row.tag.cut(toColumns: Columns.proposal - 1, ellipsis: glyphs.ellipsis)
+    let name = StyledText(tag.padded(toColumns: Columns.proposal), .text, .bold)
+    let origin = StyledText("from \(nodeName(row.request.client))".padded(toColumns: Columns.proposal), .dim)
+    let fast = line("fast", row.fastProgress, .selfApproved, longest, columns.bar)
+    let classic = line("classic", row.classicProgress, .leaderApproved, longest, columns.bar)
+    return [name + fast + badge(for: row, columns: columns.badge), origin + classic]
   }
 
   /// The length that fills a whole bar. A long wait is cut short, because it would shrink all other bars to nothing.
   private func scale(for bars: [RaceProgress]) -> Int64 {
-    let usual: Int64? = bars.filter { $0.isCommitted && $0.wait == nil }.map(length).filter { $0 > 0 }.min()
-    return max(bars.map(length).filter { length in usual.map { length <= 5 * $0 } ?? true }.max() ?? 1, 1)
+    let promptCommits = bars.filter { $0.isCommitted && $0.wait == nil }
+    let quickest = promptCommits.map(length).filter { $0 > 0 }.min()
+    let limit = quickest.map { $0 * Self.lengthRatioMax } ?? .max
+    return bars.map(length).filter { $0 <= limit }.reduce(1) { max($0, $1) }
   }
 
   private func length(_ progress: RaceProgress) -> Int64 { unit == .time ? Int64(progress.microseconds) : Int64(progress.delays ?? 0) }
 
   private func line(_ name: String, _ progress: RaceProgress, _ role: StyleRole, _ longest: Int64, _ columns: Int) -> StyledText {
-    let delays: String = progress.wait != nil ? "waited" : progress.delays.map { counted($0, "delay") } ?? ""
-    let value: String = " " + delays.padded(toColumns: 9) + "\(progress.microseconds / 1000) ms".padded(toColumns: 7, .right)
-    return StyledText(name.padded(toColumns: 8), role, .bold) + bar(progress, role, longest, columns).padded(toColumns: columns)
-      + StyledText(value.padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim)
+    var delays = progress.delays.map { counted($0, "delay") } ?? ""
+    if progress.wait != nil { delays = "waited" }
+    let value = " " + delays.padded(toColumns: 9) + "\(progress.microseconds / 1000) ms".padded(toColumns: 7, .right)
+    var line = StyledText(name.padded(toColumns: Columns.track), role, .bold)
+    line += bar(progress, role, longest, columns).padded(toColumns: columns)
+    line += StyledText(value.padded(toColumns: Columns.value), progress.isCommitted ? .text : .dim)
+    return line
   }
 
   /// Formats a bar as one numbered block per message delay. The bar is hatched instead if its proposal is pending or had to wait for a
   /// timer.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int64, _ columns: Int) -> StyledText {
-    let scaled: Int = Int(min(length(progress), longest) * Int64(columns) / longest)
-    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(scaled, 1), columns)
-    if length(progress) > longest && columns > 6 {
-      let style = Style(progress.wait == nil ? role : .dim)
-      return StyledText(String(repeating: glyphs.barHalf, count: columns - 5), style) + StyledText(glyphs.show(" … "), .text, .bold)
-        + StyledText(String(repeating: glyphs.barHalf, count: 2), style)
+    func hatching(_ width: Int) -> StyledText {
+      StyledText(String(repeating: glyphs.barHalf, count: width), progress.wait == nil ? role : .dim)
     }
-    guard progress.isCommitted && progress.wait == nil else {
-      return StyledText(String(repeating: glyphs.barHalf, count: width), progress.wait == nil ? role : .dim)
+    if length(progress) > longest {
+      let brokenEnd = StyledText(glyphs.show(" … "), .text, .bold) + hatching(2)
+      if columns > brokenEnd.columns + 1 { return hatching(columns - brokenEnd.columns) + brokenEnd }
     }
-    let delays: Int = progress.delays ?? 0
-    let isDivided: Bool = (unit == .delays || hasEqualDelays) && delays > 0 && width >= 2 * delays
-    let count: Int = isDivided ? delays : 1
-    var text: StyledText = StyledText()
-    for block in 1...count {
-      let size: Int = width * block / count - width * (block - 1) / count - (block < count ? 1 : 0)
-      let number: String = isDivided ? "\(block)" : ""
-      let prefix: String = isDivided ? number + " " : ""
-      let labels: [String] = (block == count ? [prefix + "committed", prefix + glyphs.tick] : []) + [number]
-      text.append(
-        (labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), block == count ? .committedFast : role,
-        [.bold, .reverse])
-      if block < count { text.append(" ") }
+    let scaled = Int(min(length(progress), longest) * Int64(columns) / longest)
+    let isLengthUnknown = unit == .delays && progress.delays == nil
+    let width = isLengthUnknown ? columns : max(scaled, 1)
+    guard progress.isCommitted && progress.wait == nil else { return hatching(width) }
+
+    let delays = progress.delays ?? 0
+    let hasEqualBlocks = unit == .delays || hasEqualDelays
+    let hasRoomForBlocks = delays > 0 && width >= 2 * delays
+    guard hasEqualBlocks && hasRoomForBlocks else { return block(["committed", glyphs.tick], width: width, .committedFast) }
+    return numberedBlocks(count: delays, width: width, role)
+  }
+
+  private func numberedBlocks(count: Int, width: Int, _ role: StyleRole) -> StyledText {
+    var text = StyledText()
+    for number in 1..<count {
+      let end = width * number / count
+      text += block(["\(number)"], width: end - text.columns - 1, role) + StyledText(" ")
     }
-    return text
+    let labels = ["\(count) committed", "\(count) \(glyphs.tick)", "\(count)"]
+    return text + block(labels, width: width - text.columns, .committedFast)
+  }
+
+  /// Formats a solid block with the first label that fits.
+  private func block(_ labels: [String], width: Int, _ role: StyleRole) -> StyledText {
+    let label = labels.first { $0.columns <= width } ?? ""
+    return StyledText(label.padded(toColumns: width, .center), role, [.bold, .reverse])
   }
 
   /// Formats which track won and by how much, such as `FAST by 12 ms`.
@@ -98,10 +135,12 @@ struct RaceBars {
     guard let lead = RaceLead([row], unit: unit) else {
       if row.fast.isCommitted && row.classic.isCommitted { return StyledText("no winner", .dim) }
       if row.hasWaited { return StyledText("waiting", .dim) }
-      return StyledText(row.fast.isCommitted ? "classic pending" : row.classic.isCommitted ? "fast pending" : "both pending", .dim)
+      if row.fast.isCommitted { return StyledText("classic pending", .dim) }
+      return StyledText(row.classic.isCommitted ? "fast pending" : "both pending", .dim)
     }
     let reason: String = row.fast.fallBacks.first.flatMap { Self.word(for: $0.kind) }.map { ": \($0)" } ?? ""
-    return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
+    let showsReason = lead.track == .classic && lead.text.columns + reason.columns <= columns
+    return StyledText(showsReason ? lead.text + reason : lead.text, lead.style)
   }
 
   /// Returns a short reason why the fast track lost. The full reason is shown on the line below the bars.
@@ -126,7 +165,8 @@ struct RaceBars {
     let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
     for reason in fallBacks where row.fastProgress.wait == nil {
       let hasTried: Bool = reason.kind != .leaderProposed && reason.kind != .notOpenToProposer
-      lines.append("\(!hasTried ? "classic track" : row.fast.track == .classic ? "fell back" : "fast lane"): \(reason.text)")
+      let outcome = row.fast.track == .classic ? "fell back" : "fast lane"
+      lines.append("\(hasTried ? outcome : "classic track"): \(reason.text)")
     }
     return lines.flatMap { line in
       glyphs.show(StyledText("         \(line)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)
