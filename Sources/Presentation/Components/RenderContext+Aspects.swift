@@ -19,7 +19,11 @@ extension RenderContext.UIState {
   /// Resets the fields that a pane doesn't read, so that changes to them can't invalidate the pane's cached drawing.
   mutating func hideAll(but aspects: RenderContext.Aspects) {
     if !aspects.contains(.node) { selectedNode = noNode }
-    if !aspects.contains(.message) { selectedMessage = nil }
-    if !aspects.contains(.time) { time = nil }
+    // On a lesson's stage, messages are selected in the picture of the cluster.
+    if !aspects.contains(.message) && stage == nil { selectedMessage = nil }
+    if !aspects.contains(.time) {
+      time = nil
+      restProgress = 1
+    }
   }
 }

@@ -42,6 +42,10 @@ struct RenderContext: Sendable {
     var isQuestionOpen = false
     /// The screen elements that the lesson's text refers to.
     var highlights: Set<Highlight> = []
+    /// Nil outside a lesson's stage.
+    var stage: StageLook?
+    /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.
+    var restProgress: Double = 1
   }
 
   let source: any EventSource

@@ -40,11 +40,20 @@ struct LogsPane: Component, Hashable {
     return (last > count ? last - count + 1 : 1)...last
   }
 
+  /// The range of log indexes that a lesson's stage may show: the latest ones, unless the page points at an earlier one.
+  static func stageWindow(lastIndex: LogIndex, highlights: Set<Highlight>) -> ClosedRange<LogIndex> {
+    let count: LogIndex = 24
+    var last = max(lastIndex, 1)
+    for case .cell(_, let index) in highlights where index < last { last = min(last, index + count - 1) }
+    return (last > count ? last - count + 1 : 1)...last
+  }
+
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let isBesideCluster = context.ui.layout.map { $0.kind != .compact && !$0[.cluster].isEmpty } ?? false
     LogsDrawing(
       view: context.cluster, selectedNode: context.ui.selectedNode, isFocused: context.ui.isFocused, highlights: context.ui.highlights
     )
-    .drawPane(in: rect, hasFrame: context.ui.layout?[.cluster].isEmpty == false, on: &canvas)
+    .drawPane(in: rect, hasFrame: isBesideCluster, on: &canvas)
   }
 
   /// Describes in one sentence what a node has at a log index.

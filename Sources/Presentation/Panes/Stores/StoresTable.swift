@@ -1,0 +1,115 @@
+import ClusterView
+import Raft
+import RaftSimulation
+import TerminalUI
+
+/// Fits the nodes' stores into a width: a column for each key, then the applied index and the latest read.
+struct StoresTable {
+  struct Column {
+    var title: String
+    /// One cell per node.
+    var cells: [StyledText]
+
+    var width: Int { cells.reduce(title.columns) { max($0, $1.columns) } }
+  }
+
+  private(set) var columns: [Column] = []
+  /// The space between two columns.
+  private(set) var gap: Int = 1
+  /// Remarks for the pane's border.
+  private(set) var notes: [StyledText] = []
+
+  private struct Density {
+    var gap: Int
+    var textLength: Int
+    var isPadded: Bool = false
+    var namesReadKey: Bool = false
+    var showsApplied: Bool = true
+  }
+
+  /// From the most generous to the most compact.
+  private static let densities: [Density] = [
+    Density(gap: 2, textLength: 20, isPadded: true, namesReadKey: true),
+    Density(gap: 1, textLength: 12, isPadded: true, namesReadKey: true),
+    Density(gap: 1, textLength: 12, isPadded: true),
+    Density(gap: 1, textLength: 12),
+    Density(gap: 1, textLength: 8, showsApplied: false),
+  ]
+  /// No pane is wide enough for more keys than this.
+  private static let keyCountMax: Int = 24
+
+  init(_ cluster: Cluster, width: Int, glyphs: GlyphSet) {
+    let keys = Set(cluster.nodes.flatMap { $0.application.pairs }.map { $0.key }).sorted()
+    var keyCount = min(keys.count, Self.keyCountMax)
+    for density in Self.densities {
+      gap = density.gap
+      columns = Builder(cluster: cluster, density: density, glyphs: glyphs).columns(keys: Array(keys.prefix(keyCount)))
+      if totalWidth <= width { break }
+    }
+    while totalWidth > width && keyCount > 1 {
+      keyCount -= 1
+      columns.remove(at: keyCount)
+    }
+    if keys.isEmpty { notes.append(StyledText("no keys yet", .dim)) }
+    if keyCount < keys.count { notes.append(StyledText("\(keyCount) of \(keys.count) keys", .warning)) }
+    let hasStaleValue = columns.contains { column in column.cells.contains { $0.spans.first?.style == Builder.staleStyle } }
+    if hasStaleValue { notes.append(StyledText("out of date", Builder.staleStyle)) }
+  }
+
+  var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
+
+  private struct Builder {
+    let cluster: Cluster
+    let density: Density
+    let glyphs: GlyphSet
+
+    static let staleStyle = Style(.conflict, [.bold, .underline])
+
+    func columns(keys: [String]) -> [Column] {
+      let titles = ValueLabels(keys, length: density.textLength)
+      var columns = keys.map { column(of: $0, title: glyphs.show(titles[$0])) }
+      if density.showsApplied {
+        let title = "applied"
+        let indexes = cluster.nodes.map { "\($0.application.appliedIndex)".padded(toColumns: title.count, .center) }
+        columns.append(Column(title: title, cells: indexes.map { StyledText($0) }))
+      }
+      let reads = cluster.nodes.map { glyphs.show(latestRead(at: $0)) }
+      if reads.contains(where: { !$0.isEmpty }) { columns.append(Column(title: "last read", cells: reads)) }
+      return columns
+    }
+
+    private func column(of key: String, title: String) -> Column {
+      let values = cluster.nodes.compactMap { $0.application.value(of: key) }
+      let labels = ValueLabels(values, length: density.textLength)
+      let textWidth = values.reduce(title.columns) { max($0, glyphs.show(labels[$1]).columns) }
+      let width = textWidth + (density.isPadded ? 2 : 0)
+      let cells = cluster.nodes.map { node -> StyledText in
+        guard let value = node.application.value(of: key) else { return StyledText("-".padded(toColumns: width, .center), .dim) }
+        return StyledText(glyphs.show(labels[value]).padded(toColumns: width, .center), style(of: key, at: node))
+      }
+      return Column(title: title.padded(toColumns: width, .center), cells: cells)
+    }
+
+    private func style(of key: String, at node: SimulatedNode) -> Style {
+      guard node.isAlive else { return Style(.crashed) }
+      let store = node.application
+      let newest = cluster.nodes.map { $0.application }.max { $0.appliedIndex < $1.appliedIndex } ?? store
+      let isStale = store.appliedIndex < newest.appliedIndex && store.value(of: key) != newest.value(of: key)
+      return isStale ? Self.staleStyle : Style(.committedFast, [.bold, .reverse])
+    }
+
+    private func latestRead(at node: SimulatedNode) -> StyledText {
+      let answer = cluster.readAnswers.last { $0.request.node == node.id }
+      let lastAnswered = answer?.request.number ?? 0
+      if let pending = node.reads.last, pending.number > lastAnswered { return prefix(for: pending) + StyledText("waiting…", .warning) }
+      guard let answer else { return StyledText() }
+      guard let value = answer.value else { return prefix(for: answer.request) + StyledText("no value", .dim) }
+      return prefix(for: answer.request) + StyledText(ValueLabels.label(of: value, length: density.textLength), .text, .bold)
+    }
+
+    private func prefix(for read: ReadRequest) -> StyledText {
+      guard density.namesReadKey else { return StyledText() }
+      return StyledText(ValueLabels.label(of: read.key, length: density.textLength) + ": ", .dim)
+    }
+  }
+}
