@@ -77,7 +77,10 @@ struct ManualCommand: ParsableCommand {
     page.section("scenarios")
     for scenario in BuiltInScenario.all { page.item(scenario.name, scenario.title) }
     page.section("lessons")
-    for lesson in BuiltInLesson.course { page.item(lesson.name, lesson.teaches) }
+    for chapter in CourseChapter.all {
+      page.subsection(chapter.title)
+      for lesson in chapter.lessons { page.item(lesson.name, "\(lesson.title) (\(lesson.effort)): \(lesson.teaches)") }
+    }
   }
 
   private static func addPlaces(to page: inout RoffPage) {

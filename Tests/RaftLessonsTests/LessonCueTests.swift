@@ -28,7 +28,7 @@ import Testing
 
   @Test(
     "Highlighting something that does not exist is reported with its line",
-    arguments: ["point S7", "point index 3", "point S1 index 9", "point messages MsgSnap", "point", "show cluster"])
+    arguments: ["point S7", "point index 3", "point S1 index 9", "point messages MsgSnap", "point", "show clutser", "show", "animate 3"])
   func missing(line: String) {
     let error = #expect(throws: (any Error).self) { try play(line + "\n| text") }
     #expect("\(error.map { "\($0)" } ?? "")".hasPrefix("l:9:"))

@@ -18,8 +18,8 @@ import Testing
 
   @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
     #expect(BuiltInLesson.all.count == 25)
-    #expect(Self.names.first == "what-is-a-log" && Self.names.last == "tour")
-    let isFast = try BuiltInLesson.all.prefix(19).map { try $0.lesson().settings.fastPath }
+    #expect(Self.names.first == "tour")
+    let isFast = try BuiltInLesson.all.dropFirst().map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
     for builtIn in BuiltInLesson.all {
       let lesson = try builtIn.lesson()
@@ -45,12 +45,12 @@ import Testing
     let playback = try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
     var run = playback.run
     for (stop, next) in zip(playback.stops, playback.stops.dropFirst()) {
-      guard let question = stop.question else { continue }
+      guard let question = stop.question, let query = question.query else { continue }
       run.checkout(0, at: next.event)
-      let answer = try run.answer(question.query)
+      let answer = try run.answer(query)
       run.checkout(0, at: stop.event)
       #expect(
-        try run.answer(question.query) != answer || question.text.lowercased().contains(" will ") || stop.event == next.event,
+        try run.answer(query) != answer || question.text.lowercased().contains(" will ") || stop.event == next.event,
         "\(question.text)")
       #expect(run.cluster.network.messages.allSatisfy { !$0.message.reject }, "\(question.text)")
     }
@@ -194,7 +194,7 @@ import Testing
       ("# T\nteaches x\npage P\n| t\nsettle", 3, "after the last command"),
       ("# T\nteaches x\npage P\nsettle\n| t", 3, "or expect"),
       ("# T\nteaches x\npage P\n? leader: Who?\n+ S1\n| t", 4, "one + RIGHT line"),
-      ("# T\nteaches x\npage P\n? Who?\n| t", 4, "? QUERY: TEXT"),
+      ("# T\nteaches x\npage P\n? leeder: Who?\n| t", 4, "did you mean \"leader\"?"),
       ("# T\nteaches x\npage P\n- S1\n| t", 4, "? … before it"),
       ("# T\npage P\n| t", 3, "teaches TEXT"),
       ("# T\nteaches x\npage P\n| t\ncluster nodes=3\n| t", 5, "before the first page"),

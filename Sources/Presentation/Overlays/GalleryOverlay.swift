@@ -1,93 +1,141 @@
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
 import TerminalUI
+import TextFormats
 
-/// Lists the course's lessons and scenarios with their descriptions.
-struct GalleryOverlay: ListComponent {
-  static let place = "the gallery"
+/// The contents of the course. One chapter is unfolded at a time, and a search unfolds all that match.
+struct GalleryOverlay: Component {
+  static let place = "the contents"
   static let allKeyHints =
     [KeyHintSpec.rows("select"), KeyHintSpec(.choose, label: "open"), KeyHintSpec(.search, label: "search")]
     + KeyHintSpec.close(openedBy: .gallery)
   static let openingKey = OpeningKey(
-    [.character("O")], .gallery, .program, "gallery",
-    "Browse the built-in scenarios and lessons."
+    [.character("O")], .gallery, .program, "contents",
+    "Browse the lessons, exercises and scenarios."
   ) { _ in [.open(GalleryOverlay())] }
 
-  /// A longer name gets a line of its own.
-  private static let nameColumns: Int = 32
+  private static let widthMax: Int = 84
+  private static let heightMax: Int = 30
+  private static let summaryRows: Int = 2
+  /// The click targets of the two rows that scroll the list. A touch screen has no other way to scroll.
+  private static let earlierRows: Int = -1
+  private static let laterRows: Int = -2
 
-  var cursor = ListCursor()
+  /// Whether the selection has been placed. That needs a context, which the overlay does not have when it is created.
+  private var hasStarted: Bool = false
+  private var unfoldedChapter: Int?
+  private var selected: Int = 0
+  /// The rows that were last drawn.
+  private var visible: Range<Int> = 0..<0
   private var filter = ListFilter()
 
   var isTyping: Bool { filter.isTyping }
   var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
+  private var isSearching: Bool { filter.text?.isEmpty == false }
 
-  private func items(_ context: RenderContext) -> [Course.Item] {
-    context.course.all.filter { filter.accepts("\($0.isExercise ? "exercise" : $0.kind.rawValue) \($0.name) \($0.title) \($0.summary)") }
+  private func rows(_ context: RenderContext) -> [ContentsRow] {
+    var rows: [ContentsRow] = []
+    for (position, chapter) in context.course.chapters.enumerated() {
+      let matches = chapter.items.filter { filter.accepts(ContentsRow.searchText(of: $0)) }
+      if matches.isEmpty { continue }
+      rows.append(.chapter(chapter, position: position))
+      if isSearching || position == unfoldedChapter { rows += matches.map { .item($0) } }
+    }
+    return rows
   }
 
-  func count(_ context: RenderContext) -> Int { items(context).count }
-
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
-    let items = items(context)
-    guard items.indices.contains(row) else { return [.problem("Nothing in the gallery matches “\(filter.text ?? "")”.")] }
-    let item = items[row]
-    return [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
+  /// Selects what is open, or else the first item that is not finished.
+  private mutating func start(_ context: RenderContext) {
+    if hasStarted { return }
+    hasStarted = true
+    let chapters = context.course.chapters
+    let items = chapters.flatMap { $0.items }
+    let open = items.first { $0.title == context.ui.title }
+    guard let item = open ?? items.first(where: { !context.ui.lessonProgress.hasFinished($0) }) else { return }
+    unfoldedChapter = chapters.firstIndex { $0.items.contains(item) }
+    selected = rows(context).firstIndex { $0.item == item } ?? 0
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    start(context)
     if filter.handle(press.key) {
-      cursor = ListCursor()
+      let matches = rows(context)
+      selected = matches.firstIndex { $0.item?.name == filter.text ?? "" } ?? matches.firstIndex { $0.item != nil } ?? 0
       return []
     }
-    if press.action == .search {
-      filter.begin()
-      return []
+    let listPress = filter.forList(press)
+    switch listPress.action {
+    case .search: filter.begin()
+    case .rowDown: select(selected + 1, context)
+    case .rowUp: select(selected - 1, context)
+    case .choose: return openSelection(context)
+    default: return listPress.closing
     }
-    return handleRow(filter.forList(press), context)
+    return []
+  }
+
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard case .choice(let row) = target else { return [] }
+    start(context)
+    switch row {
+    case Self.earlierRows: select(visible.lowerBound - visible.count, context)
+    case Self.laterRows: select(visible.upperBound + visible.count - 1, context)
+    default:
+      select(row, context)
+      return openSelection(context)
+    }
+    return []
+  }
+
+  private mutating func select(_ row: Int, _ context: RenderContext) { selected = max(min(row, rows(context).count - 1), 0) }
+
+  private mutating func openSelection(_ context: RenderContext) -> [ScreenAction] {
+    switch rows(context).dropFirst(selected).first {
+    case nil: return [.close, .problem("Nothing in the contents matches “\(filter.text ?? "")”.")]
+    case .item(let item)?: return [.close, .replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
+    case .chapter? where isSearching: selected += 1
+    case .chapter(_, let position)? where position == unfoldedChapter: unfoldedChapter = nil
+    case .chapter(_, let position)?:
+      unfoldedChapter = position
+      // Each chapter above is folded into one row. Scroll to this one's heading, and select its first item.
+      visible = position..<position
+      selected = position + 1
+    }
+    return []
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(170, rect.width), height: rect.height - 2)
-    let items = items(context)
-    guard items.indices.contains(cursor.selected) else { return }
-    let glyphs: GlyphSet = canvas.glyphs
-    func lines(_ position: Int) -> [StyledText] { Self.lines(items[position], width: room.width, context, glyphs) }
-    // Scroll only as far as it takes to show the selected item.
-    var (first, used): (Int, Int) = (cursor.selected, lines(cursor.selected).count)
-    while first > 0, used + lines(first - 1).count <= room.height { (first, used) = (first - 1, used + lines(first - 1).count) }
-    var (next, row): (Int, Int) = (first, 0)
-    while next < items.count, next == cursor.selected || row + lines(next).count <= room.height {
-      let block: [StyledText] = lines(next)
-      for (offset, line) in block.enumerated() { canvas.write(line, row: row + offset, in: room) }
-      canvas.hit(room.rows(row, count: block.count), .choice(next))
-      if next == cursor.selected { canvas.buffer.select(room.rows(row, count: block.count)) }
-      (next, row) = (next + 1, row + block.count)
+    start(context)
+    let progress = context.ui.lessonProgress
+    let title = "Contents" + (filter.text == nil ? ": " + progress.tally(of: context.course.items(.lesson)) : filter.title)
+    // Without the first hint, the others fit on a phone, where they are the buttons.
+    let hints = Array(keyHints.dropFirst())
+    let room = canvas.box(title, hints, width: min(Self.widthMax, rect.width), height: min(Self.heightMax, rect.height - 2))
+    let rows = rows(context)
+    guard rows.indices.contains(selected) else { return canvas.write(StyledText("Nothing matches.", .dim), row: 1, in: room) }
+    // A row above the list and a row below it say how much is out of view.
+    let height = max(room.height - Self.summaryRows - 2, 1)
+    scroll(height: height, count: rows.count)
+    for (offset, position) in visible.enumerated() {
+      canvas.write(rows[position].line(width: room.width, progress, canvas.glyphs), row: offset + 1, in: room)
+      canvas.hit(room.row(offset + 1), .choice(position))
+      if position == selected { canvas.buffer.select(room.row(offset + 1)) }
     }
-    canvas.drawMore(first: first, count: next < items.count ? .max : 0, beside: room)
+    let glyphs = canvas.glyphs
+    drawMore(visible.lowerBound, arrow: glyphs.arrowUp, target: Self.earlierRows, in: room.row(0), on: &canvas)
+    drawMore(rows.count - visible.upperBound, arrow: glyphs.arrowDown, target: Self.laterRows, in: room.row(height + 1), on: &canvas)
+    let summary = glyphs.show(StyledText(rows[selected].summary, .dim)).wrapped(toColumns: max(room.width, 1))
+    for (offset, line) in summary.prefix(Self.summaryRows).enumerated() { canvas.write(line, row: height + 2 + offset, in: room) }
   }
 
-  /// Formats an item such as `lesson 12  the-fast-track  ✓  how a proposal …`, wrapping its description.
-  private static func lines(_ item: Course.Item, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
-    let number = Course.builtInLessons.firstIndex(of: item).map { "\($0 + 1)" } ?? ""
-    let head: StyledText =
-      StyledText((item.isExercise ? "exercise" : item.kind.rawValue + " " + number).padded(toColumns: 11), .dim)
-      + StyledText(item.name.padded(toColumns: nameColumns) + " ", .text, .bold)
-      + mark(item.kind == .lesson ? context.ui.lessonProgress[item.name] : nil, glyphs)
-    let isBeside: Bool = width >= 100 && item.name.columns <= nameColumns
-    let indent: Int = width >= 100 ? nameColumns + 19 : 11
-    let summary: [StyledText] = glyphs.show(StyledText(item.summary, .dim)).wrapped(toColumns: max(width - indent, 1))
-    let below: [StyledText] = summary.prefix(4).dropFirst(isBeside ? 1 : 0).map { StyledText().padded(toColumns: indent) + $0 }
-    return [isBeside ? head + (summary.first ?? StyledText()) : head] + below
+  /// Scrolls only as far as it takes to show the selected row.
+  private mutating func scroll(height: Int, count: Int) {
+    let highest = min(visible.lowerBound, selected, count - height)
+    let first = max(highest, selected - height + 1, 0)
+    visible = first..<min(first + height, count)
   }
 
-  /// Formats the progress in a lesson as `✓` or `3/9`.
-  private static func mark(_ mark: LessonProgress.Position?, _ glyphs: GlyphSet) -> StyledText {
-    guard let mark else { return StyledText("".padded(toColumns: 7)) }
-    return mark.isFinished
-      ? StyledText(glyphs.check.padded(toColumns: 7), .success, .bold)
-      : StyledText("\(mark.stop)/\(mark.count)".padded(toColumns: 7), .match)
+  private func drawMore(_ count: Int, arrow: String, target: Int, in row: Rect, on canvas: inout Canvas) {
+    guard count > 0 else { return }
+    canvas.write(StyledText("   \(arrow) \(count) more", .borderFocused, .bold), row: 0, in: row)
+    canvas.hit(row, .choice(target))
   }
 }

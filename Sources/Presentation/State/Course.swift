@@ -19,11 +19,14 @@ public struct Course: Sendable {
     let isExercise: Bool
     /// A one-line description.
     public let summary: String
+    /// A lesson's reading time, or a built-in exercise's difficulty.
+    fileprivate(set) var effort: String = ""
 
     public init(_ lesson: Lesson, name: String, file: String, text: String) {
       (kind, self.name, self.file, self.text) = (.lesson, name, file, text)
       (title, summary) = (lesson.title, lesson.teaches.isEmpty ? lesson.title : lesson.teaches)
       isExercise = lesson.pages.contains { $0.items.contains { if case .task = $0 { true } else { false } } }
+      effort = lesson.readingTime
     }
 
     public init(scenarioTitled title: String, name: String, file: String, text: String) {
@@ -32,9 +35,26 @@ public struct Course: Sendable {
     }
   }
 
-  static let builtInLessons: [Item] = BuiltInLesson.course.compactMap { builtIn in
-    (try? builtIn.lesson()).map { Item($0, name: builtIn.name, file: builtIn.name, text: builtIn.text) }
+  /// A part of the contents.
+  struct Chapter: Sendable {
+    /// Nil for the user's own items and for the scenarios.
+    var number: Int?
+    var title: String
+    var items: [Item]
   }
+
+  private static let builtInChapters: [Chapter] = CourseChapter.all.enumerated().map { position, chapter in
+    Chapter(number: position + 1, title: chapter.title, items: chapter.lessons.compactMap { item(for: $0) })
+  }
+
+  private static func item(for builtIn: BuiltInLesson) -> Item? {
+    guard let lesson = try? builtIn.lesson() else { return nil }
+    var item = Item(lesson, name: builtIn.name, file: builtIn.name, text: builtIn.text)
+    if let difficulty = builtIn.difficulty { item.effort = difficulty.rawValue }
+    return item
+  }
+
+  static let builtInLessons: [Item] = builtInChapters.flatMap { $0.items }
   static let builtInScenarios: [Item] = BuiltInScenario.all.map {
     Item(scenarioTitled: $0.title, name: $0.name, file: $0.name, text: $0.text)
   }
@@ -53,12 +73,19 @@ public struct Course: Sendable {
     }
   }
 
-  /// Everything in the gallery's order: the user's own items, the built-in lessons and the built-in scenarios.
-  var all: [Item] { own + (Self.builtInLessons + Self.builtInScenarios).filter { !hides($0) } }
+  /// The contents: the user's own items, the built-in chapters and the built-in scenarios.
+  var chapters: [Chapter] {
+    var builtIn = Self.builtInChapters + [Chapter(title: "Scenarios", items: Self.builtInScenarios)]
+    for position in builtIn.indices { builtIn[position].items.removeAll { hides($0) } }
+    return ([Chapter(title: "Your course", items: own)] + builtIn).filter { !$0.items.isEmpty }
+  }
+
+  /// The title of a built-in lesson's chapter.
+  func chapterTitle(of item: Item) -> String? { Self.builtInChapters.first { $0.items.contains(item) }?.title }
 
   private func hides(_ builtIn: Item) -> Bool { own.contains { $0.kind == builtIn.kind && $0.name == builtIn.name } }
 
-  /// All items of one kind, in the gallery's order.
+  /// All items of one kind, in the order of the contents.
   public func items(_ kind: Item.Kind) -> [Item] {
     own.filter { $0.kind == kind } + (kind == .lesson ? Self.builtInLessons : Self.builtInScenarios).filter { !hides($0) }
   }
@@ -75,10 +102,10 @@ public struct Course: Sendable {
     return ([(text, nil)] + splits).first { Keyword.match($0.name, in: names) != nil } ?? (text, nil)
   }
 
-  /// The lesson to read after `lesson`. The user's own lessons don't lead on to the built-in ones, nor those to the exercises.
+  /// The lesson or exercise after `lesson` in the contents. The user's own lessons don't lead on to the built-in ones.
   func lesson(after lesson: Item) -> Item? {
     let series: [Item] =
-      own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons.filter { $0.isExercise == lesson.isExercise }
+      own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons
     return series.drop { $0 != lesson }.dropFirst().first
   }
 }

@@ -7,6 +7,9 @@ public struct LessonProgress: Hashable, Sendable {
 
     /// Whether the lesson was finished.
     var isFinished: Bool { stop >= count }
+
+    /// Whether a larger share of the lesson was read. The page counts differ if the lesson was edited in between.
+    func isFurther(than other: Position) -> Bool { Double(stop) / Double(count) > Double(other.stop) / Double(other.count) }
   }
 
   private var marks: [String: Position] = [:]
@@ -34,7 +37,7 @@ public struct LessonProgress: Hashable, Sendable {
   /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
     for (title, mark) in other.marks {
-      if let own = marks[title], own.count != mark.count || own.stop >= mark.stop { continue }
+      if let own = marks[title], !mark.isFurther(than: own) { continue }
       marks[title] = mark
     }
   }
@@ -43,8 +46,9 @@ public struct LessonProgress: Hashable, Sendable {
   ///
   /// - Returns: Whether the stored progress changed.
   mutating func reach(_ stop: Int, of count: Int, in name: String) -> Bool {
-    if let mark = marks[name], mark.count == count, mark.stop >= stop { return false }
-    marks[name] = Position(stop: stop, count: count)
+    let reached = Position(stop: stop, count: count)
+    if let mark = marks[name], !reached.isFurther(than: mark) { return false }
+    marks[name] = reached
     return true
   }
 }

@@ -29,14 +29,16 @@ public struct Exercise: Hashable, Sendable {
   public var start: Int { opening.count }
 
   /// Judges the whole of the run's current branch, wherever its cursor is.
-  public func objection(to run: Run) -> Objection? {
+  ///
+  /// - Parameter isHandIn: Whether the verbs of a `tolerate` line count as allowed.
+  public func objection(to run: Run, isHandIn: Bool = false) -> Objection? {
     if run.settings != settings {
       if run.settings.line != settings.line { return .otherCluster }
       if Cluster(settings: run.settings).digest != Cluster(settings: settings).digest { return .otherGivenState }
     }
     if let offset: Int = opening.indices.first(where: { run.input(of: $0 + 1) != opening[$0] }) { return .otherOpening(event: offset + 1) }
     if task.allowed.isEmpty { return nil }
-    let allowed: Set<String> = task.allowedEvents
+    let allowed: Set<String> = LessonTask.events(of: task.allowed + (isHandIn ? task.tolerated : []))
     for event in start..<run.eventCount {
       if let verb: String = run.input(of: event + 1)?.verbName, !allowed.contains(verb) { return .forbidden(verb: verb, event: event + 1) }
     }

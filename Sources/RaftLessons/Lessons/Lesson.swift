@@ -55,11 +55,26 @@ public struct Lesson: Hashable, Sendable {
       switch item {
       case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
       case .step(let step): if step.command.expectation != nil { count + 1 } else { count }
-      case .question(let question): count + 1 + question.claims.count
+      case .question(let question): count + (question.query == nil ? 0 : 1) + question.claims.count
       case .cue: count
       case .task(let task): count + task.goals.count
       }
     }
+  }
+
+  private static let wordsPerMinute: Int = 120
+  /// Thinking about a question takes as long as reading this many words.
+  private static let wordsPerQuestion: Int = 90
+
+  /// An estimate such as `5 min`.
+  public var readingTime: String {
+    var words = 0
+    for item in pages.flatMap({ $0.items }) {
+      if case .paragraph(let paragraph) = item { words += paragraph.text.utf8.count { $0 == UInt8(ascii: " ") } + 1 }
+      if case .question = item { words += Self.wordsPerQuestion }
+    }
+    let minutes = (words + Self.wordsPerMinute / 2) / Self.wordsPerMinute
+    return "\(max(minutes, 1)) min"
   }
 }
 
@@ -74,11 +89,15 @@ public struct LessonQuestion: Hashable, Sendable {
   public var line: Int
   public var text: String
   /// The query that determines the correct option. It is evaluated when the lesson reaches its next paragraph or question.
-  public var query: LessonQuery
+  /// Nil if the run cannot decide the question, in which case the author's answer is unchecked.
+  public var query: LessonQuery?
   /// The possible answers, in the order of the lesson file.
   public var options: [Option]
   /// Whether the reader answers by selecting a node. If so, each node is an option, and running the lesson determines which is correct.
   public var isAnsweredByNode = false
   /// The checked statements inside ``text``. They are evaluated at the point where the question is asked.
   public var claims: [Lesson.Span] = []
+
+  /// Whether the reader only thinks about the question, having nothing to choose from.
+  var isOpenEnded: Bool { query == nil && options.isEmpty }
 }

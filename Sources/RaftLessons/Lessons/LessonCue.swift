@@ -10,10 +10,12 @@ public enum LessonPaneChoice: String, Hashable, Sendable, CaseIterable {
   case messages, votes, events
 }
 
-/// A `show` or `point` line in a lesson, which selects a pane or highlights something for the text or question that follows.
+/// A `show`, `animate` or `point` line in a lesson, which directs the picture for the text or question that follows.
 public struct LessonCue: Hashable, Sendable {
   enum Target: Hashable, Sendable {
-    case pane(LessonPaneChoice)
+    case scene(LessonScene)
+    /// The commands before this line only set the scene.
+    case movementStart
     case node(NodeSelector)
     /// The entry at an index on the given node or, if the node is nil, on every node that has one.
     case entry(NodeSelector?, LogIndex)
@@ -22,16 +24,6 @@ public struct LessonCue: Hashable, Sendable {
 
   var line: Int
   var target: Target
-
-  /// Parses the arguments of a `show` line, such as `show votes`.
-  static func show(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
-    var reader: TokenReader = TokenReader(try Token.words(of: text))
-    guard let pane = LessonPaneChoice.allCases.first(where: { reader.take($0.rawValue) }) else {
-      throw reader.unexpected("messages, votes or events")
-    }
-    try reader.end()
-    return LessonCue(line: line, target: .pane(pane))
-  }
 
   /// Parses the arguments of a `point` line, such as `point S2`, `point S2 index 3` or `point messages MsgVote from 2`.
   static func point(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
@@ -52,14 +44,12 @@ public struct LessonCue: Hashable, Sendable {
     return LessonCue(line: line, target: target)
   }
 
-  var pane: LessonPaneChoice? { if case .pane(let pane) = target { pane } else { nil } }
-
   /// Returns the nodes, log entries or messages that the cue highlights.
   ///
   /// - Throws: If the cue refers to a node, log entry or message that does not exist.
   func highlights(in run: Run) throws(CommandFailure) -> [Highlight] {
     switch target {
-    case .pane: return []
+    case .scene, .movementStart: return []
     case .node(let node): return [.node(try run.known(node))]
     case .entry(let node?, let index):
       let id: NodeID = try run.known(node)

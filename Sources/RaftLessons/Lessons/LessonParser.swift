@@ -27,13 +27,29 @@ struct LessonParser {
       parser.lesson.pages.append(Lesson.Page(line: parser.lineNumber, title: parser.plainText(title), items: []))
     },
     "teaches": { parser, text throws(CommandSyntaxError) in parser.lesson.teaches = parser.plainText(text) },
-    "show": { parser, pane throws(CommandSyntaxError) in try parser.add(.cue(.show(pane, line: parser.lineNumber))) },
+    "show": { parser, names throws(CommandSyntaxError) in
+      try parser.add(.cue(LessonCue(line: parser.lineNumber, target: .scene(LessonScene.parse(names)))))
+    },
+    "animate": { parser, rest throws(CommandSyntaxError) in
+      guard try Token.words(of: rest).isEmpty else {
+        throw CommandSyntaxError("text after animate", expected: "the commands on the following lines")
+      }
+      try parser.add(.cue(LessonCue(line: parser.lineNumber, target: .movementStart)))
+    },
     "point": { parser, target throws(CommandSyntaxError) in try parser.add(.cue(.point(target, line: parser.lineNumber))) },
     "sets": { parser, groups throws(CommandSyntaxError) in
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
     "goal": { parser, goal throws(CommandSyntaxError) in try parser.readGoal(goal) },
     "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) }
+    },
+    "tolerate": { parser, text throws(CommandSyntaxError) in
+      let verbs = try LessonTask.verbs(in: text, after: "tolerate")
+      try parser.editTask { $0.tolerated += verbs }
+    },
+    "label": { parser, text throws(CommandSyntaxError) in
+      let label = parser.plainText(text)
+      try parser.editTask { task throws(CommandSyntaxError) in try task.label(label) }
     },
     "hint": { parser, text throws(CommandSyntaxError) in
       if text.isEmpty { throw CommandSyntaxError("the hint is empty", expected: "hint TEXT") }
@@ -199,17 +215,31 @@ extension LessonParser {
     return text
   }
 
-  private mutating func readQuestion(_ line: Scalars) throws(CommandSyntaxError) {
-    guard let colon: Int = Self.firstUnquoted(":", in: line) else {
-      throw CommandSyntaxError("the question has no query", expected: "? QUERY: TEXT, such as ? leader: Who wins?")
+  /// Removes `QUERY:` from the start of a question, if it is there.
+  private mutating func takeQuery(from line: inout Scalars) throws(CommandSyntaxError) -> LessonQuery? {
+    guard let colon = Self.firstUnquoted(":", in: line) else { return nil }
+    let head = Self.text(line[..<colon])
+    var found: LessonQuery?
+    do throws(CommandSyntaxError) {
+      if !head.isEmpty { found = try query(line[..<colon]) }
+    } catch {
+      // A sentence may contain a colon too. Only text that starts in lower case is taken for a mistyped query.
+      guard let first = head.first, first.isASCII, first.isLowercase else { return nil }
+      throw error
     }
-    let query: LessonQuery = try query(line[..<colon])
-    let spans: [Lesson.Span] = try spans(of: Self.text(line[(colon + 1)...]), allowsBareBraces: true)
-    if spans.isEmpty { throw CommandSyntaxError("the question is empty", expected: "text after the colon") }
+    line = line[(colon + 1)...]
+    return found
+  }
+
+  private mutating func readQuestion(_ line: Scalars) throws(CommandSyntaxError) {
+    var rest = line
+    let query = try takeQuery(from: &rest)
+    let spans: [Lesson.Span] = try spans(of: Self.text(rest), allowsBareBraces: true)
+    if spans.isEmpty { throw CommandSyntaxError("the question is empty", expected: "? TEXT or ? QUERY: TEXT") }
     try add(
       .question(
         LessonQuestion(
-          line: lineNumber, text: spans.map { $0.text }.joined(), query: query, options: [], isAnsweredByNode: query.namesNodes,
+          line: lineNumber, text: spans.map { $0.text }.joined(), query: query, options: [], isAnsweredByNode: query?.namesNodes == true,
           claims: spans.filter { $0.claim != nil })))
   }
 
@@ -296,6 +326,7 @@ extension LessonParser {
     lineNumber = page.line
     switch page.items.last {
     case .paragraph?, .task?: break
+    case .question(let question)? where question.isOpenEnded: break
     default:
       throw CommandSyntaxError("the page \"\(page.title)\" does not end with text", expected: "| TEXT after the last command or question")
     }
@@ -323,7 +354,8 @@ extension LessonParser {
   }
 
   private mutating func check(_ question: LessonQuestion) throws(CommandSyntaxError) {
-    if question.isAnsweredByNode || question.options.count >= 2 && question.options.count(where: { $0.isRight }) == 1 { return }
+    if question.isAnsweredByNode || question.isOpenEnded { return }
+    if question.options.count >= 2 && question.options.count(where: { $0.isRight }) == 1 { return }
     lineNumber = question.line
     throw CommandSyntaxError(
       "a question needs at least two options, exactly one of them right",

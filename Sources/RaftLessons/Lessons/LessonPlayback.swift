@@ -17,9 +17,14 @@ public struct LessonPlayback: Sendable {
 
   private let file: String
   private var pending: LessonQuestion?
-  /// Warnings about unchecked prose that seems to contradict the run. Empty unless `checksProse` was set.
+  /// Warnings about prose that seems to contradict the run, unchecked answers and exercises that solve themselves.
+  /// Empty unless `checksProse` was set.
   public private(set) var proseWarnings: [FileWarning] = []
   private var numbers: LessonNumbers?
+  private let checksProse: Bool
+  /// The latest `show` line of the page being played.
+  private var scene = LessonScene()
+  private var waves = LessonWaves()
   private let expectedViolations: Set<String>
 
   /// Runs a lesson and checks every claim that it makes.
@@ -29,6 +34,7 @@ public struct LessonPlayback: Sendable {
   public init(_ lesson: Lesson, file: String, checksProse: Bool = false) throws(ScenarioFailure) {
     self.lesson = lesson
     self.file = file
+    self.checksProse = checksProse
     run = Run(settings: lesson.settings)
     numbers = checksProse ? LessonNumbers(commands: lesson.steps.map { $0.text }) : nil
     expectedViolations = lesson.steps.expectedViolations
@@ -53,8 +59,14 @@ extension LessonPlayback {
   private mutating func play(_ page: Lesson.Page, number: Int) throws(ScenarioFailure) {
     var stop = emptyStop(page, number)
     var cues: [LessonCue] = []
+    // Unless the author says otherwise, a lesson's opening commands only set the scene, up to their last `settle`.
+    var skipsOpening = true
+    scene = LessonScene()
     for item in page.items {
       switch item {
+      case .cue(let cue) where cue.target == .movementStart:
+        skipsOpening = false
+        if !stop.hasText { stop.firstEvent = run.cursor }
       case .cue(let cue): cues.append(cue)
       case .paragraph(var paragraph):
         try checkPending()
@@ -64,66 +76,93 @@ extension LessonPlayback {
         stop.paragraphs.append(run.typeset(paragraph))
         checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
-        if step.command.expectation == nil && (!stop.paragraphs.isEmpty || stop.exercise != nil) {
+        if step.command.expectation == nil && stop.hasText {
           close(stop)
           stop = emptyStop(page, number)
         }
         try perform(step)
         if step.command.expectation == nil { stop.commandLines.append(step.text) }
+        if skipsOpening && stops.isEmpty && step.command.description == "settle" { stop.firstEvent = run.cursor }
       case .task(let task):
         try checkPending()
         try apply(&cues, to: &stop)
-        stop.exercise = Exercise(task, after: run)
-        try stop.exercise?.check(after: run, file: file)
-        claimCount += task.goals.count
-      case .question(var question):
+        stop.exercise = try checkedExercise(task)
+      case .question(let question):
         if stop.exercise != nil {
           close(stop)
           stop = emptyStop(page, number)
         }
         try checkPending()
         try apply(&cues, to: &stop)
-        try check(question.claims)
-        checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
-        if question.isAnsweredByNode { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
-        stop.question = question
-        if case .log = question.query {
-          stop.question?.options = question.options.map {
-            LessonQuestion.Option(text: PrintedForms.blocks(typed: $0.text), isRight: $0.isRight)
-          }
-        }
+        try ask(question, at: &stop)
         close(stop)
-        pending = question
         stop = emptyStop(page, number)
       }
     }
     close(stop)
   }
 
-  private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
-    LessonStop(
-      event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commandLines: [], paragraphs: [],
-      isReveal: false, question: nil, pane: stops.last.flatMap { $0.pageNumber == number ? $0.pane : nil } ?? .messages)
+  private mutating func checkedExercise(_ task: LessonTask) throws(ScenarioFailure) -> Exercise {
+    let exercise = Exercise(task, after: run)
+    try exercise.check(after: run, file: file)
+    claimCount += task.goals.count
+    if checksProse && exercise.solvesItself(after: run) {
+      let message = "the exercise solves itself: playing or stepping alone reaches the goal; change the goal, or allow less"
+      proseWarnings.append(FileWarning(line: task.line, message: message))
+    }
+    return exercise
   }
 
-  private func apply(_ cues: inout [LessonCue], to stop: inout LessonStop) throws(ScenarioFailure) {
+  private mutating func ask(_ written: LessonQuestion, at stop: inout LessonStop) throws(ScenarioFailure) {
+    var question = written
+    try check(question.claims)
+    checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
+    if checksProse && question.query == nil {
+      proseWarnings.append(FileWarning(line: question.line, message: "the question has no query, so its answer is unchecked"))
+    }
+    if question.isOpenEnded {
+      stop.paragraphs.append(Lesson.Paragraph(spans: [Lesson.Span(line: question.line, text: question.text, claim: nil)]))
+      return
+    }
+    if question.isAnsweredByNode { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
+    pending = question
+    if case .log? = question.query {
+      question.options = question.options.map { LessonQuestion.Option(text: PrintedForms.blocks(typed: $0.text), isRight: $0.isRight) }
+    }
+    stop.question = question
+  }
+
+  private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
+    LessonStop(
+      firstEvent: run.cursor, event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commandLines: [],
+      paragraphs: [],
+      isReveal: false, question: nil, pane: .messages)
+  }
+
+  private mutating func apply(_ cues: inout [LessonCue], to stop: inout LessonStop) throws(ScenarioFailure) {
     for cue in cues {
-      stop.pane = cue.pane ?? stop.pane
+      if case .scene(let shown) = cue.target { scene = shown }
       do throws(CommandFailure) { stop.highlights.formUnion(try cue.highlights(in: run)) } catch { throw failure(cue.line, error.message) }
     }
     cues = []
   }
 
   private mutating func close(_ stop: LessonStop) {
+    guard stop.hasText else { return }
     var stop = stop
     stop.event = run.cursor
     stop.isReveal = stops.last?.question != nil
-    if !stop.paragraphs.isEmpty || stop.question != nil || stop.exercise != nil { stops.append(stop) }
+    let completed = scene.completed(for: stop, in: run)
+    stop.pane = scene.pane
+    stop.pictures = LessonPicture.allCases.filter { completed.pictures.contains($0) }
+    stop.details = completed.details
+    stop.hiddenMessages = waves.hiddenMessages(at: stop, in: run)
+    stops.append(stop)
   }
 
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {
     do throws(CommandFailure) { try run.perform(step.command) } catch { throw failure(step.line, error.message) }
-    if step.command.expectation != nil { claimCount += 1 }
+    if step.command.expectation != nil { claimCount += 1 } else { waves.noteCommand(in: run) }
     if let reason: String = run.reasonToStop(expectedViolations: expectedViolations) { throw failure(step.line, reason) }
   }
 
@@ -160,9 +199,10 @@ extension LessonPlayback {
   private mutating func checkPending() throws(ScenarioFailure) {
     guard let question = pending else { return }
     pending = nil
-    let answer = try answer(question.query, line: question.line)
+    guard let query = question.query else { return }
+    let answer = try answer(query, line: question.line)
     if question.isAnsweredByNode { return try takeAnswer(answer, to: question) }
-    for option in question.options where agrees(option.text, with: answer, to: question.query) != option.isRight {
+    for option in question.options where agrees(option.text, with: answer, to: query) != option.isRight {
       let mark = option.isRight ? "is marked as right" : "is marked as wrong"
       throw failure(question.line, "the option \"\(option.text)\" \(mark), but the answer is \"\(answer)\"")
     }

@@ -37,6 +37,10 @@ public enum LessonQuery: Hashable, Sendable {
   case commitIndexes(NodeSelector)
   /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
+  /// `next NODE`: the index of the next entry that the leader will send to the node
+  case nextIndex(NodeSelector)
+  /// `match NODE`: the highest index at which the leader knows the node's log to match its own
+  case matchIndex(NodeSelector)
   /// `timer NODE`: the ticks until the node's election timeout, or `none` if it leads or is down
   case timer(NodeSelector)
   /// `delays [everywhere]`: the message delays until the leader (or every live node) knew that the newest proposal was committed
@@ -130,6 +134,8 @@ extension LessonQuery {
     if reader.take("applied") { return .applied(try reader.node()) }
     if reader.take("commit-indexes") || reader.take("frontiers") { return .commitIndexes(try reader.node()) }
     if reader.take("compacted") { return .compacted(try reader.node()) }
+    if reader.take("next") { return .nextIndex(try reader.node()) }
+    if reader.take("match") { return .matchIndex(try reader.node()) }
     if reader.take("timer") { return .timer(try reader.node()) }
     if reader.take("slot") { return .slot(try reader.node(), try reader.index()) }
     if reader.take("held") { return .held(try reader.node(), try reader.index()) }

@@ -1,8 +1,11 @@
 import ClusterView
 import RaftSession
+import RaftSimulation
 
 /// A point at which a lesson pauses to show text or ask a question.
 public struct LessonStop: Hashable, Sendable {
+  /// The event after which the movement starts: the previous stop's, or a later one if the commands before it only set the scene.
+  public var firstEvent: Int
   /// The number of the event after which the lesson pauses.
   public var event: Int
   /// The page's title.
@@ -22,4 +25,24 @@ public struct LessonStop: Hashable, Sendable {
   public var pane: LessonPaneChoice
   /// The nodes, entries and messages to highlight.
   public var highlights: Set<Highlight> = []
+  /// The pictures on the stage, in the order of ``LessonPicture/allCases``.
+  public var pictures: [LessonPicture] = []
+  public var details: Set<LessonDetail> = []
+  /// The messages in flight at ``event`` that the text has not spoken of yet. The stage leaves them out.
+  public var hiddenMessages: Set<MessageNumber> = []
+}
+
+extension LessonStop {
+  var hasText: Bool { !paragraphs.isEmpty || question != nil || exercise != nil }
+
+  /// The queries of the claims and of the question.
+  var queries: [LessonQuery] {
+    let spans = paragraphs.flatMap { $0.spans } + (question?.claims ?? [])
+    return spans.compactMap { $0.claim } + [question?.query].compactMap { $0 }
+  }
+
+  /// The text and the question.
+  var prose: String { (paragraphs.map { $0.text } + [question?.text ?? ""]).joined(separator: " ") }
+
+  var pointsAtEntries: Bool { highlights.contains { if case .cell = $0 { true } else { false } } }
 }

@@ -8,9 +8,10 @@ public struct LessonTask: Hashable, Sendable {
   public struct Goal: Hashable, Sendable {
     public var line: Int
     public var expectation: Expectation
+    var label: String?
 
-    /// The expectation in words, such as `S3 is the leader`.
-    public var text: String { expectation.sentence }
+    /// The author's wording, or else the expectation in words, such as `S3 is the leader`.
+    public var text: String { label ?? expectation.sentence }
   }
 
   /// The task's first line.
@@ -19,6 +20,8 @@ public struct LessonTask: Hashable, Sendable {
   public var goals: [Goal] = []
   /// The names of the allowed verbs. If it is empty, every verb is allowed.
   public var allowed: [String] = []
+  /// The verbs that a hand-in may use as well, because an earlier edition of the task allowed them.
+  var tolerated: [String] = []
   /// The hints, from the gentlest to the most explicit.
   public var hints: [String] = []
   public var solution: [Scenario.Step] = []
@@ -32,9 +35,11 @@ public struct LessonTask: Hashable, Sendable {
   }
 
   /// The names of the verbs whose events are allowed. An attempt is judged by its events, because a share token holds nothing else.
-  public var allowedEvents: Set<String> {
+  public var allowedEvents: Set<String> { Self.events(of: allowed) }
+
+  static func events(of verbs: [String]) -> Set<String> {
     Set(
-      allowed.flatMap { (verb: String) -> [String] in
+      verbs.flatMap { (verb: String) -> [String] in
         switch verb {
         case "step", "play", "settle": ["deliver", "tick", "persist"]
         case "partition", "isolate": ["cut"]
@@ -46,15 +51,32 @@ public struct LessonTask: Hashable, Sendable {
 
   /// Adds the verbs of an `allow` line.
   mutating func allow(_ text: String) throws(CommandSyntaxError) {
+    for verb in try Self.verbs(in: text, after: "allow") where !allowed.contains(verb) { allowed.append(verb) }
+  }
+
+  /// Words the latest goal.
+  mutating func label(_ text: String) throws(CommandSyntaxError) {
+    if text.isEmpty { throw CommandSyntaxError("the label is empty", expected: "label TEXT") }
+    guard let last = goals.indices.last, goals[last].label == nil else {
+      throw CommandSyntaxError("this label has no goal", expected: "goal EXPECTATION before each label")
+    }
+    goals[last].label = text
+  }
+
+  static func verbs(in text: String, after keyword: String) throws(CommandSyntaxError) -> [String] {
     let words: [String] = try Token.words(of: text).flatMap { $0.text.unicodeScalars.split(separator: ",").map { String($0) } }
-    if words.isEmpty { throw CommandSyntaxError("allow names no command", expected: "allow VERB…, such as allow campaign step") }
+    if words.isEmpty {
+      throw CommandSyntaxError("\(keyword) names no command", expected: "\(keyword) VERB…, such as \(keyword) campaign step")
+    }
+    var names: [String] = []
     for word in words where word != "and" {
       guard let verb: Verb = Verbs.named(word) else {
         throw CommandSyntaxError(
           "unknown command \(SourceText.excerpt(word))", expected: "a verb such as campaign, crash or step; time travel is always allowed",
           suggestion: Keyword.suggestion(for: word, in: Verbs.all.map { $0.name }))
       }
-      if !allowed.contains(verb.name) { allowed.append(verb.name) }
+      names.append(verb.name)
     }
+    return names
   }
 }

@@ -18,6 +18,8 @@ extension Run {
     case .applied(let node): return "\(try self.node(node).application.appliedIndex)"
     case .commitIndexes(let node): return Self.commitIndexes(try self.node(node))
     case .compacted(let node): return "\(try self.node(node).disk.firstIndex() - 1)"
+    case .nextIndex(let node): return "\(try progress(of: node).next)"
+    case .matchIndex(let node): return "\(try progress(of: node).match)"
     case .timer(let node): return Self.timer(try self.node(node)) ?? "none"
     case .value(let node, let key): return try self.node(node).application.value(of: key) ?? "nothing"
     case .read(let node, let key): return lastRead(of: key, at: try known(node))?.value ?? "nothing"
@@ -29,6 +31,14 @@ extension Run {
     case .quorum(let track, let voters): return quorum(track, voters: voters)
     default: return answerAboutIndexes(query)
     }
+  }
+
+  private func progress(of selector: NodeSelector) throws(CommandFailure) -> (next: LogIndex, match: LogIndex) {
+    let id = try known(selector)
+    guard let progress = try node(.leader).raft?.replica.tracker.progress[id] else {
+      throw CommandFailure(.impossible, "\(nodeName(id)) is not a member")
+    }
+    return (progress.next, progress.match)
   }
 
   private func answerAboutIndexes(_ query: LessonQuery) -> String {

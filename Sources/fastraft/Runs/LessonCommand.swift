@@ -25,7 +25,7 @@ struct LessonCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)
   var files: [String] = []
 
-  @Flag(name: .long, help: "List the built-in lessons and exercises in course order, with a summary of each.")
+  @Flag(name: .long, help: "List the built-in lessons and exercises in course order, with the chapter, length and summary of each.")
   var list = false
 
   @Flag(name: .long, help: "Run the lessons and check every claim. Without a file, check all built-in lessons.")
@@ -120,9 +120,18 @@ struct LessonCommand: ParsableCommand {
   }
 
   private func printList() throws {
-    let width = BuiltInLesson.course.map(\.name.count).max() ?? 0
-    for lesson in BuiltInLesson.course {
-      try Output.line(lesson.name + String(repeating: " ", count: width - lesson.name.count + 2) + lesson.teaches)
+    var rows: [[String]] = []
+    for (position, chapter) in CourseChapter.all.enumerated() {
+      for lesson in chapter.lessons {
+        let title = lesson.difficulty == nil ? lesson.title : "Exercise: \(lesson.title)"
+        rows.append([lesson.name, "\(position + 1) \(chapter.title)", lesson.effort, "\(title) – \(lesson.teaches)"])
+      }
+    }
+    // There are no heading lines, because scripts take the first word of every line for a name.
+    let widths = (0..<3).map { column in rows.map { $0[column].count }.max() ?? 0 }
+    for row in rows {
+      let padded = zip(row, widths).map { $0.padded(toColumns: $1) }
+      try Output.line((padded + row.suffix(1)).joined(separator: "  "))
     }
   }
 

@@ -1,0 +1,74 @@
+/// A chapter of the built-in course. ``all`` orders the contents on the screen, `lesson --list` and the manual.
+public struct CourseChapter: Hashable, Sendable {
+  public let title: String
+  /// The lessons, each followed by its exercises.
+  public let lessons: [BuiltInLesson]
+
+  public static let all: [CourseChapter] = [
+    CourseChapter(
+      title: "Electing a leader",
+      lessons: [
+        BuiltInLesson("tour"),
+        BuiltInLesson("what-is-a-log"),
+        BuiltInLesson("leader-election"),
+        BuiltInLesson("elect-a-leader", difficulty: .easy),
+        BuiltInLesson("split-votes-and-timers"),
+        BuiltInLesson("split-the-vote", difficulty: .medium),
+      ]),
+    CourseChapter(
+      title: "Replicating the log",
+      lessons: [
+        BuiltInLesson("replication-and-commit"),
+        BuiltInLesson("commit-a-value", difficulty: .easy),
+        BuiltInLesson("partitions-and-stale-leaders"),
+        BuiltInLesson("two-leaders", difficulty: .easy),
+        BuiltInLesson("log-repair"),
+        BuiltInLesson("lose-an-entry", difficulty: .medium),
+        BuiltInLesson("figure-7"),
+        BuiltInLesson("elect-the-laggard", difficulty: .medium),
+      ]),
+    CourseChapter(
+      title: "Why it is safe",
+      lessons: [
+        BuiltInLesson("safety-in-one-picture"),
+        BuiltInLesson("lose-a-committed-value", difficulty: .medium),
+        BuiltInLesson("figure-8"),
+        BuiltInLesson("replay-figure-8", difficulty: .hard),
+        BuiltInLesson("a-lost-disk"),
+        BuiltInLesson("wipe-out-a-commit", difficulty: .hard),
+        BuiltInLesson("vote-twice", difficulty: .hard),
+      ]),
+    CourseChapter(
+      title: "Raft in practice",
+      lessons: [
+        BuiltInLesson("pre-vote"),
+        BuiltInLesson("reads"),
+        BuiltInLesson("read-a-stale-value", difficulty: .hard),
+        BuiltInLesson("reads-by-lease"),
+        BuiltInLesson("snapshots"),
+        BuiltInLesson("membership-changes"),
+      ]),
+    CourseChapter(
+      title: "Fast Raft",
+      lessons: [
+        BuiltInLesson("the-fast-track"),
+        BuiltInLesson("open-the-fast-track", difficulty: .easy),
+        BuiltInLesson("contention-and-fall-back"),
+        BuiltInLesson("force-a-fall-back", difficulty: .medium),
+        BuiltInLesson("win-a-collision", difficulty: .medium),
+        BuiltInLesson("quorum-arithmetic"),
+        BuiltInLesson("two-halves"),
+        BuiltInLesson("delays-and-time"),
+      ]),
+    CourseChapter(
+      title: "Recovery in Fast Raft",
+      lessons: [
+        BuiltInLesson("leader-dies-after-a-fast-commit"),
+        BuiltInLesson("why-the-new-leader-must-ask"),
+        BuiltInLesson("recover-a-value", difficulty: .medium),
+        BuiltInLesson("two-frontiers"),
+        BuiltInLesson("a-rule-switched-off"),
+        BuiltInLesson("lose-a-fast-commit", difficulty: .hard),
+      ]),
+  ]
+}

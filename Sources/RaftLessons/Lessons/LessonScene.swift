@@ -1,0 +1,107 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// A picture on a lesson's stage.
+public enum LessonPicture: String, Hashable, Sendable, CaseIterable {
+  case cluster, logs, stores, votes, messages, events
+}
+
+/// A detail that the pictures leave out unless the page is about it.
+public enum LessonDetail: String, Hashable, Sendable, CaseIterable {
+  case timers, terms
+  /// The leader's next and match index for each follower.
+  case progress
+}
+
+/// Pictures and details: those of a `show` line, or those that a page's contents call for.
+struct LessonScene: Hashable, Sendable {
+  var pictures: Set<LessonPicture> = []
+  var details: Set<LessonDetail> = []
+
+  /// Parses the arguments of a `show` line, such as `cluster stores timers`.
+  static func parse(_ text: String) throws(CommandSyntaxError) -> LessonScene {
+    var reader = TokenReader(try Token.words(of: text.replacing(text: ",", with: " ")))
+    var scene = LessonScene()
+    repeat {
+      _ = reader.take("and")
+      if let picture = LessonPicture.allCases.first(where: { reader.take($0.rawValue) }) {
+        scene.pictures.insert(picture)
+      } else if let detail = LessonDetail.allCases.first(where: { reader.take($0.rawValue) }) {
+        scene.details.insert(detail)
+      } else {
+        throw reader.unexpected("cluster, logs, stores, votes, messages, events, timers, terms or progress")
+      }
+    } while !reader.isAtEnd
+    return scene
+  }
+
+  /// The lower pane to show when the reader brings back all the panes.
+  var pane: LessonPaneChoice {
+    if pictures.contains(.votes) { return .votes }
+    return pictures.contains(.events) ? .events : .messages
+  }
+
+  /// Fills in what a `show` line leaves open. One that names the cluster, the logs or the stores leaves only the claims' details open.
+  ///
+  /// - Parameter run: The lesson's run, with its cursor at the stop.
+  func completed(for stop: LessonStop, in run: Run) -> LessonScene {
+    var topics = LessonScene()
+    for query in stop.queries { topics.add(query) }
+    if !pictures.isDisjoint(with: [.cluster, .logs, .stores]) {
+      return LessonScene(pictures: pictures, details: details.union(topics.details))
+    }
+    topics.addWords(of: stop.prose)
+    for event in stop.firstEvent..<stop.event { topics.add(verb: run.input(of: event + 1)?.verbName ?? "") }
+    for verb in stop.exercise?.task.allowed ?? [] { topics.add(verb: verb) }
+    var scene = LessonScene(pictures: pictures.union([.cluster]), details: details.union(topics.details))
+    if pictures.isDisjoint(with: [.messages, .events]), let picture = topics.secondPicture(for: stop) { scene.pictures.insert(picture) }
+    return scene
+  }
+
+  /// The picture that goes beside the cluster. A page that is only about an election has none.
+  private func secondPicture(for stop: LessonStop) -> LessonPicture? {
+    if stop.pointsAtEntries { return .logs }
+    if pictures.contains(.stores) { return .stores }
+    let isOnlyAboutElection = !details.isEmpty && !pictures.contains(.logs) && stop.exercise == nil
+    return isOnlyAboutElection ? nil : .logs
+  }
+
+  private mutating func add(_ query: LessonQuery) {
+    switch query {
+    case .term: details.insert(.terms)
+    case .timer: details.insert(.timers)
+    case .nextIndex, .matchIndex:
+      details.insert(.progress)
+      pictures.insert(.logs)
+    case .value, .read: pictures.insert(.stores)
+    case .log, .slot, .held, .holders, .committed, .track, .aware, .index, .commit, .applied, .commitIndexes, .compacted, .delays, .votes,
+      .reports, .recovered:
+      pictures.insert(.logs)
+    case .leader, .role, .state, .messages, .quorum, .voters, .members, .grants, .majority, .fastTrack, .broken: break
+    }
+  }
+
+  private mutating func add(verb: String) {
+    switch verb {
+    case "campaign": details.insert(.terms)
+    case "read": pictures.insert(.stores)
+    case "propose", "put", "compact": pictures.insert(.logs)
+    default: break
+    }
+  }
+
+  private mutating func addWords(of prose: String) {
+    // Lessons quote their values.
+    if prose.contains(text: "‘") { pictures.insert(.logs) }
+    for word in prose.lowercased().split(whereSeparator: { !$0.isLetter }) {
+      switch String(word) {
+      case "term", "terms": details.insert(.terms)
+      case "timer", "timers", "timeout", "timeouts": details.insert(.timers)
+      case "log", "logs", "entry", "entries", "index", "commit", "commits", "committed": pictures.insert(.logs)
+      default: break
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Tells the messages that a lesson has spoken of from the next wave, which is already in flight but belongs to a later page.
+struct LessonWaves: Sendable {
+  private static let phrasesAboutMessages: [String] = ["in flight", "on its way", "on their way", "on the way"]
+
+  /// The messages that the previous stop showed. They stay in the picture until they arrive.
+  private var shown: Set<MessageNumber> = []
+  /// The messages that commands such as `propose` and `campaign` have sent since the previous stop.
+  private var started: Set<MessageNumber> = []
+  private var inFlight: Set<MessageNumber> = []
+
+  /// Notes the messages that the command just performed has sent.
+  mutating func noteCommand(in run: Run) {
+    let earlier = inFlight
+    inFlight = Set(run.cluster.network.messages.map { $0.number })
+    switch run.input(of: run.cursor) {
+    case nil, .deliver?, .persist?, .tick?: break
+    default: started.formUnion(inFlight.subtracting(earlier))
+    }
+  }
+
+  /// Returns the messages to leave out of the picture of the stop at the run's cursor.
+  mutating func hiddenMessages(at stop: LessonStop, in run: Run) -> Set<MessageNumber> {
+    shown = shown.union(spokenOf(at: stop, in: run)).intersection(inFlight)
+    started = []
+    return inFlight.subtracting(shown)
+  }
+
+  private func spokenOf(at stop: LessonStop, in run: Run) -> Set<MessageNumber> {
+    if stop.exercise != nil || stop.pictures.contains(.messages) { return inFlight }
+    var named: Set<MessageNumber> = []
+    for case .message(let number) in stop.highlights { named.insert(number) }
+    for case .messages(let pattern) in stop.queries {
+      let matches = (try? run.messages(matching: pattern)) ?? []
+      named.formUnion(matches.map { $0.number })
+    }
+    if !named.isEmpty { return named }
+    let prose = stop.prose
+    return Self.phrasesAboutMessages.contains { prose.contains(text: $0) } ? inFlight : started
+  }
+}
