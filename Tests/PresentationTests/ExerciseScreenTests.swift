@@ -1,3 +1,4 @@
+import Raft
 import RaftLessons
 import RaftSession
 import RaftSimulation
@@ -22,9 +23,9 @@ import Testing
     driver.type("z")
     #expect(driver.shows("Hint 1 of 3"))
     driver.type("jjtllllllll")
-    #expect(driver.shows("[✓] S3 is the leader") && driver.shows("The token to hand in"))
+    #expect(driver.shows("[✓] S3 is the leader") && driver.shows("Copy the token"))
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("elect-a-leader")).lesson(), file: "l")
-    #expect(playback.grade(try ShareToken.open(try #require(driver.application.solvedToken)).run, pages: [1]).result == .solved)
+    #expect(playback.grade(try ShareToken.open(try #require(driver.application.lesson?.attempt?.token)).run, pages: [1]).result == .solved)
     driver.type("b")
     #expect(driver.shows("[ ] S3 is the leader") && driver.application.run.eventCount == 0)
   }
@@ -33,7 +34,7 @@ import Testing
     let driver = try driver("lesson two-leaders")
     driver.type("!")
     driver.wait(60_000)
-    #expect(driver.shows("The solution has reached the goal") && driver.application.solvedToken == nil)
+    #expect(driver.shows("The solution has reached the goal") && driver.application.lesson?.attempt?.token == nil)
   }
 
   @Test("An attempt cannot branch off before the task") func tooEarly() throws {
@@ -74,6 +75,33 @@ import Testing
       for key in row.1.split(separator: " ") { driver.press(try #require(KeyName.key(String(key.dropFirst().dropLast())))) }
       #expect(driver.shows(String(row.2)), "\(driver.picture(120, 36))")
     }
+  }
+
+  @Test("The mouse alone solves an exercise in the picture, where the menus offer only what is allowed") func clicking() throws {
+    let driver = try ScreenDriver(lesson: "split-the-vote")
+    for node in [1, 2] as [NodeID] {
+      try driver.tap(inCluster: .node(node))
+      #expect(!driver.shows("Crash"))
+      try driver.tap("Start an election")
+    }
+    for link in [Link(from: 1, to: 3), Link(from: 2, to: 4)] {
+      try driver.tap(inCluster: .message(try #require(driver.application.run.messagesInFlight.first { $0.link == link }).number))
+      #expect(!driver.shows("Drop"))
+      try driver.tap("Deliver RequestVote")
+    }
+    for _ in 0..<2 {
+      try driver.tap("More")
+      try driver.tap("Deliver every message")
+    }
+    #expect(driver.shows("Solved!"))
+  }
+
+  @Test("The selection goes from the nodes on to the messages, and Enter acts on it") func selecting() throws {
+    let driver = try ScreenDriver(lesson: "split-the-vote")
+    driver.type("\n\nk")
+    #expect(driver.shows("Act on S1→S4"))
+    driver.type("\n\n")
+    #expect(driver.application.run.messagesInFlight.contains { $0.link == Link(from: 4, to: 1) })
   }
 
   @Test("The clicker's keys in Teaching.md turn a lesson's pages") func clicker() throws {

@@ -122,7 +122,7 @@ import Testing
     #expect(nodes.contains("i Enter") && nodes.contains("Scroll the logs to lower indexes") && !nodes.contains("In this pane"))
     #expect(messages.contains("Deliver the selected message now") && !messages.contains("i Enter"))
     #expect(messages.contains("Go back or forward by a page") && !messages.contains("Scroll the logs to lower indexes"))
-    #expect(lesson.contains("Play the events up to the lesson's next page") && !lesson.contains("Jump to the next election"))
+    #expect(lesson.contains("Go on to the next page") && !lesson.contains("Jump to the next election"))
   }
 
   @Test("in a lesson the help says what Enter does at the current stop")
@@ -134,7 +134,7 @@ import Testing
     driver.type("?")
     let help = driver.picture(120, 250)
     #expect(help.contains("Enter       next lesson") && help.contains("select a node"))
-    #expect(!help.contains("Play the events up to the lesson's next page"))
+    #expect(!help.contains("Go on to the next page"))
   }
 
   @Test("while a list is being filtered, letters are text, and the footer lists the remaining keys", arguments: ["O", "V"])

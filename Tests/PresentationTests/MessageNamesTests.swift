@@ -25,10 +25,9 @@ import Testing
     let playback = try LessonPlayback(try lesson.lesson(), file: lesson.name)
     var screen = ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard)
     func picture() -> String { screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode).picture() }
-    while !picture().contains("AppendEntries") {
-      #expect(!picture().contains("MsgApp"))
-      screen.handle(.enter)
-    }
+    screen.handle(.character("G"))
+    screen.handle(.tab)
+    #expect(picture().contains("AppendEntries") && !picture().contains("MsgApp"))
     screen.use(.etcd)
     #expect(picture().contains("MsgApp") && !picture().contains("AppendEntries"))
   }

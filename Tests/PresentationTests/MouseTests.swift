@@ -229,11 +229,12 @@ private struct Pointer {
     driver.application = ClusterScreen(
       lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: true, keyMap: .standard)
     let pointer = Pointer(driver: driver)
-    for _ in 0..<3 { pointer.click("Enter continue") }
-    pointer.click("c  three")
-    #expect(pointer.picture().contains("✓ b two   ✗ c three"))
-    pointer.click("h back   ")
-    #expect(pointer.picture().contains("One more vote arrives"))
+    let question = try #require(playback.stops.firstIndex { $0.question != nil })
+    for _ in 0..<question { pointer.click("Enter Continue") }
+    pointer.click("c three")
+    #expect(pointer.picture().contains("✗ You chose: three. Answer: two"))
+    pointer.click("← Back")
+    #expect(driver.application.lessonStop == question)
   }
 
   @Test("Key hints and nodes are clickable in race mode")

@@ -116,7 +116,7 @@ import Testing
       _ = driver.application.elapse(milliseconds: wait)
       stays.append(wait)
       cursors.append(driver.application.run.cursor)
-      #expect(!driver.shows("back to the lesson"))
+      #expect(!driver.shows("Back to the lesson"))
     }
     #expect(cursors == cursors.sorted() && playback.stops.allSatisfy { cursors.contains($0.event) })
     #expect(stays.count { $0 > 3000 } >= playback.stops.count)

@@ -38,7 +38,7 @@ import UserFiles
         driver.type("7l")
       case .lesson:
         driver.command("lesson the-fast-track")
-        driver.press(.enter, .enter, .enter)
+        driver.press(.enter)
       case .race: driver.type("FpLPL")
       case .recovery:
         driver.type("p")

@@ -70,3 +70,8 @@ final class ScreenDriver {
     ScreenReader(application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)).logs[node]?.blocks[index]?.text
   }
 }
+
+extension ClusterScreen {
+  /// The run of a screen that a test has opened on a simulation.
+  var run: Run { simulatedRun! }
+}

@@ -1,9 +1,10 @@
-import Presentation
 import RaftSession
 import RaftSimulation
 import TerminalUI
 import Testing
 import UserFiles
+
+@testable import Presentation
 
 @Suite("Whole screens as text") struct ScreenTests {
   static let sizes = [(80, 24), (120, 36), (200, 60)]
@@ -15,7 +16,7 @@ import UserFiles
     // Other overlays and modes.
     case nodeMenu
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
-      events, split, presenter, lesson, lessonPresented,
+      events, split, presenter, lesson, lessonPresented, stores, exercise,
       comparison, explore, opening, pasted, clients
     // Sequence diagrams.
     case diagram, diagramInTime
@@ -27,7 +28,7 @@ import UserFiles
     /// The screen sizes to record. Most states need only one, but those that test the layout use every size.
     var recordedSizes: [(Int, Int)] {
       switch self {
-      case .first, .diagram, .joint, .lesson, .presenter, .lessonPresented, .race: ScreenTests.sizes
+      case .first, .diagram, .joint, .lesson, .stores, .exercise, .presenter, .lessonPresented, .race: ScreenTests.sizes
       case .contention, .leaderKilled, .recovery: [(200, 60)]
       case .fastCommit, .diagramInTime, .partition, .noLeader, .start, .violated, .classic, .barrier, .nineNodes, .longValues, .wideValues:
         [(120, 36)]
@@ -153,6 +154,10 @@ import UserFiles
       driver.command("lesson the-fast-track")
       if moment == .lessonPresented { driver.type("v") }
       driver.press(.enter, .enter, .enter)
+    case .stores: driver.command("lesson reads")
+    case .exercise:
+      driver.command("lesson split-the-vote")
+      driver.type("tk\n")
     case .comparison:
       driver.type("p")
       driver.press(.enter)
@@ -243,7 +248,8 @@ import UserFiles
     #expect(Set(stages.compactMap(\.application.topOverlayName)) == Components.names.subtracting(["the list of runs"]))
     // The logs are never hidden, and a small screen shows one other pane below them.
     let panes = Set(stages.filter { $0.application.topOverlayName == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
-    #expect(panes == Set(Pane.allCases).subtracting([.transcript]))
+    let pictures = stages.flatMap { $0.application.lesson?.pictures(at: $0.application.bookmark) ?? [] }
+    #expect(panes.union(pictures) == Set(Pane.allCases).subtracting([.transcript]))
   }
 
   @Test("ASCII mode draws only ASCII", arguments: Moment.allCases)

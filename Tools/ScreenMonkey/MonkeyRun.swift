@@ -52,7 +52,7 @@ struct MonkeyRun {
     let scenario = random.once(in: 4) ? random.one(of: BuiltInScenario.all).text : randomScenario(&random)
     var screen = ClusterScreen(run: Run(settings: ClusterSettings()))
     do { try screen.load(scenario: scenario, from: "start") } catch { preconditionFailure("\(error) in \(scenario)") }
-    if random.once(in: 8), let runs = try? TraceReader.runs(in: TraceExport.text(of: screen.run)), !runs.isEmpty {
+    if random.once(in: 8), let run = screen.simulatedRun, let runs = try? TraceReader.runs(in: TraceExport.text(of: run)), !runs.isEmpty {
       return ("trace of: \(scenario.prefix(300))", ClusterScreen(trace: runs, title: "t"))
     }
     return ("scenario: \(scenario.prefix(300))", screen)

@@ -23,7 +23,7 @@ struct RecordingBenchmark: ParsableCommand {
     let first = start.duration(to: .now) / .seconds(1)
     while !session.isAtEnd { screen.readMore(session.readMore(), isAtEnd: session.isAtEnd) }
     let whole = start.duration(to: .now) / .seconds(1)
-    var run = screen.run
+    guard var run = screen.simulatedRun else { return }
     // 77 is coprime to `jumpCount`, so the seeks visit every position once, and consecutive seek targets are far apart.
     let jumps = (0..<Self.jumpCount).map { number in
       ContinuousClock().measure { run.seek(to: number * 77 % Self.jumpCount * run.eventCount / Self.jumpCount) } / .milliseconds(1)

@@ -20,6 +20,7 @@ struct OpeningKey: Sendable {
     _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
     inSimulation screenActions: @escaping @Sendable (RenderContext, Run) -> [ScreenAction]
   ) {
-    self.init(keys, action, group, hint, help, screenActions: { context in context.source.run.map { screenActions(context, $0) } ?? [] })
+    binding = KeyBinding(keys, action, group, hint, help).onlyInSimulations
+    self.screenActions = { context in context.source.run.map { screenActions(context, $0) } ?? [] }
   }
 }

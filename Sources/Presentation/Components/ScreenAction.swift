@@ -39,12 +39,24 @@ enum ScreenAction: Sendable {
   case selectMessage(MessageNumber)
   /// Focus a pane.
   case focus(Pane)
-  /// Show a page of the lesson.
-  case turn(toStop: Int)
   /// Move forward or back in the lesson.
   case read(LessonNavigation)
   /// Pause playback.
   case pause
+  /// Stop playback and animation, and show a still picture.
+  case rest
+  /// Play the recorded events up to this one.
+  case playMovement(to: Int)
+  case pauseAutoplay
+  case endAutoplay
+  /// Bring the event list and the selections up to date with the cursor.
+  case showNewest
+  /// Forget whatever refers to events by number, because old events have been discarded.
+  case forgetEvents
+  /// Empty the redo stack.
+  case forgetUndone
+  /// Record that the reader has finished the lesson's current page.
+  case saveProgress
   /// Perform an action on the main screen, as if the user had pressed the key that is bound to it.
   case main(Action)
   /// Search later events for a string.
@@ -55,6 +67,9 @@ enum ScreenAction: Sendable {
   case close
   /// Show a notice.
   case showNotice(Notice)
+  case clearNotice
+  /// Ask the executable to write an export. The warning is shown once it has.
+  case export(ScreenEffect, warning: String? = nil)
   /// Ask the executable to perform a side effect, such as saving a file or quitting.
   case ask(ScreenEffect)
 
@@ -63,4 +78,14 @@ enum ScreenAction: Sendable {
 
   /// Shows an error notice.
   static func problem(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .problem)) }
+
+  static func inform(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .information)) }
+
+  /// Shows the command that does what the user just did.
+  static func echo(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .command)) }
+
+  /// Stops playback at a safety violation, if there is one, so that it doesn't scroll out of view.
+  static func stopping(at violation: Violation?) -> [ScreenAction] {
+    violation.map { [.pause, .problem("Violated: \($0.checker): \($0.explanation)")] } ?? []
+  }
 }

@@ -11,19 +11,21 @@ struct ScreenLayout: Hashable, Sendable {
     case medium
     /// Shows the event list in addition to the panes of the medium layout.
     case wide
-    /// Presenter mode: a large cluster beside the logs and the open tally.
+    /// A lesson or presenter mode: a few large pictures.
     case stage
     /// Shows the only pane of a source that has just one, at any size.
     case single
 
     init(_ size: Size, isPresenting: Bool) {
-      if isPresenting && size.holds(Size(width: 100, height: 30)) {
+      if !size.holds(Size(width: 80, height: 24)) {
+        self = .tiny
+      } else if isPresenting {
         self = .stage
-        return
+      } else if size.holds(Size(width: 160, height: 44)) {
+        self = .wide
+      } else {
+        self = size.holds(Size(width: 108, height: 30)) ? .medium : .compact
       }
-      self =
-        size.holds(Size(width: 160, height: 44))
-        ? .wide : size.holds(Size(width: 108, height: 30)) ? .medium : size.holds(Size(width: 80, height: 24)) ? .compact : .tiny
     }
   }
 

@@ -14,21 +14,11 @@ enum Action: String, Hashable, Sendable {
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore, nextNetwork, eagerAppend
-  case hint, startAgain, solution
+  case nextPage, previousPage, replay, moreActions, hint, startAgain, solution
   case quitAnyway, saveFirst, stay, confirm
 }
 
 extension Action {
-  /// Whether the action is meaningless in a read-only source.
-  var needsSimulation: Bool {
-    switch self {
-    case .propose, .contend, .read, .campaign, .killLeader, .crash, .restart, .tick, .stepNode, .fastSwitch, .race, .members: true
-    case .links, .heal, .partition, .drop, .duplicate, .hold, .reorder, .delay: true
-    case .undo, .redo, .recovery, .names, .share: true
-    default: false
-    }
-  }
-
   /// The pane that the action shows, explains or acts on, if it is about one.
   var pane: Pane? {
     switch self {

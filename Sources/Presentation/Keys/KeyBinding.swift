@@ -21,6 +21,8 @@ package struct KeyBinding: Sendable {
   package var help: String
   /// The panes in which the key works: nil for all panes, or empty if it works only in overlays.
   package var panes: [Pane]?
+  /// Whether the key is refused in a read-only source. Attaching a handler that takes a simulation sets it.
+  private(set) var needsSimulation: Bool = false
 
   init(
     _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil
@@ -36,6 +38,12 @@ package struct KeyBinding: Sendable {
   /// Creates a binding that works only in overlays.
   init(onTop keys: [KeyEvent], _ action: Action, _ help: String) {
     self.init(keys, action, .overlays, "", help, panes: [])
+  }
+
+  var onlyInSimulations: KeyBinding {
+    var binding = self
+    binding.needsSimulation = true
+    return binding
   }
 
   /// The keys formatted for display, such as `l →`.

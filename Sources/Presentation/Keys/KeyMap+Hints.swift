@@ -16,7 +16,7 @@ extension KeyMap {
   }
 
   /// Returns the key to show for an action. This is the action's first key that is not also bound to an earlier action in `keyHints`.
-  private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
+  func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }
 

@@ -73,6 +73,11 @@ public struct KeyMap: Sendable {
     bindings.first { $0.keys.contains(key) && ($0.panes?.contains(pane) ?? true) }?.action
   }
 
+  /// The first of some actions to which the user has bound a key.
+  func reboundAction(for key: KeyEvent, among actions: [Action]) -> Action? {
+    actions.first { rebound.contains($0) && keys(of: $0).contains(key) }
+  }
+
   func bindings(in pane: Pane) -> [KeyBinding] { bindings.filter { $0.panes?.contains(pane) ?? true } }
 }
 

@@ -39,7 +39,7 @@ struct Presenter: Hashable, Sendable {
 
   /// Returns a short description of what a key does on the main screen.
   private static func label(of key: KeyEvent, in pane: Pane, _ keyMap: KeyMap) -> String {
-    let keyHints = LessonPane.allKeyHints
+    let keyHints = LessonReader.readingHints
     if pane == .lesson, let action = keyMap.action(for: key, among: keyHints),
       let label = keyHints.first(where: { $0.actions.contains(action) })?.label
     {

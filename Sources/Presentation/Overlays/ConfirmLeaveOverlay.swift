@@ -21,7 +21,7 @@ struct ConfirmLeaveOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
-    if lesson != nil { keyHints[1] = KeyHintSpec(.gallery, label: "open the gallery") }
+    if lesson != nil { keyHints[1] = KeyHintSpec(.gallery, label: "contents") }
     if opening != nil { keyHints[0] = KeyHintSpec(.choose, label: "open") }
     return keyHints
   }

@@ -118,3 +118,18 @@ struct GlossaryOverlay: ListComponent {
       + entry.rules(fastPath: isFast).map { StyledText($0.citation, .explanation) }
   }
 }
+
+extension GlossaryOverlay {
+  /// Returns the action that explains a glossary term or a rule.
+  static func explanation(of word: String, fastPath: Bool) -> ScreenAction {
+    guard let entry = Glossary.entry(for: word) else {
+      let near = Glossary.suggestions(for: word).prefix(5).joined(separator: ", ")
+      return .problem("\"\(word)\" is not in the glossary" + (near.isEmpty ? "" : "; similar terms: \(near)"))
+    }
+    if Glossary.entries.contains(entry) { return .open(GlossaryOverlay(at: entry.word)) }
+    var text = entry.text
+    for rule in entry.rules(fastPath: fastPath) { text += "\n\n\(rule.citation)" }
+    if !entry.related.isEmpty { text += "\n\nSee also: \(entry.related.joined(separator: ", "))" }
+    return .open(TextOverlay(title: entry.word, text: text))
+  }
+}

@@ -11,6 +11,14 @@ struct HelpOverlay: ReadingComponent {
     case main(Pane, [KeyHintSpec])
     /// Help for the overlay that was open when the user asked for help.
     case component(place: String, [KeyHintSpec])
+
+    /// Help for the keys that work in a read-only source.
+    static func readOnly(_ traits: SourceTraits, _ pane: Pane, _ own: [KeyHintSpec], _ keys: KeyMap) -> Subject {
+      let shared = keys.bindings(in: pane).filter { traits.refusal(of: $0) == nil }.map {
+        KeyHintSpec($0.action, label: $0.hint, help: traits.help[$0.action] ?? $0.help)
+      }
+      return .component(place: traits.name, own.filter { !$0.isInKeyTable } + shared)
+    }
   }
 
   let subject: Subject
@@ -34,7 +42,8 @@ struct HelpOverlay: ReadingComponent {
     var lines: [StyledText] = section(
       "Essential keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.ui.glyphs) })
     let own = keyHints.filter { !$0.isInKeyTable }
-    lines += section("In this pane", Self.lines(own, context.keys, context.ui.glyphs))
+    let ownLines = Self.lines(own, context.keys, context.ui.glyphs)
+    lines = pane == .lesson ? section("In this lesson", ownLines) + lines : lines + section("In this pane", ownLines)
     for group in KeyBinding.Group.allCases {
       let entries = context.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
         // List each key once, with its meaning in this pane.

@@ -34,7 +34,7 @@ struct LinksOverlay: Component {
   static let openingKey = OpeningKey(
     [.character("c")], .links, .network, "cut",
     "Open the link matrix to cut or reconnect links, or to deliver all messages on a link."
-  ) { context in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
+  ) { context, _ in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
 
   /// Whether the cluster has a single node, and therefore no links.
   let isAlone: Bool

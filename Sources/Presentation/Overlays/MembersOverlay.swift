@@ -11,7 +11,7 @@ struct MembersOverlay: ListComponent {
   static let openingKey = OpeningKey(
     [.character("M")], .members, .cluster, "members",
     "Change the membership, transfer leadership, take a snapshot or compact a log."
-  ) { context in [.open(MembersOverlay(context))] }
+  ) { context, _ in [.open(MembersOverlay(context))] }
 
   private var choices: [(command: Command, help: String)]
   var cursor = ListCursor()

@@ -24,8 +24,8 @@ extension ClusterScreen {
   ///
   /// - Parameter asksBeforeLosing: Whether to ask for confirmation if there are unsaved changes.
   mutating func replaceRun(from source: RunSource, asksBeforeLosing: Bool = true) {
-    if asksBeforeLosing && hasUnsaved {
-      return open(ConfirmLeaveOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: autosave.unsavedCount))
+    if asksBeforeLosing && unsavedCount > 0 {
+      return open(ConfirmLeaveOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: unsavedCount))
     }
     switch source {
     case .lesson(let name): openLesson(name)
@@ -38,7 +38,7 @@ extension ClusterScreen {
   /// - Returns: False if `node` is not a valid node name.
   mutating func sendToRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
-    if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
+    if FaultCommand(line) == nil && (node != "leader" || simulatedRun?.leaderID == nil) { return false }
     if !sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: line) }) {
       let program: String = pageAddress == nil ? "" : " and the terminal program"
       problem(":\(verb) needs a live cluster\(program); run fastraft serve --nodes 3 --allow-faults")
@@ -46,22 +46,40 @@ extension ClusterScreen {
     return true
   }
 
-  mutating func save(to file: String) {
-    autosave.isSaving = true
-    effects.append(.save(path: Self.path(file), text: run.sessionText(title: scenarioTitle ?? "")))
+  /// Handles `:given`, after asking if that would lose changes.
+  mutating func startFromCurrentState(changing change: String) {
+    if refuseIfLive() { return }
+    let action = GivenCommand.action(from: source, changing: change)
+    guard case .start = action, unsavedCount > 0, eventCount > 0 else { return perform([action]) }
+    open(ConfirmLeaveOverlay(opening: action, unsavedCount: unsavedCount))
   }
 
-  /// Removes shell-style quotes from a file name.
-  static func path(_ text: String) -> String {
-    guard text.count > 1, let first = text.first, first == text.last, first == "\"" || first == "'" else { return text }
-    return String(text.dropFirst().dropLast())
+  /// Replaces the run with a new one that has no events yet.
+  mutating func start(_ settings: ClusterSettings, note: String) {
+    replace(with: ClusterScreen(SimulationSource(Run(settings: settings)), preferences, title: nil), origin: nil)
+    content.simulation?.autosave.unsavedCount = 1
+    inform("New run from these logs and terms\(note). :save FILE writes them as given lines.")
+  }
+
+  mutating func save(to file: String) {
+    exportWarning = nil
+    inSimulation { [scenarioTitle] in $0.save(to: ScreenVerb.path(file), title: scenarioTitle ?? "") }
+  }
+
+  mutating func share() {
+    let token = lesson?.attempt?.token
+    inSimulation { [pageAddress] in $0.share(solvedToken: token, address: pageAddress) }
+  }
+
+  /// Goes to the first event that violated an invariant and explains it.
+  public mutating func explainViolation() {
+    guard let event = simulatedRun?.cluster.violations.first?.event else { return }
+    seek(to: event)
+    perform(.why)
   }
 
   mutating func openScenario(_ name: String) {
-    guard let item = course.item(.scenario, named: name) else {
-      effects.append(.open(path: Self.path(name)))
-      return
-    }
+    guard let item = course.item(.scenario, named: name) else { return effects.append(.open(path: ScreenVerb.path(name))) }
     do { try load(scenario: item.text, from: item.file) } catch { return problem(error.description) }
     if live == nil { origin = .scenario(name) }
   }

@@ -7,11 +7,6 @@ import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
-  subscript(pane: Pane) -> AnyComponent {
-    get { if pane == .lesson, let page = lesson.pane { AnyComponent(page) } else { panes[pane] } }
-    set { if let page = newValue.unwrapped(as: LessonPane.self) { lesson.pane = page } else { panes[pane] = newValue } }
-  }
-
   /// Builds the read-only render context that is passed to components.
   func context(_ viewModel: CachedViewModel? = nil, repeats: Int? = nil) -> RenderContext {
     let source = source
@@ -22,22 +17,25 @@ extension ClusterScreen {
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
     context.ui.title = scenarioTitle
-    if let live, run.isAtLiveHead {
+    if let live, let run = source.run, run.isAtLiveHead {
       context.ui.liveLines = live.lines
-      context.ui.trackChoices = live.trackChoices(in: run, startingWith: focus.node)
+      context.ui.trackChoices = live.state.trackChoices(in: run, startingWith: focus.node)
     }
-    context.ui.isPlaying = playback.play.isPlaying || playback.autoplay.isOn
-    context.ui.isLessonPlaying = lesson.playhead != nil
-    context.ui.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(source.bookmark) == true
-    if let stop = lesson.pane?.stop, run.branch == 0 || stop.exercise != nil, run.cursor == stop.event, playback.motion == nil {
-      context.ui.highlights = stop.highlights
+    let place = source.bookmark
+    context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
+    context.ui.isQuestionOpen = lesson?.hasOpenQuestion(at: place) ?? false
+    context.ui.highlights = lesson?.highlights(at: place) ?? []
+    if isOnStage, let lesson, let run = source.run {
+      context.ui.stage = lesson.look(at: place, hasSelected: focus.hasSelectedNode)
+      context.ui.selectedMessage = lesson.attempt?.selectedMessage(in: run)
     }
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
-    context.ui.lessonProgress = lesson.progress
+    context.ui.lessonProgress = progress
     context.ui.repeats = repeats
     context.ui.isPresented = presenter.isOn
     context.ui.isAnimated = playback.isAnimated
-    context.playingHeadline = scene?.headline.shown
+    context.playingHeadline = playback.scene(at: place)?.headline
+    context.ui.restProgress = playback.scene(at: place)?.restProgress ?? 1
     return context
   }
 
@@ -49,7 +47,7 @@ extension ClusterScreen {
 
   /// Updates the selected node and message after the run has changed, in case they no longer exist.
   mutating func revalidateSelection() {
-    if !isReadOnly { panes.messages.revalidateSelection(run) }
+    if let run = simulatedRun { panes.messages.revalidateSelection(run) }
     let nodes = source.nodeIDs
     if !nodes.contains(focus.node) { focus.node = nodes.first ?? 1 }
   }
@@ -95,7 +93,6 @@ extension ClusterScreen {
   private mutating func dispatch(_ screenAction: ScreenAction) {
     if performInRace(screenAction) { return }
     switch screenAction {
-    case .apply where isReadOnly, .perform where isReadOnly: problem(source.traits.cannotAct)
     case .apply(let input, let times): apply(input, times: times)
     case .perform(let command, let closest): if !self.sendFaults({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
@@ -105,18 +102,30 @@ extension ClusterScreen {
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
     case .seek(let event): seek(to: event)
     case .go(let bookmark): go(to: bookmark)
-    case .compare(let branch): compare(branch: branch)
-    case .followAdvice(let advice): follow(advice)
-    case .follow(let found): follow(found)
+    case .compare(let branch): inSimulation { $0.compare(branch: branch) }
+    case .followAdvice(let advice): inSimulation { $0.follow(advice) }
+    case .follow(let found): inSimulation { $0.follow(found) }
     case .select(let node): focus.node = node
-    case .openNodeMenu: if !isReadOnly { open(NodeMenuOverlay(focus.node, in: run)) }
+    case .openNodeMenu:
+      if let run = simulatedRun { dispatch(ActionMenus(run: run, context: context(), task: lesson?.attempt?.task).node(focus.node)) }
     case .selectMessage(let number):
       panes.messages.select(number)
       focus.pane = .messages
     case .focus(let pane): focus.pane = pane
-    case .turn(let stop): turn(toStop: stop)
+    case .saveProgress: saveProgress()
     case .read(let step): read(step)
-    case .pause: playback.play.isPlaying = false
+    case .pause: playback.pause()
+    case .rest: playback.rest()
+    case .playMovement(let end): if let run = simulatedRun { playback.startMovement(to: end, in: run) }
+    case .pauseAutoplay: playback.autoplay.pause()
+    case .endAutoplay: playback.autoplay = Autoplay()
+    case .showNewest: showNewest()
+    case .forgetUndone: content.simulation?.undone = []
+    case .forgetEvents:
+      marks = [:]
+      content.simulation?.autosave.unsavedCount = 0
+      clearCaches()
+      perform([.rest, .forgetUndone, .showNewest])
     case .main(let action): perform(action)
     case .search(let text):
       input.searchText = text
@@ -124,6 +133,11 @@ extension ClusterScreen {
     case .push(let component): push(component)
     case .close: _ = stack.popLast()
     case .showNotice(let notice): self.notice = notice
+    case .clearNotice: notice = nil
+    case .export(let effect, let warning):
+      content.simulation?.autosave.isSaving = false
+      exportWarning = warning
+      effects.append(effect)
     case .ask(let effect): effects.append(effect)
     }
   }

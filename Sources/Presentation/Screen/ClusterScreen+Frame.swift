@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -14,11 +15,10 @@ extension ClusterScreen {
   }
 
   private mutating func currentFrame(size: Size, glyphs: GlyphSet) -> CellBuffer {
-    guard let motion = playback.motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
+    guard let motion = playback.motion, stack.isEmpty, let now = simulatedRun else { return picture(size: size, glyphs: glyphs) }
     // While a message delivery is animated, draw the run as it was before that delivery.
-    let now: Run = run
-    run = motion.before
-    defer { run = now }
+    content.simulation?.run = motion.before
+    defer { content.simulation?.run = now }
     return picture(size: size, glyphs: glyphs)
   }
 
@@ -41,23 +41,22 @@ extension ClusterScreen {
     let viewModel: CachedViewModel = updateViewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size, isPresenting: presenter.isOn))
     var context: RenderContext = context(viewModel)
     context.ui.glyphs = canvas.glyphs
-    let needs: ScreenLayout.Requirements = ScreenLayout.Requirements(
+    context.ui.time = playback.shownTime(at: bookmark)
+    if drawStage(&context, on: &canvas) { return context }
+    let onlyPane = source.traits.panes.count == 1 ? focus.pane : nil
+    focus.isCompact = onlyPane == nil && ScreenLayout.Kind(canvas.buffer.size, isPresenting: presenter.isOn) == .compact
+    let needs = ScreenLayout.Requirements(
       nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
-      focusedPane: focus.pane,
-      lessonRows: lesson.pane?.height(width: canvas.bounds.width, context), isPresenting: presenter.isOn,
-      enlargesMessages: focus.enlargesMessages, onlyPane: source.traits.panes.count == 1 ? focus.pane : nil)
-    let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
+      focusedPane: focus.pane, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages, onlyPane: onlyPane)
+    let layout = ScreenLayout(size: canvas.buffer.size, needs)
     context.ui.layout = layout
-    context.ui.time = shownTime
-    playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
-
+    context.ui.stage = layout.isSmallStage ? StageLook(showsTimers: true, showsTerms: true, showsSelection: true) : nil
+    let modeText = playback.status ?? liveText ?? "paused"
     StatusLine(
       view: viewModel.cluster, event: cursor, eventCount: eventCount, mode: modeText, isLive: isLive, count: input.count,
       seed: source.run.flatMap { $0.settings.isRecorded ? nil : $0.settings.seed }, source: trace?.origin
     ).draw(in: layout.status, on: &canvas)
-    for pane in Pane.allCases where !focus.showsWelcome || pane == .logs || pane == .cluster {
-      draw(pane, in: layout[pane], context, on: &canvas)
-    }
+    drawPanes(layout, context, on: &canvas)
     if !layout.inspector.isEmpty { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
     if layout.kind == .tiny {
       canvas.drawSizeNotice(in: layout.notice)
@@ -69,15 +68,32 @@ extension ClusterScreen {
     return context
   }
 
-  private var modeText: String {
-    if playback.play.isPlaying { return "playing \(playback.play.text)" }
-    if playback.autoplay.isOn { return playback.autoplay.isPaused ? "paused" : "autoplay" }
-    return lesson.playhead == nil ? liveText ?? "paused" : "playing"
+  /// Draws a lesson's stage, if it has the focus and fits, and returns whether it did.
+  private mutating func drawStage(_ context: inout RenderContext, on canvas: inout Canvas) -> Bool {
+    guard isOnStage, var reader = lesson else { return false }
+    let card = hostShowsLessonCard ? nil : lessonCard(context)
+    let drawing = card.map { LessonCardDrawing($0, screenWidth: canvas.bounds.width, glyphs: canvas.glyphs) }
+    let page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
+    guard let layout = ScreenLayout(size: canvas.buffer.size, page) else { return false }
+    context.ui.layout = layout
+    drawPanes(layout, context, on: &canvas)
+    canvas.drawPaneSummaries(context, layout, lowerPane: nil)
+    drawing?.drawHeader(in: layout.status, on: &canvas)
+    drawing?.draw(in: layout[.lesson], scroll: &reader.scroll, on: &canvas)
+    lesson = reader
+    if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
+    return true
+  }
+
+  private mutating func drawPanes(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
+    playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
+    let shown: [Pane] = focus.showsWelcome ? [.logs, .cluster] : Pane.allCases
+    for pane in shown where pane != .lesson { draw(pane, in: layout[pane], context, on: &canvas) }
   }
 
   private mutating func draw(_ pane: Pane, in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
-    var component = self[pane]
+    var component = panes[pane]
     var context: RenderContext = context
     context.ui.isFocused = pane == focus.pane
     context.ui.hideAll(but: component.kind.observedAspects)
@@ -92,7 +108,7 @@ extension ClusterScreen {
     canvas.owner = .pane(pane)
     component.draw(in: rect, on: &canvas, context)
     canvas.owner = .main
-    self[pane] = component
+    panes[pane] = component
     // Don't cache a pane that changed its own state while drawing, because it would look different the next time.
     if let key, component.isSame(as: key.component) {
       cache.panes.keep(pane, from: key, on: canvas, hits: canvas.hits[hitCount...])
@@ -102,8 +118,11 @@ extension ClusterScreen {
   /// - Parameter width: The width of the logs pane.
   func viewModelKey(width: Int) -> CachedViewModel.Key {
     let source = source
-    return CachedViewModel.Key(
-      position: CachedViewModel.Position(source), indexes: panes.logs.window(width: width, lastIndex: source.lastIndex))
+    let indexes =
+      isOnStage
+      ? LogsPane.stageWindow(lastIndex: source.lastIndex, highlights: lesson?.stop.highlights ?? [])
+      : panes.logs.window(width: width, lastIndex: source.lastIndex)
+    return CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes)
   }
 
   /// Returns the view model at the cursor, reusing the cached one if nothing has changed.
@@ -134,7 +153,7 @@ extension ClusterScreen {
   }
 
   private mutating func timeline(of source: any EventSource, resolution: Int) -> TimelineView {
-    let (position, hidesFuture): (CachedViewModel.Position, Bool) = (CachedViewModel.Position(source), lesson.pane != nil)
+    let (position, hidesFuture): (CachedViewModel.Position, Bool) = (CachedViewModel.Position(source), lesson != nil)
     if let known = cache.timeline, (known.position, known.resolution, known.hidesFuture) == (position, resolution, hidesFuture) {
       return known.view
     }

@@ -18,6 +18,12 @@ extension ClusterScreen {
     set { preferences.pageAddress = newValue }
   }
 
+  /// Whether the host shows ``lessonCard`` itself, so that the stage has only the pictures and a line for notices.
+  package var hostShowsLessonCard: Bool {
+    get { preferences.hostShowsLessonCard }
+    set { preferences.hostShowsLessonCard = newValue }
+  }
+
   package var themeNames: [String] {
     get { preferences.themeNames }
     set { preferences.themeNames = newValue }
@@ -25,12 +31,13 @@ extension ClusterScreen {
 
   package var title: String? { scenarioTitle }
   package var showsWelcome: Bool { focus.showsWelcome }
-  package var unsavedCount: Int { hasUnsaved ? autosave.unsavedCount : 0 }
+  /// How many changes leaving would lose. Actions taken during a lesson don't count.
+  package var unsavedCount: Int { lesson == nil ? content.simulation?.autosave.unsavedCount ?? 0 : 0 }
   /// The index of the lesson's current page, or nil if no lesson is open.
-  package var lessonStop: Int? { lesson.pane?.position }
+  package var lessonStop: Int? { lesson?.position }
   /// The run of the open lesson, without the reader's branches.
-  package var lessonRun: Run? { lesson.run }
-  package var lessonEventCount: Int { lesson.run?.eventCount ?? 0 }
+  package var lessonRun: Run? { lesson?.recordedRun }
+  package var lessonEventCount: Int { lessonRun?.eventCount ?? 0 }
 
   /// The branch of a simulation or the run of a trace, and the current event in it.
   package var position: (branch: Int, event: Int) {
@@ -41,21 +48,13 @@ extension ClusterScreen {
     }
   }
 
-  /// Shows what another screen shows, and keeps the user's settings.
-  package mutating func replace(with other: ClusterScreen, origin: RunSource?) {
-    let before: ClusterScreen = self
-    self = other
-    copySettings(of: before)
-    self.origin = origin
-  }
-
   /// Continues with the run of an earlier visit. If that was in a lesson, open the lesson first.
   package mutating func resume(_ earlier: Run, lessonStop: Int, unsavedCount: Int) {
-    lesson.pane?.turn(to: lessonStop)
-    showStop()
-    run = earlier
-    autosave.unsavedCount = unsavedCount
-    noteOutcome(from: 0)
+    show(stop: lessonStop)
+    content.simulation?.run = earlier
+    content.simulation?.autosave.unsavedCount = unsavedCount
+    if lesson?.phase(at: bookmark) == .moving { show(stop: lessonStop) }
+    inLesson { [keyMap] in $0.attempt?.noteOutcome(in: $1, from: 0, keyMap) }
     clearCaches()
     showNewest()
   }
@@ -63,7 +62,7 @@ extension ClusterScreen {
   /// Emits an effect that will replace the run, after asking the user if there are unsaved changes.
   package mutating func askBeforeLeaving(for effect: ScreenEffect) {
     interrupt()
-    if hasUnsaved { open(ConfirmLeaveOverlay(opening: .ask(effect), unsavedCount: autosave.unsavedCount)) } else { effects.append(effect) }
+    if unsavedCount > 0 { open(ConfirmLeaveOverlay(opening: .ask(effect), unsavedCount: unsavedCount)) } else { effects.append(effect) }
   }
 
   /// Performs an action of the main screen, whatever dialog is open. The name is the one in the configuration file.
@@ -80,25 +79,10 @@ extension ClusterScreen {
   }
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.
-  private mutating func interrupt() {
+  mutating func interrupt() {
     while stack.last?.isFullScreen == false { stack.removeLast() }
     input.count = nil
     input.pendingLetter = nil
-    lesson.playhead = nil
     focus.showsWelcome = false
   }
-}
-
-extension KeyMap {
-  /// The key bindings in a browser, where Ctrl-r reloads the page and there is nothing to quit.
-  package static let page: KeyMap = {
-    var map: KeyMap = .standard
-    try? map.rebind(Action.redo.name, to: ["Z"])
-    try? map.rebind(Action.quit.name, to: ["Q"])
-    try? map.rebind(Action.help.name, to: ["?"])
-    map.describe(.share, as: "Copy a link to this state.")
-    map.describe(.leave, as: "Close the current view. On the main screen, start again (except with Esc). Asks first if work would be lost.")
-    map.describe(.quit, as: "Start again without asking.")
-    return map
-  }()
 }

@@ -21,11 +21,7 @@ extension ClusterScreen {
     case .mouse(let event): handle(event)
     case .resize: return
     case .paste(let text): take(pasted: text)
-    default:
-      // A key press stops the lesson's playback, unless that same key press started or changed the playback.
-      let before = lesson.playhead
-      press(keyMap.meant(key))
-      if lesson.playhead == before { lesson.playhead = nil }
+    default: press(keyMap.meant(key))
     }
   }
 
@@ -36,38 +32,31 @@ extension ClusterScreen {
     if isTyping {
       handleInOverlay(.paste(text))
     } else {
-      notice = Notice(text: "Pasted text was ignored. Press \(keyName(of: .command)) first to paste a command.", kind: .information)
+      inform("Pasted text was ignored. Press \(keyName(of: .command)) first to paste a command.")
     }
   }
 
   private mutating func press(_ key: KeyEvent) {
-    if key == .control("c") {
-      effects.append(.quit)
-      return
-    }
+    if key == .control("c") { return effects.append(.quit) }
     let pane = stack.isEmpty && input.pendingLetter == nil ? focus.pane : nil
     presenter.handle(KeyPress(key: key, count: stack.isEmpty ? input.count : nil), in: pane, isTyping: isTyping, keyMap)
-    if input.pendingLetter == nil && !isTyping && keyMap.action(for: key, in: focus.pane) == .quit {
-      effects.append(.quit)
-      return
+    let mainAction = keyMap.action(for: key, in: focus.pane)
+    if input.pendingLetter == nil && !isTyping && mainAction == .quit { return effects.append(.quit) }
+    if !stack.isEmpty { return handleInOverlay(key) }
+    if let letter = input.pendingLetter.take() { return finish(letter, key) }
+    if let screenActions = isOnStage ? handleOnStage(key) : handleInPane(key) {
+      input.count = nil
+      return perform(screenActions)
     }
-    if !stack.isEmpty {
-      handleInOverlay(key)
-      return
-    }
-    if let letter = input.pendingLetter {
-      finish(letter, key)
-      return
-    }
-    if handleInPane(key) || addDigit(key) { return }
-    let repeats = input.count
-    input.count = nil
-    guard let action = keyMap.action(for: key, in: focus.pane) ?? exerciseAction(for: key) else {
-      reportUnboundKey(key)
-      return
+    if addDigit(key) { return }
+    let repeats = input.count.take()
+    guard let action = mainAction ?? exerciseActions.first(where: { keyMap.keys(of: $0).contains(key) }) else {
+      return reportUnboundKey(key)
     }
     perform(action, repeats: repeats, key: key)
   }
+
+  private var exerciseActions: [Action] { lesson?.attempt == nil ? [] : ExerciseAttempt.bindings.map { $0.action } }
 
   /// Sends a key to the topmost overlay. Opens the help if the key is the help key and the overlay doesn't handle it.
   ///
@@ -87,23 +76,19 @@ extension ClusterScreen {
     }
   }
 
-  /// Sends a key to the focused pane.
-  ///
-  /// - Returns: Whether the pane handled it.
-  private mutating func handleInPane(_ key: KeyEvent) -> Bool {
-    let action = keyMap.action(for: key, among: self[focus.pane].keyHints)
-    if let action, refuse(action) {
-      input.count = nil
-      return true
-    }
-    guard let screenActions = self[focus.pane].handle(KeyPress(key: key, action: action, count: input.count), context(of: focus.pane))
-    else {
-      return false
-    }
-    if let action { pauseAutoplay(for: action) }
-    input.count = nil
-    perform(screenActions)
-    return true
+  /// Sends a key to the focused pane. Returns nil if the pane does not handle it.
+  private mutating func handleInPane(_ key: KeyEvent) -> [ScreenAction]? {
+    let action = keyMap.action(for: key, among: panes[focus.pane].keyHints)
+    if let action, refuse(action) { return [] }
+    let screenActions = panes[focus.pane].handle(KeyPress(key: key, action: action, count: input.count), context(of: focus.pane))
+    if screenActions != nil, let action { playback.pauseAutoplay(for: action) }
+    return screenActions
+  }
+
+  private mutating func handleOnStage(_ key: KeyEvent) -> [ScreenAction]? {
+    let press = KeyPress(key: key, action: lesson?.action(for: key, at: bookmark, keyMap), count: input.count)
+    let context = context()
+    return context.source.run.flatMap { lesson?.handle(press, in: $0, context) }
   }
 
   /// Appends a digit to the repeat count, and returns false for any other key.
@@ -116,18 +101,10 @@ extension ClusterScreen {
   /// Opens the help for the topmost overlay or the focused pane.
   mutating func openHelp() {
     guard let top = stack.last else {
-      return open(HelpOverlay(subject: isReadOnly ? readOnlyHelp : .main(focus.pane, self[focus.pane].keyHints)))
+      let own = (isOnStage ? lesson?.keyHints(at: bookmark) : nil) ?? panes[focus.pane].keyHints
+      return open(HelpOverlay(subject: isReadOnly ? .readOnly(source.traits, focus.pane, own, keyMap) : .main(focus.pane, own)))
     }
     if top.unwrapped(as: HelpOverlay.self) == nil { open(HelpOverlay(subject: .component(place: top.kind.place, top.keyHints))) }
-  }
-
-  /// The keys that work in a read-only source.
-  private var readOnlyHelp: HelpOverlay.Subject {
-    let traits = source.traits
-    let shared = keyMap.bindings(in: focus.pane).filter { traits.refusal(of: $0.action) == nil }.map {
-      KeyHintSpec($0.action, label: $0.hint, help: traits.help[$0.action] ?? $0.help)
-    }
-    return .component(place: traits.name, self[focus.pane].keyHints.filter { !$0.isInKeyTable } + shared)
   }
 
   /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, focuses that pane instead. The key's
@@ -139,73 +116,68 @@ extension ClusterScreen {
       return
     }
     if refuse(action) { return }
-    if action == .drop, let node = crashedSender { return perform(.drop(.all(MessagePattern(from: .id(node))))) }
+    if action == .drop, let node = content.simulation?.crashedSender { return perform(.drop(.all(MessagePattern(from: .id(node))))) }
     focus.pane = .messages
-    let isEmpty = !isReadOnly && run.messagesInFlight.isEmpty
+    let isEmpty = simulatedRun?.messagesInFlight.isEmpty ?? false
     let next =
       isEmpty
       ? "Nothing is in flight."
       : "Select one with \(keyName(of: .rowDown)) or \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
-    notice = Notice(text: "Switched to Messages. \(next)", kind: .information)
+    inform("Switched to Messages. \(next)")
   }
 
   private mutating func finish(_ pending: InputState.PendingLetter, _ key: KeyEvent) {
-    input.pendingLetter = nil
     guard case .character(let letter) = key else {
       notice = nil
       return
     }
     switch pending {
     case .mark:
-      bookmarks.marks[letter] = bookmark
-      notice = Notice(text: "Set mark \(letter) at event \(cursor).", kind: .information)
+      marks[letter] = bookmark
+      inform("Set mark \(letter) at event \(cursor).")
     case .jump:
-      guard let mark = bookmarks.marks[letter] else {
-        notice = Notice(text: "Mark \(letter) is not set.", kind: .problem)
-        return
-      }
+      guard let mark = marks[letter] else { return problem("Mark \(letter) is not set.") }
       go(to: mark)
-      notice = Notice(text: "Jumped to mark \(letter).", kind: .information)
+      inform("Jumped to mark \(letter).")
     }
   }
 
   /// Performs an action triggered by a key or a click.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
-    if refuse(action) || performInExercise(action) { return }
-    pauseAutoplay(for: action)
+    if refuse(action) { return }
+    if exerciseActions.contains(action) {
+      focus.pane = .lesson
+      lesson?.scroll = CardScroll()
+      return inLesson { [keyMap] in $0.attempt?.perform(action, in: &$1, keyMap) }
+    }
+    playback.pauseAutoplay(for: action)
     let press = KeyPress(key: key ?? .enter, action: action, count: repeats)
     if performInPane(press, isKey: key != nil) { return }
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
   /// Sends an action to the focused pane, falling back to the main pane. Returns whether either pane handled the action. For a key press,
-  /// the focused pane is skipped, because `handleInPane` has already sent the key to that pane. The lesson pane receives only scroll
-  /// actions, so that a click elsewhere doesn't advance the lesson.
+  /// the focused pane is skipped, because `handleInPane` has already sent the key to that pane.
   private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
-    let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
-    let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil
+    let screenActions = isKey ? nil : panes[focus.pane].handle(press, context(of: focus.pane))
     // The main pane scrolls by pages regardless of which pane has the focus.
     let main = source.traits.panes[0]
     let isPaging = press.action == .olderIndexes || press.action == .newerIndexes
-    guard let screenActions = screenActions ?? (isPaging ? self[main].handle(press, context()) : nil) else { return false }
+    guard let screenActions = screenActions ?? (isPaging ? panes[main].handle(press, context()) : nil) else { return false }
     perform(screenActions)
     return true
   }
 
-  mutating func moveFocus(by steps: Int) {
-    let order: [Pane] = source.traits.panes + (lesson.pane == nil ? [] : [.lesson])
-    focus.pane = order[((order.firstIndex(of: focus.pane) ?? 0) + steps + order.count) % order.count]
-  }
+  mutating func moveFocus(by steps: Int) { focus.move(by: steps, among: source.traits.panes, hasLesson: lesson != nil) }
 
   /// Moves the selection through the nodes in the order of the log rows.
   mutating func selectNode(by steps: Int) {
-    let ids: [NodeID] = isReadOnly || run.cluster.network.cutLinks.isEmpty ? source.nodeIDs : context().cluster.nodesBySide.map { $0.id }
+    focus.hasSelectedNode = true
+    let hasCutLinks = simulatedRun?.cluster.network.cutLinks.isEmpty == false
+    let ids = hasCutLinks ? context().cluster.nodesBySide.map { $0.id } : source.nodeIDs
     let position: Int = (ids.firstIndex(of: focus.node) ?? 0) + steps
     if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }
-
-  /// Whether leaving would lose changes. Actions taken during a lesson don't count.
-  var hasUnsaved: Bool { autosave.unsavedCount > 0 && lesson.pane == nil }
 
   /// Closes the current view or quits. Esc never quits. Asks first if there are unsaved changes or a lesson is open.
   mutating func leave(by key: KeyEvent) {
@@ -213,8 +185,9 @@ extension ClusterScreen {
       focus.toggleEnlargedMessages()
     } else if key == .escape {
       notice = nil
-    } else if hasUnsaved || lesson.pane != nil {
-      open(ConfirmLeaveOverlay(opening: nil, unsavedCount: autosave.unsavedCount, lesson: lesson.pane?.title))
+      if lesson != nil { focus.pane = .lesson }
+    } else if unsavedCount > 0 || lesson != nil {
+      open(ConfirmLeaveOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
     } else {
       effects.append(.quit)
     }
@@ -222,28 +195,9 @@ extension ClusterScreen {
 
   /// Applies an input to the simulation `times` times, and shows the equivalent command.
   mutating func apply(_ input: Input, times: Int = 1) {
-    let command = Command(for: input)
     if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: input) }) { return }
-    let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
-    var record = times > 1 ? run.apply(input) : showing { $0.apply(input) }
-    for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
-    let branching = wasLive ? liveBranching : "   started a new branch (\(keyName(of: .branches)) lists all branches)"
-    notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
-    if let node = crashedSender, focus.pane != .messages {
-      let offer: String = "   \(nodeName(node))'s last messages can still arrive. Press \(keyName(of: .drop)) to drop them."
-      notice?.text += offer
-    }
-    if input.isIntervention { autosave.unsavedCount += 1 }
-    bookmarks.undone = []
-    showNewest()
-    if !record.violations.isEmpty { stopForViolation(record) }
-  }
-
-  /// The node that crashed in the current event, if it has left messages other than heartbeats in flight.
-  private var crashedSender: NodeID? {
-    guard !isReadOnly, !run.isAtLiveHead, case .crash(let node, .now)? = run.input(of: run.cursor) else { return nil }
-    let network: Network = run.cluster.network
-    return network.messages.contains { $0.sender == node && !$0.isHeartbeat && network.status(of: $0) == .inFlight } ? node : nil
+    let offersDrop = focus.pane != .messages && lesson?.attempt == nil
+    animatingStep { screen in screen.inSimulation { $0.apply(input, times: times, offersDrop: offersDrop) } }
   }
 
   /// Runs lines from the command palette in order, stopping if one fails or opens a dialog or a file.
@@ -262,37 +216,14 @@ extension ClusterScreen {
   /// Runs a command and echoes it in the notice line.
   mutating func perform(_ command: Command) {
     if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: command) }) { return }
-    perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
+    inSimulation { $0.perform("\(command)") { run throws(CommandFailure) in try run.perform(command) } }
   }
 
   /// Parses and runs a line of the command language.
   mutating func perform(line: String) {
     if sendFaults({ run throws(CommandFailure) in try run.faultCommands(for: line) }) { return }
-    perform(line) { run throws(CommandFailure) in try run.perform(line: line) }
+    inSimulation { $0.perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
   }
-
-  private mutating func perform(_ text: String, _ apply: (inout Run) throws(CommandFailure) -> PerformResult) {
-    let before = run.cursor
-    do {
-      let (branch, end) = (run.branch, run.eventCount)
-      let result = try apply(&run)
-      if (run.branch, run.eventCount) != (branch, end) { autosave.unsavedCount += 1 }
-      notice = Notice(text: ":\(text)" + (result.note.map { "   \($0)" } ?? ""), kind: .command)
-    } catch {
-      notice = Notice(text: "\(error)", kind: .problem)
-    }
-    reportViolations(since: before)
-    showNewest()
-  }
-
-  /// Reports a violation in any of the events that a command produced, not only the last one.
-  private mutating func reportViolations(since event: Int) {
-    guard let violation = run.violation(after: event) else { return }
-    playback.play.isPlaying = false
-    notice = Notice(text: "Violated: \(violation.checker): \(violation.explanation)", kind: .problem)
-  }
-
-  mutating func problem(_ text: String) { notice = Notice(text: text, kind: .problem) }
 }
 
 extension KeyEvent {

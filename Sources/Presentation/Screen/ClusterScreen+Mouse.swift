@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -25,6 +26,10 @@ extension ClusterScreen {
       if top.keyHints.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
       return
     }
+    if isOnStage {
+      _ = lesson?.scroll.handle(action, movesByRows: true)
+      return
+    }
     if let pane = input.pane(at: position) { focus.pane = pane }
     perform(action)
   }
@@ -37,7 +42,7 @@ extension ClusterScreen {
     case .timeline:
       input.dragged = hit
       drag(to: position)
-    case .pane(let pane): focus.pane = pane
+    case .pane(let pane): if !isOnStage { focus.pane = pane }
     case .action(let action): perform(action)
     case .key(let key): handle(key)
     case .beside: closeByClick()
@@ -56,7 +61,8 @@ extension ClusterScreen {
   private mutating func click(_ hit: HitArea) {
     switch hit.owner {
     case .main: break
-    case .pane(let pane): perform(self[pane].click(hit.target, context(of: pane)))
+    case .pane where isOnStage: inLesson { [context = context()] in $0.click(hit.target, in: $1, context) }
+    case .pane(let pane): perform(panes[pane].click(hit.target, context(of: pane)))
     case .top(let position):
       if stack.indices.contains(position) { perform(stack[position].click(hit.target, context())) }
     }
@@ -68,8 +74,8 @@ extension ClusterScreen {
   }
 
   private mutating func navigate(to event: Int) {
-    if event != cursor { pauseAutoplay(for: .start) }
-    playback.play.isPlaying = false
+    if event != cursor { playback.autoplay.pause() }
+    playback.pause()
     seek(to: event)
     showNewest()
   }

@@ -1,6 +1,7 @@
 import ClusterView
 import RaftExplanation
 import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -31,52 +32,31 @@ extension ClusterScreen {
     var context: RenderContext = context(CachedViewModel(source, viewModelKey(width: size.width), messagesFrom: first))
     if isReadOnly { context.ui.highlights = [] }
     context.ui.glyphs = glyphs
-    context.ui.time = part == .cluster ? shownTime : nil
-    guard part == .race else { return part.buffer(context, size: size, growsToFit: first != nil) }
+    context.ui.time = part == .cluster ? playback.shownTime(at: bookmark) : nil
+    guard part == .race, let race else { return part.buffer(context, size: size, growsToFit: first != nil) }
     var drawing: RaceDrawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: keyMap))
     drawing.drawRace(in: Rect(size))
     return drawing.canvas.buffer.trimmed()
   }
-}
 
-extension ScreenPart {
-  /// Draws this part of the screen, cropped to its contents. The result is blank for `.race`, because the render context doesn't include
-  /// the state of race mode.
-  ///
-  /// - Parameter growsToFit: Whether the message diagram may be taller than `size`.
-  func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {
-    let view: ClusterView = context.cluster
-    let clients = self == .clients ? context.source.clientHistory?.lines(width: size.width, context.ui.glyphs) ?? [] : []
-    let height: Int =
-      switch self {
-      case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
-      case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
-      case .clients: clients.count
-      case .cluster: size.height * 2 / 3
-      case .votes, .race: size.height
-      }
-    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
-    switch self {
-    case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
-    case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
-    case .messages:
-      var drawing: SequenceDrawing = SequenceDrawing(context)
-      (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
-      drawing.draw(in: canvas.bounds, on: &canvas)
-    case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
-    case .cluster:
-      var places: TokenPlaces = TokenPlaces()
-      ClusterDrawing(view: view, time: context.ui.time, highlights: context.ui.highlights, run: context.source.run)
-        .drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
-    case .race: break
-    }
-    return canvas.buffer.trimmed()
+  /// Exports the screen or one of its parts. The asciicast format records the whole run instead of a single frame.
+  public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? {
+    if let part { return picture(format, of: part, from: nil, size: size, glyphs: glyphs, theme: theme) }
+    if format == .asciicast { return ScreenFilm(self, size: size, glyphs: glyphs, theme: theme).recording(of: recordedEvents).text }
+    return format.text(of: frame(size: size, glyphs: glyphs), theme: theme, title: scenarioTitle ?? "fastraft")
   }
-}
 
-extension PictureFormat {
-  /// Renders a single frame as SVG or as plain text.
-  func text(of buffer: CellBuffer, theme: Theme, title: String) -> String {
-    self == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .matching(theme), title: title) : buffer.picture() + "\n"
+  /// The events that a screen recording covers by default.
+  public var recordedEvents: ClosedRange<Int> { source.recordedEvents }
+
+  var openRace: RaceMode? { stack.lazy.compactMap { $0.unwrapped(as: RaceMode.self) }.last }
+
+  /// The open race, or else a finished race of the simulation's proposals.
+  private var race: RaceMode? { openRace ?? simulatedRun.map { RaceMode(settled: $0, context()) } }
+
+  /// Returns a web page of the race between the fast track and classic Raft, or nil if the source is read-only.
+  public func racePage() -> String? {
+    let title = "Fast track or classic Raft?" + (scenarioTitle.map { " \($0)" } ?? "")
+    return race.map { RacePageExport.text(of: $0.race, title: title, names: names) }
   }
 }

@@ -2,17 +2,6 @@ import RaftSession
 import RaftTraces
 import RaftTranscripts
 
-/// What the screen shows: a simulation, which changes in place, or a read-only source.
-struct ScreenContent: Sendable {
-  fileprivate var run: Run?
-  fileprivate var readOnly: (any EventSource)?
-
-  init(_ source: any EventSource) {
-    run = source.run
-    readOnly = run == nil ? source : nil
-  }
-}
-
 extension ClusterScreen {
   /// Creates a screen at the first violation in a trace, or else where its test failed, or else at its end.
   ///
@@ -38,17 +27,18 @@ extension ClusterScreen {
   }
 
   /// The events that the screen shows. Don't keep the result while the run changes, because that would force a copy of the run.
-  var source: any EventSource { content.readOnly ?? SimulationSource(run, history: run.isAtLiveHead ? live?.history : nil) }
+  var source: any EventSource { content.source(liveHistory: live?.history) }
 
   /// Whether the screen shows a trace or a transcript, whose cluster the user cannot act on.
   public var isReadOnly: Bool { content.readOnly != nil }
 
-  /// The simulation.
-  ///
-  /// - Precondition: The screen is not read-only.
-  public internal(set) var run: Run {
-    _read { yield content.run! }
-    _modify { yield &content.run! }
+  /// The simulation's run, or nil if the screen is read-only.
+  public var simulatedRun: Run? { content.simulation?.run }
+
+  /// Gives a handler the simulation, and performs what it asks for. In a read-only source, says why nothing happens.
+  mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) {
+    guard let actions = content.simulation?.lend(to: act) else { return problem(source.traits.cannotAct) }
+    perform(actions)
   }
 
   /// The number of the current event.
@@ -60,14 +50,14 @@ extension ClusterScreen {
   public mutating func seek(to event: Int) { go(to: Bookmark(branch: bookmark.branch, event: event)) }
 
   mutating func go(to bookmark: Bookmark) {
-    if let source = content.readOnly { show(source.moved(to: bookmark)) } else { run.go(to: bookmark) }
+    if let source = content.readOnly { show(source.moved(to: bookmark)) } else { content.simulation?.run.go(to: bookmark) }
     revalidateSelection()
   }
 
   /// Replaces a read-only source, and selects what its current event is about.
   mutating func show(_ source: any EventSource) {
     if source.bookmark != bookmark { notice = nil }
-    content.readOnly = source
+    content = ScreenContent(source, keys: keyMap)
     guard let subject = source.subject else { return }
     panes.messages.select(subject.message)
     panes.logs.show(subject.index)
@@ -78,7 +68,7 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether the action was refused.
   mutating func refuse(_ action: Action) -> Bool {
-    guard let text = content.readOnly?.traits.refusal(of: action) else { return false }
+    guard isReadOnly, let text = keyMap.bindings.first(where: { $0.action == action }).flatMap(source.traits.refusal) else { return false }
     problem(text)
     return true
   }

@@ -15,7 +15,7 @@ public struct ClusterScreen: Sendable {
   /// The lesson or scenario of the course that is open, if any.
   package internal(set) var origin: RunSource?
   /// The state of the live cluster, or nil if the run isn't following one.
-  var live: LiveState?
+  var live: LiveCluster?
   var panes = Panes()
   /// The open overlays. The last one is on top and receives key presses.
   var stack: [AnyComponent] = []
@@ -25,10 +25,12 @@ public struct ClusterScreen: Sendable {
   var focus = Focus()
   var playback = Playback()
   var presenter = Presenter()
-  var lesson = LessonState()
-  var autosave = Autosave()
+  var lesson: LessonReader?
+  var progress = LessonProgress()
+  /// Whether the progress has changed since it was last saved.
+  var hasNewProgress: Bool = false
   var input = InputState()
-  var bookmarks = Bookmarks()
+  var marks: [Character: Bookmark] = [:]
   var cache = FrameCache()
   /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
@@ -43,7 +45,7 @@ public struct ClusterScreen: Sendable {
   }
 
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
-    content = ScreenContent(source)
+    content = ScreenContent(source, keys: preferences.keyMap)
     self.preferences = preferences
     scenarioTitle = title
     focus.pane = source.traits.panes[0]
@@ -51,14 +53,16 @@ public struct ClusterScreen: Sendable {
     focus.node = source.nodeIDs.first { $0 != source.run?.leaderID } ?? 1
     if isReadOnly {
       show(source)
-    } else if run.isLive {
-      let text: String = "Press \(keyName(of: .back)) to go back in time while the cluster runs, and \(keyName(of: .end)) to return."
-      notice = Notice(text: text, kind: .information)
+    } else if isLive {
+      inform("Press \(keyName(of: .back)) to go back in time while the cluster runs, and \(keyName(of: .end)) to return.")
     }
     revalidateSelection()
   }
 
   var keyMap: KeyMap { preferences.keyMap }
+  func keyName(of action: Action) -> String { keyMap.name(of: action) }
+  mutating func problem(_ text: String) { notice = Notice(text: text, kind: .problem) }
+  mutating func inform(_ text: String) { notice = Notice(text: text, kind: .information) }
 
   /// Whether messages move between events.
   public var isAnimationEnabled: Bool {
@@ -73,16 +77,17 @@ public struct ClusterScreen: Sendable {
   public mutating func takeEffects() -> [ScreenEffect] {
     defer {
       effects = []
-      lesson.hasNewProgress = false
+      hasNewProgress = false
     }
-    return effects + (lesson.hasNewProgress ? [.saveProgress(lesson.progress.text)] : [])
+    return effects + (hasNewProgress ? [.saveProgress(progress.text)] : [])
   }
 
-  /// Stops playback at a safety violation, so that the violation doesn't scroll out of view.
-  mutating func stopForViolation(_ record: EventRecord) {
-    playback.play.isPlaying = false
-    guard let violation = record.violations.first else { return }
-    notice = Notice(text: "Violated: \(violation.checker): \(violation.explanation)", kind: .problem)
+  /// Turns presenter mode on or off.
+  public mutating func present(_ isOn: Bool) {
+    presenter = Presenter()
+    presenter.isOn = isOn
+    notice = isOn ? Notice(text: "Presenter mode shows the keys that you press.", kind: .information) : nil
+    focus.showsWelcome = false
   }
 
   /// Replaces the run with a scenario that was read from a file.
@@ -94,15 +99,11 @@ public struct ClusterScreen: Sendable {
     var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()
     let title = scenario.title.isEmpty ? file : scenario.title
-    let before = self
-    self = ClusterScreen(SimulationSource(runner.run), preferences, title: title)
-    copySettings(of: before)
-    if case .failed(let failure) = outcome {
-      notice = Notice(text: failure.description, kind: .problem)
-    } else {
-      run.seek(to: 0)
-      if before.playback.autoplay.isOn { autoplay(true) }
-    }
+    let wasAutoplaying = playback.autoplay.isOn
+    replace(with: ClusterScreen(SimulationSource(runner.run), preferences, title: title), origin: nil)
+    if case .failed(let failure) = outcome { return problem(failure.description) }
+    seek(to: 0)
+    if wasAutoplaying { autoplay(true) }
   }
 
   /// Asks whether to overwrite an existing file.
@@ -112,16 +113,13 @@ public struct ClusterScreen: Sendable {
 
   /// Reports that an effect failed.
   public mutating func report(problem: String) {
-    autosave.isSaving = false
+    content.simulation?.autosave.isSaving = false
     notice = Notice(text: problem, kind: .problem)
   }
 
   /// Reports that an effect succeeded.
   public mutating func report(_ information: String) {
-    let warning: String? = autosave.isSaving ? nil : exportWarning
-    exportWarning = nil
-    if autosave.isSaving { autosave.unsavedCount = 0 }
-    autosave.isSaving = false
-    notice = warning.map { Notice(text: "saved, but \($0)", kind: .problem) } ?? Notice(text: information, kind: .information)
+    content.simulation?.autosave.finishSaving()
+    if let warning = exportWarning.take() { problem("saved, but \(warning)") } else { inform(information) }
   }
 }

@@ -55,3 +55,17 @@ extension KeyMap {
     return owners.contains(first) && owners.contains(second)
   }
 }
+
+extension KeyMap {
+  /// The key bindings in a browser, where Ctrl-r reloads the page and there is nothing to quit.
+  package static let page: KeyMap = {
+    var map: KeyMap = .standard
+    try? map.rebind(Action.redo.name, to: ["Z"])
+    try? map.rebind(Action.quit.name, to: ["Q"])
+    try? map.rebind(Action.help.name, to: ["?"])
+    map.describe(.share, as: "Copy a link to this state.")
+    map.describe(.leave, as: "Close the current view. On the main screen, start again (except with Esc). Asks first if work would be lost.")
+    map.describe(.quit, as: "Start again without asking.")
+    return map
+  }()
+}

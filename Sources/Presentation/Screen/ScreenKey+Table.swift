@@ -4,7 +4,9 @@ import TerminalUI
 
 extension KeyBinding {
   /// All key bindings. The first one that applies to the focused pane wins.
-  package static let table = ScreenKey.all.map { $0.binding } + common + Components.all.flatMap { $0.bindings } + LessonPane.bindings
+  package static let table: [KeyBinding] =
+    [ScreenKey.all.map { $0.binding }, common, Components.all.flatMap { $0.bindings }, LessonReader.bindings, ExerciseAttempt.bindings]
+    .flatMap { $0 }
 }
 
 extension ScreenKey {
@@ -35,13 +37,13 @@ extension ScreenKey {
     KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
       .once { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
-      .once { $0.changeSpeed(by: -1) },
+      .once { $0.perform([$0.playback.changeSpeed(by: -1)]) },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
-      .once { $0.changeSpeed(by: 1) },
+      .once { $0.perform([$0.playback.changeSpeed(by: 1)]) },
     KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. You can redo it.")
-      .navigating { screen, _ in screen.undo() },
+      .navigatingSimulation { $0.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
-      .navigating { screen, _ in screen.redo() },
+      .navigatingSimulation { $0.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter, so that you can jump back to it.")
       .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.cursor).") },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to an event that you marked with a letter.")
@@ -91,18 +93,19 @@ extension ScreenKey {
     KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
       .intervening { _ in [.perform(.heal())] },
     KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).handledByPane,
-    KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).handledByPane,
+    KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).onlyInSimulations
+      .handledByPane,
     KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Duplicate the selected message.", panes: [.messages])
-      .handledByPane,
+      .onlyInSimulations.handledByPane,
     KeyBinding([.character("s")], .hold, .network, "hold", "Hold or release the selected message.", panes: [.messages])
-      .handledByPane,
+      .onlyInSimulations.handledByPane,
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
-      .handledByPane,
+      .onlyInSimulations.handledByPane,
     KeyBinding(
       [.character("+")], .delay, .network, "delay",
       "Delay the selected message by 10 ms. Type a number N first to delay it by N times 10 ms.", panes: [.messages]
     )
-    .handledByPane,
+    .onlyInSimulations.handledByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
       .handledByPane,
   ]
@@ -133,7 +136,7 @@ extension ScreenKey {
     .opening(LegendOverlay.openingKey),
     .opening(GlossaryOverlay.openingKey),
     KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
-      .once { $0.changeNames() },
+      .onlyInSimulations.once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
       .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },
     KeyBinding([.character("n")], .searchNext, .view, "next", "Go to the next match.")
@@ -149,7 +152,7 @@ extension ScreenKey {
 
   private static let program: [ScreenKey] = [
     KeyBinding([.character("y")], .share, .program, "share", "Copy a command that opens this same state in another terminal.")
-      .once { $0.share() },
+      .onlyInSimulations.once { $0.share() },
     KeyBinding(
       [.character("e")], .export, .program, "export",
       "Export the run (web page, JSON Lines, ShiViz, Mermaid, asciicast) or the screen (SVG, text)."
@@ -185,7 +188,7 @@ package enum Components {
   static let all: [ComponentKind] = [
     BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, GlossaryOverlay.kind, HelpOverlay.kind,
     InspectorOverlay.kind, ClientHistoryOverlay.kind,
-    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, NodeMenuOverlay.kind, PartitionOverlay.kind,
+    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,
     RaceMode.kind,

@@ -26,7 +26,7 @@ extension KeyBinding {
 
   /// Attaches a handler that acts on the simulated cluster.
   func intervening(_ screenActions: @escaping @Sendable (Interventions) -> [ScreenAction]) -> ScreenKey {
-    requesting { context in
+    onlyInSimulations.requesting { context in
       guard let run = context.source.run else { return [] }
       return screenActions(Interventions(run: run, selectedNode: context.ui.selectedNode, repeats: context.ui.repeats, keys: context.keys))
     }
@@ -35,10 +35,15 @@ extension KeyBinding {
   /// Attaches a handler that moves along the timeline. Playback is paused before the handler runs. The handler receives the repeat count.
   func navigating(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
     performing { screen, press in
-      screen.playback.play.isPlaying = false
+      screen.playback.pause()
       go(&screen, press.count)
       screen.showNewest()
     }
+  }
+
+  /// Attaches a handler that moves along a simulation's timeline.
+  func navigatingSimulation(_ go: @escaping @Sendable (inout Simulation) -> [ScreenAction]) -> ScreenKey {
+    onlyInSimulations.navigating { screen, _ in screen.inSimulation(go) }
   }
 
   /// This binding paired with a no-op handler, for keys that a pane handles before they reach the screen.

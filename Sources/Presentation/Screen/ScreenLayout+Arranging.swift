@@ -9,14 +9,10 @@ extension ScreenLayout {
     /// The pane to show in the largest area below the logs.
     var lowerPane: Pane = .messages
     var focusedPane: Pane = .logs
-    /// The height of the lesson's page at full terminal width, or nil if no lesson is open.
-    var lessonRows: Int?
     var isPresenting: Bool = false
     var enlargesMessages: Bool = false
     /// The pane that fills the screen, if the source has only one.
     var onlyPane: Pane?
-
-    var hasLesson: Bool { lessonRows != nil }
   }
 
   /// The preferred minimum height of the pane below the logs: its frame, a header and six rows of messages.
@@ -39,9 +35,7 @@ extension ScreenLayout {
     }
     hints = free.takeBottom(1)
     notice = free.takeBottom(1)
-    if needs.isPresenting && !(needs.hasLesson && kind == .compact) {
-      banner = free.takeTop(size.height >= (needs.hasLesson ? 40 : 30) ? 3 : 1)
-    }
+    if needs.isPresenting { banner = free.takeTop(size.height >= 30 ? 3 : 1) }
     if needs.enlargesMessages {
       timeline = free.takeBottom(1)
       headline = free.takeBottom(2)
@@ -50,7 +44,7 @@ extension ScreenLayout {
     }
     // Cap the height of the logs, so that a very large cluster still leaves room for the messages. The logs then scroll.
     var needs: Requirements = needs
-    needs.logRows = min(needs.logRows, free.height - (kind == .compact ? 7 : 13))
+    needs.logRows = min(needs.logRows, free.height - (kind == .compact || isSmallStage ? 7 : 13))
     switch kind {
     case .compact: arrangeCompact(free, needs)
     case .stage: arrangeStage(free, needs)
@@ -66,37 +60,28 @@ extension ScreenLayout {
 
   /// Splits the top area into columns for the cluster, the logs and the inspector.
   private static func splitTop(_ area: Rect, _ kind: Kind) -> [Rect] {
-    let clusterWidth: Int = kind == .stage ? area.width * 14 / 25 : max(area.width * 2 / 5 - 1, 47)
+    let clusterWidth: Int = kind == .stage ? leadWidth(of: area.width) : max(area.width * 2 / 5 - 1, 47)
     return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
   }
 
   private mutating func arrangeStage(_ area: Rect, _ needs: Requirements) {
-    var free: Rect = area
-    if let rows = needs.lessonRows { self[.lesson] = free.takeBottom(min(max(rows + 1, 7), free.height - 16)) }
-    let columns: [Rect] = Self.splitTop(free, kind)
-    var side: Rect = columns[1]
     // The messages and the event list take the cluster's place while they have the focus.
-    self[[.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster] = columns[0]
-    self[.logs] = side.takeTop(max(min(side.height * 3 / 5, side.height - 10), needs.logRows + 3))
-    self[.votes] = side
+    let lead: Pane = [.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster
+    place([lead, .logs, .votes], in: area, tableRows: needs.logRows + 3)
     lower = area.rows(self[.logs].height)
   }
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
     // Spare rows go to optional lines in this order: the log legend, the headline's second line, the votes, the timeline.
-    let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - (needs.hasLesson ? 7 : 1)
+    let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - 1
     let extra: Int = max(spare - 4, 0) / 3
     self[.logs] = free.takeTop(needs.logRows + (spare >= 1 ? 1 : 0) + min(extra, 2))
     lower = free
-    if spare >= 4 { timeline = free.takeBottom(1) }
+    let showsCluster = needs.lowerPane == .cluster
+    if spare >= 4 && !showsCluster { timeline = free.takeBottom(1) }
     if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
-    if let rows = needs.lessonRows {
-      // Limit the lesson's height so that two rows of messages still fit. If the lesson page is taller than that, it scrolls.
-      self[.lesson] = free.takeBottom(min(max(rows, 4), max(free.height - 5, 5)))
-    } else {
-      headline = free.takeBottom(spare >= 2 ? 2 : 1)
-    }
+    headline = free.takeBottom(spare >= 2 ? 2 : 1)
     self[needs.lowerPane] = free
   }
 
@@ -107,19 +92,19 @@ extension ScreenLayout {
     (self[.cluster], self[.logs], inspector) = (top[0], top[1], top[2])
     lower = free
     timeline = free.takeBottom(1)
-    if !needs.hasLesson { headline = free.takeBottom(2) }
+    headline = free.takeBottom(2)
 
-    let sideWidth: Int = kind == .wide || needs.hasLesson ? free.width * 21 / 50 : needs.nodeCount > 5 ? 44 : 41
+    let votesWidth = needs.nodeCount > 5 ? 44 : 41
+    let sideWidth = kind == .wide ? free.width * 21 / 50 : votesWidth
     let bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])
     if kind == .wide {
       var side: Rect = bottom[1]
       self[.votes] = side.takeTop(side.height * 2 / 5)
-      self[needs.hasLesson ? .lesson : .events] = side
-      self[needs.hasLesson && needs.lowerPane == .events ? .events : .messages] = bottom[0]
-    } else if needs.hasLesson {
-      (self[needs.lowerPane], self[.lesson]) = (bottom[0], bottom[1])
+      self[.events] = side
+      self[.messages] = bottom[0]
     } else {
-      (self[needs.lowerPane == .events ? .events : .messages], self[.votes]) = (bottom[0], bottom[1])
+      self[needs.lowerPane == .events ? .events : .messages] = bottom[0]
+      self[.votes] = bottom[1]
     }
   }
 }

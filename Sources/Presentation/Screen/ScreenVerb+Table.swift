@@ -10,15 +10,17 @@ extension ScreenVerb {
   /// All screen commands, sorted by name.
   package static let all: [ScreenVerb] = [
     switching("autoplay", help: "Play the recorded run automatically, with pauses.") { $0.autoplay($1 ?? !$0.playback.autoplay.isOn) },
-    naming("branch NAME", help: "Name the current branch.") { $0.run.rename($0.run.branch, to: $1) }.inSimulations,
-    ScreenVerb(
-      usage: "compare EVENT EVENT | compare BRANCH",
+    naming("branch NAME", help: "Name the current branch.") { screen, name in screen.inSimulation { $0.nameBranch(name) } }.inSimulations,
+    naming(
+      "compare EVENT EVENT | compare BRANCH",
       help: "Compare two events on this branch, or two branches at the same event."
-    ) { $0.compare($1) }
+    ) { screen, words in screen.inSimulation { $0.compare(words) } }
     .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
     .inSimulations,
-    ScreenVerb(usage: "explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") { $0.explain($1) }
-      .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
+    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
+      $0.perform([GlossaryOverlay.explanation(of: $1, fastPath: $0.simulatedRun?.settings.fastPath ?? false)])
+    }
+    .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
@@ -68,15 +70,19 @@ extension ScreenVerb {
 
   private static let explore = ScreenVerb(
     usage: "explore \(explorationBounds.joined(separator: " "))", help: "Search from this state for a schedule that violates an invariant."
-  ) {
-    $0.explore($1)
+  ) { screen, words in
+    screen.inSimulation { $0.explore(words) }
     return true
   }.completing { $0.finished(by: ExploreOptions.settings.map { ("\($0.name)=", $0.help) }) }
 
   private static let export = ScreenVerb(
     usage: "export \(exportFormats.joined(separator: "|")) [\(parts)] FILE",
     help: "Export the run, or a picture of all or part of the screen."
-  ) { $0.export($1) }
+  ) { screen, arguments in
+    guard let action = ExportRequest(arguments)?.action(on: screen) else { return false }
+    screen.perform([action])
+    return true
+  }
   .completing { typing in
     if typing.words.count == 2 && PictureFormat(rawValue: typing.words[0])?.hasParts == true {
       return typing.finished(by: ScreenPart.allCases.map { ("\($0.rawValue) ", $0.help) })

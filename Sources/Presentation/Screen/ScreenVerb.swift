@@ -32,6 +32,12 @@ package struct ScreenVerb: Sendable {
 
   var name: String { String(usage.prefix { $0 != " " }) }
 
+  /// Removes shell-style quotes from a file name.
+  static func path(_ text: String) -> String {
+    guard text.count > 1, let first = text.first, first == text.last, first == "\"" || first == "'" else { return text }
+    return String(text.dropFirst().dropLast())
+  }
+
   static func named(_ name: some StringProtocol) -> ScreenVerb? {
     let name = name.lowercased()
     return all.first { $0.name == (name == "q" ? "quit" : name) }

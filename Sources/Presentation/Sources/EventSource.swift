@@ -65,9 +65,10 @@ struct SourceTraits: Sendable {
   var help: [Action: String] = [:]
 
   /// The reason why an action is not available in a read-only source, or nil if it is.
-  func refusal(of action: Action) -> String? {
+  func refusal(of binding: KeyBinding) -> String? {
+    let action = binding.action
     if let pane = action.pane, !panes.contains(pane) { return "That key does nothing in \(name)." }
-    guard action.needsSimulation else { return nil }
+    guard binding.needsSimulation else { return nil }
     return switch action {
     case .names: "The messages in \(name) keep the names that its program gave them."
     case .share: "Only a simulation can be shared. Send the file instead, or export it."

@@ -25,7 +25,7 @@ final class SimulationSource: EventSource {
   var traits: SourceTraits { Self.traits }
   var run: Run? { simulation }
 
-  var bookmark: Bookmark { Bookmark(branch: simulation.branch, event: simulation.cursor) }
+  var bookmark: Bookmark { simulation.bookmark }
   var eventCount: Int { simulation.eventCount }
 
   func moved(to bookmark: Bookmark) -> any EventSource {
@@ -92,6 +92,8 @@ final class SimulationSource: EventSource {
 }
 
 extension Run {
+  var bookmark: Bookmark { Bookmark(branch: branch, event: cursor) }
+
   mutating func go(to bookmark: Bookmark) {
     if bookmark.branch == branch { seek(to: bookmark.event) } else { checkout(bookmark.branch, at: bookmark.event) }
   }

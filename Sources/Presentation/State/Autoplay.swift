@@ -18,8 +18,6 @@ struct Autoplay: Hashable, Sendable {
 
   /// The kind of step on the screen, which determines the length of the pause.
   enum StepKind: Hashable, Sendable {
-    /// An event of a simulation, which ``Pace`` times.
-    case paced
     case event
     /// An event that is marked on the timeline.
     case milestone
@@ -30,8 +28,7 @@ struct Autoplay: Hashable, Sendable {
   /// Whether autoplay is on and not paused.
   var isRunning: Bool { isOn && !isPaused }
 
-  /// Whether the pause after the last step is still going on.
-  var isWaiting: Bool { remaining > 0 }
+  mutating func pause() { isPaused = isOn }
 
   /// The time to the next step in whole milliseconds, at least 1.
   var wakeAfterMilliseconds: Int { max(Int(remaining.rounded(.up)), 1) }
@@ -49,7 +46,6 @@ struct Autoplay: Hashable, Sendable {
   mutating func wait(_ stay: StepKind, speed: Double) {
     let usual =
       switch stay {
-      case .paced: 0.0
       case .event: Self.millisecondsPerEvent
       case .milestone: Self.millisecondsPerMilestone
       case .text(let words, let isQuestion):

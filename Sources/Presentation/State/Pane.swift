@@ -1,17 +1,19 @@
 /// A part of the main screen. Tab visits the panes in this order.
 public enum Pane: Int, CaseIterable, Hashable, Sendable {
   case logs, messages, votes, events
-  /// The lesson text, which is shown only while a lesson is open.
+  /// A lesson's card. While it has the focus, the screen is the lesson's stage.
   case lesson
-  /// The diagram of the nodes. It can't be focused, so Tab skips it.
+  /// The diagram of the nodes. Tab visits it only if it does not fit beside the logs.
   case cluster
   /// The directives of an etcd/raft transcript, which fill the screen.
   case transcript
+  /// The nodes' key-value stores, which only a lesson shows.
+  case stores
 
   /// The panes of a cluster that Tab visits.
-  static let focusable: [Pane] = [.logs] + lower
+  static let focusable: [Pane] = [.logs, .messages, .votes, .events]
   /// The panes that take turns below the logs when only one fits there.
-  static let lower: [Pane] = [.messages, .votes, .events]
+  static let lower: [Pane] = [.messages, .votes, .events, .cluster]
 
   public var title: String {
     switch self {
@@ -22,6 +24,7 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
     case .lesson: "Lesson"
     case .cluster: "Cluster"
     case .transcript: "Transcript"
+    case .stores: "Stores"
     }
   }
 }

@@ -194,7 +194,7 @@ struct ExportCommand: ParsableCommand {
       let first = from.map { min($0, screen.cursor) }
       if format == .asciicast {
         let events = max(first ?? 0, screen.recordedEvents.lowerBound)...screen.cursor
-        return try write(screen.recording(of: events, size: size, theme: setting.theme, glyphs: glyphs))
+        return try write(ScreenFilm(screen, size: size, glyphs: glyphs, theme: setting.theme).recording(of: events))
       }
       let text =
         part.flatMap { screen.picture(format, of: $0, from: first, size: size, glyphs: glyphs, theme: setting.theme) }
@@ -207,7 +207,7 @@ struct ExportCommand: ParsableCommand {
   private func export(_ run: Run, title: String) throws -> ExportedText {
     let names: MessageNames = naming.names ?? .etcd
     switch format {
-    case .run(.html) where part == .race: return ExportedText(makeScreen(run, title: title).racePage())
+    case .run(.html) where part == .race: return ExportedText(makeScreen(run, title: title).racePage() ?? "")
     case .run(.mermaid): return MermaidExport.export(run, events: (from ?? 1)...max(run.cursor, 1), names: names)
     case .run(let format): return format.export(run, title: title, names: names)
     case .token: return ExportedText(try ShareCommand.token(of: run) + "\n")
@@ -227,13 +227,15 @@ struct ExportCommand: ParsableCommand {
     let size: Size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
     if isAnimation, let from {
-      return screen.animation(of: min(from, screen.cursor)...screen.cursor, part: part, size: size, glyphs: glyphs, theme: setting.theme)
+      return ScreenFilm(screen, size: size, glyphs: glyphs, theme: setting.theme).animation(
+        of: min(from, screen.cursor)...screen.cursor, part: part)
     }
     if let part {
       return ExportedText(screen.picture(format, of: part, from: from, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
     }
     if format == .asciicast {
-      return screen.recording(of: min(from ?? 0, screen.cursor)...screen.cursor, size: size, theme: setting.theme, glyphs: glyphs)
+      return ScreenFilm(screen, size: size, glyphs: glyphs, theme: setting.theme).recording(
+        of: min(from ?? 0, screen.cursor)...screen.cursor)
     }
     return ExportedText(screen.picture(format, of: nil, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
   }

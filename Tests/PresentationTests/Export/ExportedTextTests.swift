@@ -77,7 +77,7 @@ import Testing
         #expect(lines(text).count { $0.range(of: Data("use strict".utf8)) != nil } == 1, "a placeholder in the title was filled")
       }
     }
-    let pages = [(awkward, value), (plain, "x")].map { ClusterScreen(run: $0.0, scenarioTitle: $0.1).racePage() }
+    let pages = try [(awkward, value), (plain, "x")].map { try #require(ClusterScreen(run: $0.0, scenarioTitle: $0.1).racePage()) }
     #expect(tagCount(pages[0]) == tagCount(pages[1]))
   }
 
@@ -93,7 +93,7 @@ import Testing
     }
     let text = screen.picture(.text, of: nil, size: size, glyphs: .unicode, theme: theme) ?? ""
     #expect(PlainText.sanitized(text, isDocument: true).utf8.elementsEqual(text.utf8))
-    let cast = screen.recording(of: run.cursor...run.cursor, size: size, theme: theme, glyphs: .unicode).text
+    let cast = ScreenFilm(screen, size: size, glyphs: .unicode, theme: theme).recording(of: run.cursor...run.cursor).text
     let objects = try lines(cast).map { try JSONSerialization.jsonObject(with: $0) }
     #expect(strings(in: objects[0]).contains { $0.utf8.elementsEqual(value.utf8) })
     #expect(objects.count > 1 && !strings(in: objects[1]).contains { contains($0, "\u{1B}[31m") || contains($0, "\u{9B}") })

@@ -103,8 +103,8 @@ import Testing
   }
 
   @Test("Saving a recording that hit the event limit reports where it stopped") func truncation() throws {
-    #expect(ClusterScreen.truncation(ofRecording: 500...3500) == nil)
-    #expect(ClusterScreen.truncation(ofRecording: 500...3501)?.lastWritten == 3500)
+    #expect(ScreenFilm.truncation(ofRecording: 500...3500) == nil)
+    #expect(ScreenFilm.truncation(ofRecording: 500...3501)?.lastWritten == 3500)
     let driver = try ScreenDriver()
     driver.command("play 3100")
     try #require(driver.application.run.eventCount > 3000)

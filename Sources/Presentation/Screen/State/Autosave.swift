@@ -20,6 +20,11 @@ struct Autosave: Sendable {
   /// The branch and event up to which the autosave file is current.
   private var written: Bookmark?
 
+  mutating func finishSaving() {
+    if isSaving { unsavedCount = 0 }
+    isSaving = false
+  }
+
   /// Returns the changes since the last call. The first update for a branch contains the whole branch, and later ones only its new lines.
   mutating func takeAutosaveUpdate(of run: Run, hasUnsaved: Bool) -> AutosaveUpdate {
     // Don't autosave live sessions: they are unbounded and hold no user edits.
@@ -41,7 +46,8 @@ struct Autosave: Sendable {
 
 extension ClusterScreen {
   public mutating func takeAutosaveUpdate() -> AutosaveUpdate {
-    isReadOnly ? .nothing : autosave.takeAutosaveUpdate(of: run, hasUnsaved: hasUnsaved)
+    let hasUnsaved = unsavedCount > 0
+    return content.simulation?.lend { $0.autosave.takeAutosaveUpdate(of: $0.run, hasUnsaved: hasUnsaved) } ?? .nothing
   }
 
   /// Asks whether to resume a session that ended without being saved.

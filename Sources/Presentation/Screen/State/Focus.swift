@@ -13,11 +13,29 @@ struct Focus: Sendable {
   /// The pane that is shown below the logs when only one pane fits there.
   var lowerPane: Pane = .messages
   var node: NodeID = 1
+  /// Whether the reader of a lesson has moved the selection on this page. Until then, the stage does not show it.
+  var hasSelectedNode: Bool = false
+  /// Whether the last frame was too small to show the cluster beside the logs, so that it takes turns with the lower panes.
+  var isCompact: Bool = false {
+    didSet {
+      if !isCompact && pane == .cluster { pane = .logs }
+      if !isCompact && lowerPane == .cluster { lowerPane = .messages }
+    }
+  }
   private(set) var enlargesMessages: Bool = false
   /// Whether the welcome panel is still shown.
   var showsWelcome: Bool = false
   /// The pane that regains the focus when the user leaves the enlarged messages pane or the event list.
   private var previous: Pane = .logs
+
+  /// Moves through a source's panes, and then to the cluster and a lesson's stage where those apply.
+  mutating func move(by steps: Int, among panes: [Pane], hasLesson: Bool) {
+    var order = panes
+    if isCompact { order.append(.cluster) }
+    if hasLesson { order.append(.lesson) }
+    let current = order.firstIndex(of: pane) ?? 0
+    pane = order[(current + steps + order.count) % order.count]
+  }
 
   mutating func toggleEnlargedMessages() {
     if enlargesMessages {

@@ -33,10 +33,3 @@ struct InputState: Sendable {
     return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]
   }
 }
-
-/// The places in the run that the user can return to.
-struct Bookmarks: Sendable {
-  var marks: [Character: Bookmark] = [:]
-  /// The redo stack.
-  var undone: [Bookmark] = []
-}

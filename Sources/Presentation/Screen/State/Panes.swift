@@ -6,13 +6,14 @@ struct Panes: Sendable {
   private var cluster = ClusterPane()
   private var transcript = TranscriptPane()
 
-  /// Accesses a pane's component. The lesson pane isn't stored here, so `.lesson` returns the logs pane.
+  /// Accesses a pane's component. A lesson's card is not a component, so `.lesson` returns the logs pane.
   subscript(pane: Pane) -> AnyComponent {
     get {
       switch pane {
       case .logs, .lesson: AnyComponent(logs)
       case .messages: AnyComponent(messages)
       case .votes: AnyComponent(VotesPane())
+      case .stores: AnyComponent(StoresPane())
       case .events: AnyComponent(events)
       case .cluster: AnyComponent(cluster)
       case .transcript: AnyComponent(transcript)

@@ -1,0 +1,64 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftLessons
+import RaftSession
+import RaftSimulation
+
+// What the stage draws above the page's text.
+extension LessonReader {
+  func pictures(at place: Bookmark) -> [Pane] {
+    let own = stop.pictures.map { $0.pane }
+    // An experiment needs the cluster to act on, and something that shows the result.
+    if phase(at: place) == .away { return [.cluster, own.contains(.stores) ? .stores : .logs] }
+    // The counts would give away the answer.
+    let shown = hasOpenQuestion(at: place) ? own.filter { $0 != .votes } : own
+    let needsCluster = shown.isEmpty || attempt != nil
+    return needsCluster && !shown.contains(.cluster) ? [.cluster] + shown : shown
+  }
+
+  /// - Parameter hasSelected: Whether the reader has selected a node on this page.
+  func look(at place: Bookmark, hasSelected: Bool) -> StageLook {
+    let isReadersTurn = phase(at: place) == .away || attempt != nil
+    let asksForNode = question(at: place)?.isAnsweredByNode == true
+    return StageLook(
+      showsTimers: stop.details.contains(.timers), showsTerms: stop.details.contains(.terms) || isReadersTurn,
+      showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || asksForNode || hasSelected,
+      hiddenMessages: isReadersTurn ? [] : stop.hiddenMessages)
+  }
+
+  /// What the page points at, once its picture has come to rest.
+  func highlights(at place: Bookmark) -> Set<Highlight> {
+    phase(at: place) == .resting && place.event == stop.event ? stop.highlights : []
+  }
+
+  /// Handles a click on a picture.
+  mutating func click(_ target: HitArea.Target, in run: Run, _ context: RenderContext) -> [ScreenAction] {
+    switch target {
+    case .node(let node), .cell(let node, _):
+      attempt?.selectedMessage = nil
+      if question(at: run.bookmark)?.isAnsweredByNode == true { return [.select(node)] }
+      if case .cell(_, let index) = target { return [.select(node), .inform(LogsPane.describe(node, index, in: context.cluster))] }
+      return [.select(node), menus(run, context).node(node)]
+    case .message(let number):
+      attempt?.selectedMessage = number
+      return [.pause, menus(run, context).link(of: number)]
+    default: return []
+    }
+  }
+
+  func menus(_ run: Run, _ context: RenderContext) -> ActionMenus { ActionMenus(run: run, context: context, task: stop.exercise?.task) }
+}
+
+extension LessonPicture {
+  fileprivate var pane: Pane {
+    switch self {
+    case .cluster: .cluster
+    case .logs: .logs
+    case .stores: .stores
+    case .votes: .votes
+    case .messages: .messages
+    case .events: .events
+    }
+  }
+}

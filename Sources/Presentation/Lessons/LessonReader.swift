@@ -1,0 +1,134 @@
+import ClusterView
+import Raft
+import RaftLessons
+import RaftSession
+import RaftSimulation
+
+/// An open lesson: the reader's page, answers and attempts. The lesson's own events are the first branch of the run that its methods take.
+struct LessonReader: Sendable {
+  /// Where the cursor is, relative to the page.
+  enum Phase: Hashable, Sendable {
+    /// Within the page's movement, which may be paused.
+    case moving
+    case resting
+    /// The reader is experimenting, or has travelled to an event of another page.
+    case away
+  }
+
+  let title: String
+  /// The chapter of the course that the lesson belongs to.
+  let chapter: String?
+  let stops: [LessonStop]
+  /// The lesson's events, without the reader's branches.
+  let recordedRun: Run
+  /// Nil after the last lesson of the course, and for a lesson that is not in it.
+  let nextLesson: Course.Item?
+  /// The index of the current page in `stops`.
+  private(set) var position: Int = 0
+  /// The option that the reader chose for each question, by page index.
+  var answers: [Int: Int] = [:]
+  var scroll = CardScroll()
+  private var attempts: [Int: ExerciseAttempt] = [:]
+
+  init(_ playback: LessonPlayback, chapter: String?, next: Course.Item?) {
+    title = playback.lesson.title
+    stops = playback.stops
+    recordedRun = playback.run
+    self.chapter = chapter
+    nextLesson = next
+    for (position, stop) in stops.enumerated() { attempts[position] = stop.exercise.map { ExerciseAttempt($0) } }
+  }
+
+  var stop: LessonStop { stops[position] }
+  var isLastPage: Bool { position == stops.count - 1 }
+
+  /// The reader's work on the current page's exercise, if it has one.
+  var attempt: ExerciseAttempt? {
+    get { attempts[position] }
+    set { attempts[position] = newValue }
+  }
+
+  /// The previous page's question, if the current page reveals its answer.
+  var revealedQuestion: LessonQuestion? { stop.isReveal && position > 0 ? stops[position - 1].question : nil }
+
+  func phase(at place: Bookmark) -> Phase {
+    if stop.exercise != nil { return .resting }
+    guard place.branch == 0, (stop.firstEvent...stop.event).contains(place.event) else { return .away }
+    return place.event == stop.event ? .resting : .moving
+  }
+
+  /// Whether the page's text waits for its movement, because it would give away the answer.
+  func withholdsText(at place: Bookmark) -> Bool { revealedQuestion != nil && phase(at: place) == .moving }
+
+  /// The question that the reader can answer now.
+  func question(at place: Bookmark) -> LessonQuestion? { phase(at: place) == .away || withholdsText(at: place) ? nil : stop.question }
+
+  func hasOpenQuestion(at place: Bookmark) -> Bool { question(at: place) != nil && answers[position] == nil }
+
+  /// The index of the page whose movement includes an event of the lesson. If several pages rest on it, the last one.
+  func position(ofEvent event: Int) -> Int {
+    stops.lastIndex { $0.event == event } ?? stops.firstIndex { $0.event > event } ?? stops.count - 1
+  }
+
+  /// - Parameter isAnimated: Whether turning a page plays its movement.
+  mutating func navigate(_ step: LessonNavigation, in run: inout Run, isAnimated: Bool) -> [ScreenAction] {
+    let phase = phase(at: run.bookmark)
+    switch step {
+    case .page(let position): return rest(at: position, in: &run)
+    case .onward where phase != .resting, .resume where phase == .away: return rest(at: position, in: &run)
+    case .nextPage where withholdsText(at: run.bookmark): return rest(at: position, in: &run)
+    case .onward, .nextPage:
+      if isLastPage { return [leaving] }
+      return isAnimated ? play(position + 1, in: &run) : rest(at: position + 1, in: &run)
+    case .replay: return play(position, in: &run)
+    case .resume: return phase == .moving ? [.playMovement(to: stop.event)] : []
+    case .oneEvent: return stepOneEvent(in: &run)
+    case .autoplay: return isLastPage ? [.endAutoplay, .inform("end of the lesson")] : play(position + 1, in: &run)
+    }
+  }
+
+  /// Every ending leads on: to the next lesson, or else to the contents.
+  private var leaving: ScreenAction { nextLesson.map { .replaceRun(.lesson($0.name)) } ?? .main(.gallery) }
+
+  /// Turns to a page, and shows the state that its text describes.
+  private mutating func rest(at page: Int, in run: inout Run) -> [ScreenAction] {
+    position = min(max(page, 0), stops.count - 1)
+    scroll = CardScroll()
+    run.checkout(0, at: stop.event)
+    let arrival = attempt?.open(in: &run) ?? [.saveProgress]
+    return [.rest, .clearNotice, .showNewest] + arrival
+  }
+
+  /// Turns to a page, and plays its movement from the start.
+  private mutating func play(_ page: Int, in run: inout Run) -> [ScreenAction] {
+    let actions = rest(at: page, in: &run)
+    guard stop.hasMovement else { return actions }
+    run.seek(to: stop.firstEvent)
+    return actions + [.playMovement(to: stop.event)]
+  }
+
+  private mutating func stepOneEvent(in run: inout Run) -> [ScreenAction] {
+    var actions: [ScreenAction] = []
+    if phase(at: run.bookmark) == .resting {
+      if isLastPage { return [leaving] }
+      actions = rest(at: position + 1, in: &run)
+      guard stop.hasMovement else { return actions }
+      run.seek(to: stop.firstEvent)
+    }
+    let record = run.stepForward()
+    return actions + [.pause, .echo(":\(Command(for: record.input))"), .showNewest]
+  }
+
+  /// How long autoplay stays on the page after its movement.
+  var readingTime: Autoplay.StepKind {
+    var texts = stop.paragraphs.map { $0.text }
+    if let question = stop.question { texts += [question.text] + question.options.map { $0.text } }
+    let wordCount = texts.reduce(0) { $0 + $1.utf8.split(separator: UInt8(ascii: " ")).count }
+    return .text(words: wordCount, isQuestion: stop.question != nil)
+  }
+}
+
+extension LessonStop {
+  /// An exercise starts at once, without playing the events that set it up.
+  var hasMovement: Bool { firstEvent < event && exercise == nil }
+}

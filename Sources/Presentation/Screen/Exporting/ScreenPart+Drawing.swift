@@ -1,0 +1,48 @@
+import ClusterView
+import RaftExplanation
+import RaftExport
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+extension ScreenPart {
+  /// Draws this part of the screen, cropped to its contents. The result is blank for `.race`, because the render context doesn't include
+  /// the state of race mode.
+  ///
+  /// - Parameter growsToFit: Whether the message diagram may be taller than `size`.
+  func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {
+    let view: ClusterView = context.cluster
+    let clients = self == .clients ? context.source.clientHistory?.lines(width: size.width, context.ui.glyphs) ?? [] : []
+    let height: Int =
+      switch self {
+      case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
+      case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
+      case .clients: clients.count
+      case .cluster: size.height * 2 / 3
+      case .votes, .race: size.height
+      }
+    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
+    switch self {
+    case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
+    case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
+    case .messages:
+      var drawing: SequenceDrawing = SequenceDrawing(context)
+      (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
+      drawing.draw(in: canvas.bounds, on: &canvas)
+    case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
+    case .cluster:
+      var places: TokenPlaces = TokenPlaces()
+      ClusterDrawing(view: view, time: context.ui.time, highlights: context.ui.highlights, run: context.source.run)
+        .drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
+    case .race: break
+    }
+    return canvas.buffer.trimmed()
+  }
+}
+
+extension PictureFormat {
+  /// Renders a single frame as SVG or as plain text.
+  func text(of buffer: CellBuffer, theme: Theme, title: String) -> String {
+    self == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .matching(theme), title: title) : buffer.picture() + "\n"
+  }
+}

@@ -1,0 +1,46 @@
+import ClusterView
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Chooses the keys that the main screen offers in the cluster's current state: in the footer, and as buttons on a touch screen.
+enum MainKeyHints {
+  /// Returns the focused pane's keys, followed by the most useful of the others.
+  static func footer(after own: [KeyHintSpec], in pane: Pane, _ context: RenderContext) -> [KeyHintSpec] {
+    let view = context.cluster
+    let hasFaultyLinks = view.network != NetworkView()
+    let canRace = view.fastTrack != .unsupported && context.source.run?.settings.isRecorded == false
+    var actions: [Action] = pane == .logs ? [] : [.nextPane]
+    actions += [.forward, .back, .propose, view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]
+    if view.nodes.contains(where: { $0.role == .crashed }) { actions.append(.restart) }
+    actions += [.playPause, .why]
+    if canRace { actions.append(.race) }
+    actions += [.command, .nextPane]
+
+    var keyHints = own
+    for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
+      guard let binding = context.keys.bindings.first(where: { $0.action == action }) else { continue }
+      // An arrow key is self-explanatory, except in ASCII, where its replacement would be mistaken for another key.
+      let arrow = context.ui.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
+      keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
+    }
+    return keyHints
+  }
+
+  /// The buttons that move through time.
+  static func time(isPlaying: Bool) -> [KeyHintSpec] {
+    [
+      KeyHintSpec(.back, label: "back"), KeyHintSpec(.forward, label: "step"), KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play"),
+      KeyHintSpec(.why, label: "why"),
+    ]
+  }
+
+  /// The buttons that act on the cluster.
+  static func interventions(hasLeader: Bool, selected: String) -> [KeyHintSpec] {
+    [
+      KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.restart, label: "restart"),
+      hasLeader ? KeyHintSpec(.killLeader, label: "crash leader") : KeyHintSpec(.campaign, label: "elect"),
+      KeyHintSpec(.crash, label: "crash \(selected)"), KeyHintSpec(.partition, label: "partition"), KeyHintSpec(.heal, label: "heal"),
+    ]
+  }
+}

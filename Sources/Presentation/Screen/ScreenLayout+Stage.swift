@@ -1,0 +1,114 @@
+import TerminalUI
+
+// The stage, which lessons and presenter mode share: a few large pictures and one text.
+extension ScreenLayout {
+  /// What a lesson's page needs.
+  struct Page {
+    var pictures: [Pane]
+    var nodeCount: Int
+    /// The height of the card, or nil if the host shows the card, the header and the footer itself.
+    var cardRows: Int?
+
+    /// The height of the logs or the stores: a row per node, a header and the frame.
+    var tableRows: Int { nodeCount + 3 }
+  }
+
+  /// Narrower screens stack their pictures.
+  private static let sideBySideWidthMin: Int = 70
+  private static let stageWidthMin: Int = 40
+  private static let clusterRowsMin: Int = 9
+  /// The height of a framed tally: the least that is of use, and what it gets on a large screen.
+  private static let tallyRowsMin: Int = 6
+  private static let tallyRowsWanted: Int = 10
+  /// The usual card holds a title, 40 words and the buttons, so that most pages have their text in the same place.
+  private static let usualCardRows: (wide: Int, narrow: Int) = (7, 8)
+  /// From this height on, the card has a margin above it, and room for a question as well.
+  private static let roomyHeight: Int = 32
+  private static let questionRows: Int = 1
+
+  /// A stage that is narrower than this draws its pictures sparsely, in presenter mode too.
+  private static let detailedWidthMin: Int = 100
+  /// The header, the notice and the footer.
+  private static let barRows: Int = 3
+  private static let cardRowsMin: Int = 6
+
+  var isSmallStage: Bool { kind == .stage && notice.width < Self.detailedWidthMin }
+
+  /// Returns nil if the screen is too small for a stage.
+  init?(size: Size, _ page: Page) {
+    let otherRows = page.cardRows == nil ? 1 : Self.barRows + Self.cardRowsMin
+    guard size.holds(Size(width: Self.stageWidthMin, height: Self.clusterRowsMin + otherRows)) else { return nil }
+    self.init()
+    kind = .stage
+    var free = Rect(size)
+    if page.cardRows != nil {
+      status = free.takeTop(1)
+      hints = free.takeBottom(1)
+    }
+    notice = free.takeBottom(1)
+    if let rows = page.cardRows { self[.lesson] = Self.takeCard(wanting: rows, from: &free, page) }
+    if size.width < Self.sideBySideWidthMin {
+      stack(page.pictures, in: free, tableRows: page.tableRows)
+    } else {
+      place(page.pictures, in: free, tableRows: page.tableRows)
+    }
+  }
+
+  /// Gives the card its usual height, or more for a long page, as far as the pictures can spare it.
+  private static func takeCard(wanting cardRows: Int, from free: inout Rect, _ page: Page) -> Rect {
+    let isStacked = free.width < sideBySideWidthMin
+    let isRoomy = free.height + barRows >= roomyHeight
+    let usualRows = (isStacked ? usualCardRows.narrow : usualCardRows.wide) + (isRoomy ? questionRows : 0)
+    let stacksTwo = isStacked && page.pictures.count > 1
+    let pictureRows = stacksTwo ? clusterRowsMin + page.tableRows : max(clusterRowsMin, page.tableRows)
+    let spareRows = max(free.height - pictureRows, cardRowsMin)
+    let card = free.takeBottom(min(max(cardRows, usualRows), spareRows))
+    if isRoomy && card.height < spareRows { _ = free.takeBottom(1) }
+    return card
+  }
+
+  /// The width of the stage's first picture.
+  static func leadWidth(of width: Int) -> Int { width * 14 / 25 }
+
+  /// Puts the first picture on the left, and the others above one another on the right.
+  mutating func place(_ pictures: [Pane], in area: Rect, tableRows: Int) {
+    guard let lead = pictures.first else { return }
+    var side = area.columns(pictures.count == 1 ? area.width : Self.leadWidth(of: area.width))
+    self[lead] = area.columns(0, count: area.width - side.width)
+    guard pictures.count > 1 else { return }
+    if pictures.count > 2 {
+      let last = pictures[2]
+      let upperRows = max(min(side.height * 3 / 5, side.height - Self.tallyRowsWanted), tableRows)
+      let lowerRows = side.height - upperRows
+      if lowerRows >= (last == .votes ? Self.tallyRowsMin : tableRows) {
+        self[last] = side.takeBottom(lowerRows)
+      } else if last == .votes {
+        votesLine = area.row(area.height - 1)
+        self[lead].height -= 1
+        side.height -= 1
+      }
+    }
+    self[pictures[1]] = side
+  }
+
+  /// Gives the later pictures the least height that shows them, as far as they fit, and the first picture the rest.
+  private mutating func stack(_ pictures: [Pane], in area: Rect, tableRows: Int) {
+    guard let lead = pictures.first else { return }
+    var spareRows = area.height - (lead == .cluster ? Self.clusterRowsMin : tableRows)
+    var lower: [(pane: Pane, rows: Int)] = []
+    var free = area
+    for pane in pictures.dropFirst() {
+      let rows = pane == .votes ? max(min(spareRows, tableRows), Self.tallyRowsMin) : tableRows
+      // The second picture is what the text is about, so it may squeeze the first by a row or two.
+      let allowance = lower.isEmpty ? 2 : 0
+      if rows <= spareRows + allowance {
+        lower.append((pane, rows))
+        spareRows -= rows
+      } else if pane == .votes {
+        votesLine = free.takeBottom(1)
+      }
+    }
+    for picture in lower.reversed() { self[picture.pane] = free.takeBottom(picture.rows) }
+    self[lead] = free
+  }
+}

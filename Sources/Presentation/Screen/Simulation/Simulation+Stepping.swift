@@ -1,0 +1,76 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+extension Simulation {
+  /// How far to simulate in search of the next milestone: many election timeouts, but few enough events to feel instant.
+  private static let eventCountToMilestoneMax: Int = 500
+  private static let stepCountMax: Int = 10_000
+  private static let waitingForCluster: [ScreenAction] = [.pause, .inform("This is the latest event. Waiting for the cluster.")]
+
+  mutating func stepForward(times: Int) -> [ScreenAction] {
+    var feedback: [ScreenAction] = []
+    for _ in 0..<min(times, Self.stepCountMax) {
+      if run.isAtLiveHead { return Self.waitingForCluster }
+      let isNew = run.isAtHead
+      let record = run.stepForward()
+      if let violation = record.violations.first { return ScreenAction.stopping(at: violation) }
+      if isNew { feedback = [.echo(":\(Command(for: record.input))")] }
+    }
+    return feedback
+  }
+
+  /// Simulates new events until `count` milestones have occurred, or until none is in sight.
+  mutating func simulate(milestones count: Int) -> [ScreenAction] {
+    if run.isAtLiveHead { return Self.waitingForCluster }
+    var feedback: [ScreenAction] = []
+    for _ in 0..<count {
+      let start = run.cursor
+      guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else { return [drain(since: start)] }
+      if let violation = record.violations.first { return ScreenAction.stopping(at: violation) }
+      feedback = [.echo(":step \(run.cursor - start)")]
+    }
+    return feedback
+  }
+
+  /// Delivers the messages that follow a commit. They lead to no milestone, but the cluster is not idle until they have arrived.
+  private mutating func drain(since start: Int) -> ScreenAction {
+    while run.cursor - start < Self.eventCountToMilestoneMax && run.nextStepInput() != .tick(nil) { run.stepForward() }
+    return run.cursor > start ? .echo(":step \(run.cursor - start)") : .inform(standstillText)
+  }
+
+  /// Says why no milestone lies ahead.
+  private var standstillText: String {
+    if run.cluster.isSettled && run.waitingRequests(countMax: 0).omittedCount == 0 {
+      return "The cluster is idle. Press \(keys.name(of: .propose)) to propose a value."
+    }
+    let state = run.cluster.isQuorumAlive ? "Nothing commits in the next \(Self.eventCountToMilestoneMax) events" : "There is no quorum"
+    return "\(state). Press \(keys.name(of: .whyNot)) to see what is missing."
+  }
+
+  /// Goes to the end of the branch. From the end of a simulated branch of a live cluster, returns to the cluster.
+  mutating func goToEnd() -> [ScreenAction] {
+    guard run.isLive, run.branch != 0, run.isAtHead else { return [.seek(run.eventCount)] }
+    run.checkout(0)
+    return [.inform("Returned to the live cluster. Press \(keys.name(of: .branches)) to list simulated branches.")]
+  }
+
+  /// Goes back to just before the user's last action.
+  mutating func undo() -> [ScreenAction] {
+    var event = run.cursor
+    while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
+    guard event > 0, let input = run.input(of: event) else {
+      let recorded = "Events from real nodes cannot be undone. Press \(keys.name(of: .back)) to step back."
+      return [.problem(run.settings.isRecorded ? recorded : "Nothing to undo.")]
+    }
+    undone.append(Bookmark(branch: run.branch, event: event))
+    run.seek(to: event - 1)
+    return [.inform("Undid :\(Command(for: input)). Press \(keys.name(of: .redo)) to redo.")]
+  }
+
+  mutating func redo() -> [ScreenAction] {
+    guard let place = undone.popLast() else { return [.problem("Nothing to redo.")] }
+    return [.go(to: place)]
+  }
+}

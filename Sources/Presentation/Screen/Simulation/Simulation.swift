@@ -1,0 +1,89 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import TextFormats
+
+/// A run that the user can act on. Like a component, it changes only itself, and returns what the screen should do in response.
+struct Simulation: Sendable {
+  var run: Run
+  /// The key bindings, which notices name.
+  var keys: KeyMap
+  var autosave = Autosave()
+  /// The places that redo returns to, latest last.
+  var undone: [Bookmark] = []
+
+  /// Calls `body` without copying the run, which unwrapping an optional simulation would do.
+  mutating func lend<Result>(to body: (inout Simulation) -> Result) -> Result { body(&self) }
+
+  /// Applies an input `times` times, and shows the equivalent command.
+  ///
+  /// - Parameter offersDrop: Whether to offer to drop the last messages of a node that has crashed.
+  mutating func apply(_ input: Input, times: Int, offersDrop: Bool) -> [ScreenAction] {
+    var text = ":\(Command(for: input))" + branchingNote
+    var record = run.apply(input)
+    for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
+    if offersDrop, let node = crashedSender {
+      text += "   \(nodeName(node))'s last messages can still arrive. Press \(keys.name(of: .drop)) to drop them."
+    }
+    if input.isIntervention { autosave.unsavedCount += 1 }
+    undone = []
+    return [.echo(text), .showNewest] + ScreenAction.stopping(at: record.violations.first)
+  }
+
+  /// Runs a command, and echoes `text`.
+  mutating func perform(_ text: String, _ command: (inout Run) throws(CommandFailure) -> PerformResult) -> [ScreenAction] {
+    let start = run.bookmark
+    let eventCount = run.eventCount
+    let feedback: ScreenAction
+    do {
+      let result = try command(&run)
+      if run.branch != start.branch || run.eventCount != eventCount { autosave.unsavedCount += 1 }
+      feedback = .echo(":\(text)" + (result.note.map { "   \($0)" } ?? ""))
+    } catch {
+      feedback = .problem("\(error)")
+    }
+    return [feedback, .showNewest] + ScreenAction.stopping(at: run.violation(after: start.event))
+  }
+
+  /// Replays a counterexample up to the violation.
+  mutating func follow(_ found: OnwardReport.Counterexample) -> [ScreenAction] {
+    let note = branchingNote
+    for input in found.inputs { run.apply(input) }
+    autosave.unsavedCount += 1
+    undone = []
+    return [.showNewest, .problem("Violated: \(found.violation.checker): \(found.violation.explanation)" + note)]
+  }
+
+  /// Runs the commands that the "why not" dialog advised. On a live cluster, they start a simulated branch.
+  mutating func follow(_ advice: WhyNot.Advice) -> [ScreenAction] {
+    for input in advice.inputs { run.apply(input) }
+    autosave.unsavedCount += 1
+    return [.echo(advice.commands.map { ":" + $0 }.joined(separator: "  ")), .showNewest]
+  }
+
+  mutating func nameBranch(_ name: String) -> [ScreenAction] {
+    run.rename(run.branch, to: name)
+    return []
+  }
+
+  mutating func save(to path: String, title: String) -> [ScreenAction] {
+    autosave.isSaving = true
+    return [.ask(.save(path: path, text: run.sessionText(title: title)))]
+  }
+
+  /// The node that crashed in the current event, if it has left messages other than heartbeats in flight.
+  var crashedSender: NodeID? {
+    guard !run.isAtLiveHead, case .crash(let node, .now)? = run.input(of: run.cursor) else { return nil }
+    let network = run.cluster.network
+    let hasLeftMessages = network.messages.contains { $0.sender == node && !$0.isHeartbeat && network.status(of: $0) == .inFlight }
+    return hasLeftMessages ? node : nil
+  }
+
+  /// What a notice adds if acting now would start a branch.
+  private var branchingNote: String {
+    if run.isAtLiveHead { return "   simulated only; press \(keys.name(of: .end)) to return to the live cluster" }
+    return run.isAtHead ? "" : "   started a new branch (\(keys.name(of: .branches)) lists all branches)"
+  }
+}

@@ -1,0 +1,21 @@
+import RaftExplanation
+import RaftSession
+
+/// What the screen shows: a simulation, which changes in place, or a read-only source.
+///
+/// It is not an enum, because changing the payload of a case would copy the run.
+struct ScreenContent: Sendable {
+  var simulation: Simulation?
+  private(set) var readOnly: (any EventSource)?
+
+  init(_ source: any EventSource, keys: KeyMap) {
+    if let run = source.run { simulation = Simulation(run: run, keys: keys) } else { readOnly = source }
+  }
+
+  /// - Parameter history: The recent messages of a live cluster, which apply only at its latest event.
+  func source(liveHistory history: MessageHistory? = nil) -> any EventSource {
+    if let run = simulation?.run { return SimulationSource(run, history: run.isAtLiveHead ? history : nil) }
+    guard let readOnly else { preconditionFailure("the initializer sets one of the two") }
+    return readOnly
+  }
+}
