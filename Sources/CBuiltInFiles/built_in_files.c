@@ -259,6 +259,9 @@ END
 BEGIN("replication-and-commit.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/replication-and-commit.lesson"
 END
+BEGIN("retries-and-duplicates.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/retries-and-duplicates.lesson"
+END
 BEGIN("safety-in-one-picture.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/safety-in-one-picture.lesson"
 END

@@ -126,7 +126,7 @@ import Testing
     #expect(other.effects() == [.quit])
   }
 
-  @Test("Opening another scenario or lesson asks before discarding unsaved work, also from the gallery")
+  @Test("Opening another scenario or lesson asks before discarding unsaved work, also from the contents")
   func openingAsks() throws {
     let driver = try ScreenDriver()
     driver.type("K")
@@ -141,7 +141,7 @@ import Testing
     driver.type("q")
     #expect(driver.effects().isEmpty && shows(driver, "unsaved"), "q must not quit unexpectedly")
     driver.press(.enter)
-    #expect(shows(driver, "What is a log"))
+    #expect(shows(driver, "A one-minute tour"))
     driver.command("open fast-commit")
     #expect(driver.application.run.settings.seed == 7, "a lesson is left without a question")
   }

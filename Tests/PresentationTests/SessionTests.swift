@@ -257,25 +257,11 @@ import Testing
     #expect(page.contains("Fast track or classic Raft?"))
   }
 
-  @Test("O opens the gallery: lessons and scenarios, each with its description; Enter opens one, a lesson with its text beside the cluster")
-  func gallery() throws {
+  @Test("The palette opens a lesson by its name")
+  func openingALesson() throws {
     let driver = try ScreenDriver()
-    driver.type("O")
-    for lesson in BuiltInLesson.all {
-      #expect(driver.shows(lesson.name) && driver.shows(String(lesson.teaches.split(separator: " ").last ?? "")))
-      driver.press(.down)
-    }
-    for _ in BuiltInLesson.all { driver.press(.up) }
-    let position = try #require(BuiltInLesson.all.firstIndex { $0.name == "the-fast-track" })
-    for _ in 0..<position { driver.press(.down) }
-    driver.press(.enter)
-    #expect(driver.shows("Enter continue") && driver.shows("The fast track"))
-    driver.type("O")
-    for _ in 0...BuiltInLesson.course.count { driver.press(.down) }
-    driver.press(.enter)
-    #expect(driver.shows("Press l to step") && !driver.shows("Enter continue"))
     driver.command("lesson leader-election")
-    #expect(driver.shows("Leader election · Terms"))
+    #expect(driver.shows("Leader election") && driver.shows("Terms"))
     driver.command("lesson nothing")
     #expect(driver.shows("unknown lesson \"nothing\""))
   }

@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
-    #expect(BuiltInLesson.all.count == 25)
+    #expect(BuiltInLesson.all.count == 26)
     #expect(Self.names.first == "tour")
     let isFast = try BuiltInLesson.all.dropFirst().map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
@@ -38,6 +38,10 @@ import Testing
     #expect(playback.claimCount == lesson.claimCount)
     #expect(playback.stops.map(\.event) == playback.stops.map(\.event).sorted())
     #expect(playback.run.cursor == playback.stops[0].event)
+    for stop in playback.stops {
+      let texts = stop.paragraphs.map(\.text) + [stop.question?.text ?? ""]
+      #expect(texts.flatMap { $0.split(separator: " ") }.count <= 45, "\(stop.title) is too long for the stage")
+    }
   }
 
   @Test("The cluster on the screen does not give away the answer to any question", arguments: names)
@@ -120,7 +124,7 @@ import Testing
       run.checkout(0, at: stop.event)
       #expect(run.stateDigest() == digest)
     }
-    #expect(playback.stop(at: playback.stops[2].event) == 2)
+    #expect(playback.stop(at: playback.stops[3].event) == 3)
   }
 
   @Test("A lesson stops after text and at questions, and the next stop reveals the answer") func stops() throws {

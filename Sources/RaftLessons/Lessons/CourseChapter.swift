@@ -42,6 +42,7 @@ public struct CourseChapter: Hashable, Sendable {
       title: "Raft in practice",
       lessons: [
         BuiltInLesson("pre-vote"),
+        BuiltInLesson("retries-and-duplicates"),
         BuiltInLesson("reads"),
         BuiltInLesson("read-a-stale-value", difficulty: .hard),
         BuiltInLesson("reads-by-lease"),

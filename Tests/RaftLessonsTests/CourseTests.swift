@@ -1,0 +1,50 @@
+import Foundation
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@Suite("The built-in course") struct CourseTests {
+  private func play(_ name: String) throws -> LessonPlayback {
+    try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
+  }
+
+  /// Work that the web page has saved refers to a lesson's events by number, so a lesson may be cut differently but must keep its events.
+  @Test("Lessons keep the events and pages of release 0.4, and its hand-ins pass") func compatibility() throws {
+    let rows = try SourceTree.text("Tests/Compatibility/0fb69db9/lessons.tsv").split(separator: "\n").dropFirst()
+    #expect(rows.count == 41)
+    for row in rows {
+      let fields = row.split(separator: "\t").map(String.init)
+      let playback = try play(fields[0])
+      let earlier = try ShareToken.open(fields[1]).run
+      if playback.exercisePages.isEmpty {
+        #expect(earlier.settings == playback.run.settings, "\(fields[0])")
+        #expect(earlier.branches[0].inputs == playback.run.branches[0].inputs, "\(fields[0])")
+      } else {
+        #expect(playback.grade(earlier, pages: [1]).result == .solved, "\(fields[0])")
+      }
+      for page in fields.dropFirst(2) { #expect(throws: Never.self) { try playback.stop(named: page) } }
+    }
+  }
+
+  @Test("Teaching.md lists the contents") func manual() throws {
+    var table = "\n\n| chapter | title | length | name |\n| --- | --- | --- | --- |\n"
+    for (position, chapter) in CourseChapter.all.enumerated() {
+      for lesson in chapter.lessons {
+        let heading = lesson == chapter.lessons.first ? "**\(position + 1) \(chapter.title)**" : ""
+        let title = lesson.difficulty == nil ? lesson.title : "Exercise: \(lesson.title)"
+        table += "| \(heading) | \(title) | \(lesson.effort) | `\(lesson.name)` |\n"
+      }
+    }
+    let path = "Documentation/Teaching.md"
+    var text = try SourceTree.text(path)
+    let start = try #require(text.range(of: "<!-- contents -->")).upperBound
+    let end = try #require(text.range(of: "\n<!-- end of contents -->")).lowerBound
+    if ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] != nil {
+      text.replaceSubrange(start..<end, with: table)
+      return try Data(text.utf8).write(to: SourceTree.root.appending(path: path))
+    }
+    #expect(text[start..<end] == table)
+  }
+}
