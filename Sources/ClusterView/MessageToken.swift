@@ -7,8 +7,8 @@ public struct MessageToken: Hashable, Sendable {
   /// The number of other messages on the link, not counting heartbeats.
   public var otherCount: Int = 0
 
-  /// The text that follows the token's word if there are other messages, such as ` +1`.
-  public var countText: String { otherCount > 0 ? " +\(otherCount)" : "" }
+  /// The text that follows the token's word if there are other messages, such as ` and 1 more`.
+  public var countText: String { otherCount > 0 ? " and \(otherCount) more" : "" }
 }
 
 extension ClusterView {
@@ -32,7 +32,15 @@ extension ClusterView {
 
 extension MessageView {
   /// Of the messages on a link, the first with the lowest rank is shown.
-  fileprivate var tokenRank: Int { (isRoutine ? 3 : 0) + (status == .inFlight ? 0 : status == .lost ? 2 : 1) }
+  fileprivate var tokenRank: Int {
+    let rank: Int =
+      switch status {
+      case .inFlight: 0
+      case .lost: 2
+      default: 1
+      }
+    return isRoutine ? rank + 3 : rank
+  }
 }
 
 /// One direction of the link between two nodes.

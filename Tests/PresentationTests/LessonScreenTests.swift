@@ -1,3 +1,4 @@
+import ClusterView
 import RaftLessons
 import RaftSession
 import RaftSimulation
@@ -175,7 +176,12 @@ extension ScreenDriver {
       driver.application.show(stop: position)
       let page = driver.picture(80, 24)
       #expect(!page.contains("Read on"), "\(page)")
-      #expect(stop.highlights.isEmpty || page.contains("»") || page.contains("«"), "\(page)")
+      // If the page points at every token in the picture, none gets a pointer.
+      let tokens = driver.application.input.hits.compactMap { hit -> Highlight? in
+        if case .message(let number) = hit.target { .message(number) } else { nil }
+      }
+      let pointsAtAllTokens = !tokens.isEmpty && stop.highlights.isSuperset(of: tokens)
+      #expect(stop.highlights.isEmpty || pointsAtAllTokens || page.contains("»") || page.contains("«"), "\(page)")
       let narrow = driver.picture(44, 28)
       for picture in stop.pictures where picture != .votes {
         let title = "╭─ " + picture.rawValue

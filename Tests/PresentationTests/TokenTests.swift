@@ -68,6 +68,24 @@ import Testing
     #expect(driver.application.cursor == cursor && later.count == 4 && later.allSatisfy { start[$0.key] != $0.value })
   }
 
+  @Test("paused tokens rest clear of their sender, and go on from there", arguments: [" ", "l"]) func resting(key: String) throws {
+    let driver = ScreenDriver.opening()
+    driver.application.isAnimationEnabled = true
+    driver.type("p\n")
+    #expect(driver.shows("several messages"))
+    let (boxes, resting) = places(driver.application)
+    let sender = try #require(boxes[2])
+    let surroundings = Rect(x: sender.x - 1, y: sender.y - 1, width: sender.width + 2, height: sender.height + 2)
+    #expect(resting.count == 4 && resting.values.allSatisfy { $0.intersection(surroundings).isEmpty })
+    driver.type(key)
+    driver.wait(1)
+    _ = driver.picture(120, 36)
+    for (number, rect) in resting {
+      let moved = try #require(places(driver.application).tokens[number])
+      #expect(moved.x <= rect.x && abs(moved.y - sender.y) >= abs(rect.y - sender.y))
+    }
+  }
+
   @Test("a message stops at the wall of a partition, and a dropped one turns into a cross") func faults() throws {
     let driver = ScreenDriver.opening()
     driver.type("|\np\nl")
@@ -85,6 +103,6 @@ import Testing
     driver.type("p\np\np\n")
     let tokens = driver.application.run.clusterView().tokens
     // The link to the leader also carries the proposer's three votes.
-    #expect(tokens.map { $0.message.content.word + $0.countText } == ["x +5", "x +2", "x +2", "x +2"])
+    #expect(tokens.map { $0.message.content.word + $0.countText } == ["x and 5 more", "x and 2 more", "x and 2 more", "x and 2 more"])
   }
 }

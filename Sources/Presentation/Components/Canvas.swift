@@ -12,6 +12,9 @@ struct Canvas: Sendable {
   let glyphs: GlyphSet
   let keys: KeyMap
 
+  /// The columns of a frame's bottom edge that a legend cannot use.
+  static let legendMargin: Int = 5
+
   init(size: Size, glyphs: GlyphSet, keys: KeyMap) {
     buffer = CellBuffer(size: size)
     self.glyphs = glyphs
@@ -39,7 +42,7 @@ struct Canvas: Sendable {
 
   /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
   mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
-    let text: StyledText = StyledText.joining(entries, within: frame.width - 5, glyphs)
+    let text: StyledText = StyledText.joining(entries, within: frame.width - Self.legendMargin, glyphs)
     if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
   }
 

@@ -34,8 +34,6 @@ struct RenderContext: Sendable {
     var repeats: Int?
     /// The user's progress in each lesson.
     var lessonProgress = LessonProgress()
-    /// Whether a lesson is playing the events that lead to its next page.
-    var isLessonPlaying = false
     /// Whether the run is playing, or autoplay is on.
     var isPlaying = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.

@@ -62,11 +62,10 @@ struct RaceDrawing {
       switch view {
       case .clusters:
         let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
-        ClusterDrawing(
-          view: run.clusterView(indexes: 1...1, history: history, tallyCount: 0), selectedNode: mode.selectedNode,
-          time: mode.shownTime ?? mode.race.time, run: run
-        )
-        .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
+        let cluster = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
+        let moment = PictureMoment(event: run.cursor, time: mode.shownTime ?? mode.race.time, isPlaying: mode.play.isPlaying)
+        ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: mode.selectedNode), moment: moment, run: run)
+          .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
       case .messages: drawDiagram(title, run, from: (lane == 0 ? last?.fast : last?.classic)?.proposedByEvent, in: halves[lane])
       case .logs: drawLogs(title, run, in: halves[lane])
       }

@@ -30,7 +30,7 @@ package enum Legend {
         LegendEntry("▸", "The selected node. Your key presses act on it."),
         LegendEntry("━━── 7", sign: "━", "The ticks until the node times out and starts an election."),
         LegendEntry("stale", "A node that acts as leader although a newer leader exists.", Style(.leader)),
-        LegendEntry("•• x→ ··", sign: ": delay", "A message on its way. With +1, another one follows it.", Style(.selfApproved)),
+        LegendEntry("•• x → ··", sign: "•", "A message on its way. Two arrows mean several messages.", Style(.selfApproved)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
     Group(

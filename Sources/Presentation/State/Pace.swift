@@ -38,7 +38,7 @@ struct Pace: Sendable {
   /// The simulated time on the screen, in microseconds.
   private(set) var time: UInt64
   /// The real time for which the picture still stands still, in milliseconds.
-  private var hold: Double
+  private(set) var hold: Double
 
   init(at time: UInt64, holding hold: Double = 0) { (self.time, self.hold) = (time, hold) }
 

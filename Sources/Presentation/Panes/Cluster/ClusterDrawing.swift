@@ -5,13 +5,12 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Draws the nodes as boxes, with the messages in flight as tokens on the links between them.
+/// Draws the nodes, with the messages in flight as tokens on the links between them.
 struct ClusterDrawing {
   let view: ClusterView
-  var selectedNode: NodeID?
-  /// The simulated time to draw, if it is later than the current event.
-  var time: UInt64?
-  var highlights: Set<Highlight> = []
+  var look = ClusterLook()
+  var moment = PictureMoment()
+  var isFocused: Bool = false
   /// The run that the view shows, if it is simulated. The view alone does not say whether a node that is down is a voter.
   var run: Run?
 
@@ -19,53 +18,83 @@ struct ClusterDrawing {
   ///
   /// - Parameter places: Where the tokens were in the last frame. On return, where they are now.
   func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout Canvas) {
-    let wave = WaveCaption(view)
-    Panel(StyledText(title + (wave.delay.map { ": delay \($0)" } ?? ""), .title, .bold))
-      .draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    let (hidden, isStacked): (Int, Bool) = draw(in: rect.inset(), places: &places, on: &canvas)
-    var key: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more in flight", .warning)] : []
-    if let caption = wave.text(width: rect.width - 5) {
-      key.append(StyledText(caption, .text))
-      if isStacked { key.append(StyledText("+1: one more follows", .dim)) }
-    } else {
-      if view.messages.contains(where: { $0.status == .blocked }) { key.append(StyledText("ø", .linkCut) + StyledText(" blocked", .dim)) }
-      if view.messages.contains(where: { $0.isRoutine }) { key.append(StyledText("●", .message) + StyledText(" heartbeat", .dim)) }
-      if view.nodes.contains(where: { $0.timer != nil }) { key.append(StyledText("━━", .text) + StyledText(" ticks to election", .dim)) }
-      if selectedNode != nil { key.append(StyledText("▸ selected", .dim)) }
+    let room = rect.inset()
+    guard let layout = ClusterLayout(view, look, at: moment, in: room, after: places, glyphs: canvas.glyphs) else {
+      let messageCount = view.messages.count { $0.status != .blocked && !look.hiddenMessages.contains($0.number) }
+      drawFrame(title, ClusterCaption.warning(hiddenCount: messageCount), in: rect, on: &canvas)
+      return drawList(in: room, on: &canvas)
     }
-    canvas.writeLegend(key, below: rect)
+    places = layout.tokens.places
+    let caption = ClusterCaption(view, look, layout.tokens)
+    drawFrame(title + caption.titleSuffix, caption.entries(width: rect.width - Canvas.legendMargin), in: rect, on: &canvas)
+    for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
+    drawSides(layout.geometry.slots.sides, on: &canvas)
+    drawPointers(at: layout.tokens.items, on: &canvas)
+    drawNodes(layout.geometry, on: &canvas)
+    for cut in layout.cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
+    for item in layout.tokens.items { draw(item, on: &canvas) }
   }
 
-  /// - Returns: The number of messages in flight that did not fit, and whether a token stands for several.
-  private func draw(in room: Rect, places: inout TokenPlaces, on canvas: inout Canvas) -> (hidden: Int, isStacked: Bool) {
-    guard let layout = ClusterLayout(view, at: time ?? view.time, in: room, after: places, glyphs: canvas.glyphs) else {
-      drawList(in: room, on: &canvas)
-      return (view.messages.count { $0.status != .blocked }, false)
-    }
-    let geometry = layout.geometry
-    let tokens = layout.tokens
-    places = tokens.places
-    for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
-    for (side, strip) in zip(view.network.sides, geometry.sides) {
-      canvas.buffer.write(caption(side, width: strip.width), row: 0, aligned: .center, in: strip)
-      guard strip != geometry.sides.last else { continue }
-      let wall: Rect = Rect(x: strip.maxX, y: room.y, width: 1, height: room.height)
+  private func drawFrame(_ title: String, _ legend: [StyledText], in rect: Rect, on canvas: inout Canvas) {
+    Panel(heading(title), isFocused: isFocused).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    canvas.writeLegend(legend, below: rect)
+  }
+
+  /// The stage has no status line, so the title reports a safety violation or a joint configuration there.
+  private func heading(_ title: String) -> StyledText {
+    let plain = StyledText(title, .title, .bold)
+    guard look.isOnStage else { return plain }
+    if let property = view.violatedProperty { return plain + " " + StyledText(" VIOLATED: \(property) ", .error, [.bold, .reverse]) }
+    let isJoint = view.membership != nil && run?.membership.isJoint == true
+    return isJoint ? plain + StyledText(": joint configuration", .milestone) : plain
+  }
+
+  private func drawSides(_ strips: [Rect], on canvas: inout Canvas) {
+    for (side, strip) in zip(view.network.sides, strips) {
+      let caption = caption(side, width: strip.width)
+      if caption.columns <= strip.width { canvas.buffer.write(caption, row: 0, aligned: .center, in: strip) }
+      guard strip != strips.last else { continue }
+      let wall = Rect(x: strip.maxX, y: strip.y, width: 1, height: strip.height)
       for row in 0..<wall.height { canvas.write(StyledText("┃", .linkCut, .bold), row: row, in: wall) }
     }
+  }
+
+  private func drawNodes(_ geometry: ClusterGeometry, on canvas: inout Canvas) {
     for node in view.nodes {
-      if let box = geometry.boxes[node.id] { draw(node, in: box, on: &canvas) }
-    }
-    for cut in layout.cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
-    for item in tokens.items {
-      if let symbol = item.symbol {
-        let style = Style(.linkCut, item.token.message.isRoutine ? .bold : [.bold, .reverse])
-        canvas.put(symbol, style, column: item.rect.width / 2, in: item.rect)
+      guard let box = geometry.boxes[node.id] else { continue }
+      let drawing = NodeDrawing(node: node, look: look)
+      if let label = geometry.labels[node.id] {
+        drawing.drawLabel(label, in: box, on: &canvas)
       } else {
-        canvas.buffer.write(item.text, row: 0, in: item.rect)
+        drawing.drawBox(in: box, on: &canvas)
       }
-      canvas.hit(item.rect, .message(item.token.message.number))
+      canvas.hit(box, .node(node.id))
     }
-    return (tokens.hiddenCount, tokens.items.contains { $0.symbol == nil && $0.token.otherCount > 0 })
+  }
+
+  /// Marks the selected token and those that the text refers to. Pointing at all of them would single out none.
+  private func drawPointers(at items: [TokenLayout.Item], on canvas: inout Canvas) {
+    let pointsAtAll = items.allSatisfy { look.pointsAt($0.token.message) }
+    for item in items {
+      let row = canvas.bounds.row(item.rect.y)
+      if item.token.message.number == look.selectedMessage {
+        canvas.put("▸", Style(.borderFocused, .bold), column: item.rect.x - 1, in: row)
+      } else if !pointsAtAll && look.pointsAt(item.token.message) {
+        canvas.point(at: item.rect.x..<item.rect.maxX, in: row)
+      }
+    }
+  }
+
+  private func draw(_ item: TokenLayout.Item, on canvas: inout Canvas) {
+    let message = item.token.message
+    if let symbol = item.symbol {
+      let style = Style(.linkCut, message.isRoutine ? .bold : [.bold, .reverse])
+      canvas.put(symbol, style, column: item.rect.width / 2, in: item.rect)
+    } else {
+      canvas.buffer.write(item.text, row: 0, in: item.rect)
+    }
+    if message.number == look.selectedMessage { canvas.buffer.select(item.rect) }
+    canvas.hit(item.rect, .message(message.number))
   }
 
   /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
@@ -82,39 +111,7 @@ struct ClusterDrawing {
     return StyledText(long.count <= width ? long : verdict, side.hasQuorum ? .reached : .linkCut, .bold)
   }
 
-  private func draw(_ node: NodeView, in box: Rect, on canvas: inout Canvas) {
-    let isLeader: Bool = node.role == .leader
-    let style: Style = node.role == .follower ? Style(.dim) : node.role.style
-    let edges: BorderGlyphs = isLeader || node.role == .staleLeader ? canvas.glyphs.doubleBorder : canvas.glyphs.border
-    canvas.buffer.frame(box, edges, style)
-    canvas.hit(box, .node(node.id))
-
-    let inside: Rect = box.inset()
-    let top: Rect = box.row(0).columns(1, count: inside.width)
-    var title: StyledText = StyledText(node.id == selectedNode ? canvas.glyphs.pointer : " ", .borderFocused, .bold)
-    title.append(node.name, node.isRunning ? Style(isLeader ? .leader : .text, .bold) : style)
-    let term: String = " term \(node.termText) "
-    title.append(title.columns + term.count <= top.width ? term : " t\(node.termText) ", .dim)
-    canvas.write(title, row: 0, in: top)
-
-    let words: [String] =
-      switch node.role {
-      case .leader: ["LEADER"]
-      case .staleLeader: ["STALE LEADER", "STALE"]
-      case .crashed: ["CRASHED"]
-      case .preCandidate: ["pre-vote"]
-      case .unreported: ["role unknown", "role ?"]
-      case .nonMember: ["non-member", "outside"]
-      default: [node.role.rawValue]
-      }
-    let word: String = (words.first { $0.count <= inside.width } ?? "").padded(toColumns: inside.width, .center)
-    let wordStyle: Style = isLeader ? Style(.leader, [.bold, .reverse]) : node.role == .crashed ? Style(.fault, .bold) : node.role.style
-    canvas.write(StyledText(word, wordStyle), row: 0, in: inside)
-    if highlights.contains(.node(node.id)) { canvas.point(at: 1..<box.width - 1, in: box.row(1)) }
-    if let timer = node.timerBar(width: inside.width, emptyRole: .dim) { canvas.write(timer, row: 2, column: 1, in: box) }
-  }
-
-  /// Draws the nodes as a plain list. Used when the pane is too small to draw a box for each node or to show each side of a partition.
+  /// Draws the nodes as a plain list. Used when the pane is too small for a picture.
   private func drawList(in room: Rect, on canvas: inout Canvas) {
     let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map { $0.nodes }
     for (row, group) in groups.enumerated() {
@@ -131,6 +128,8 @@ struct ClusterDrawing {
 extension ClusterDrawing {
   init(_ context: RenderContext) {
     let ui = context.ui
-    self.init(view: context.cluster, selectedNode: ui.selectedNode, time: ui.time, highlights: ui.highlights, run: context.source.run)
+    let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
+    self.init(
+      view: context.cluster, look: ClusterLook(ui), moment: moment, isFocused: ui.isFocused && ui.stage == nil, run: context.source.run)
   }
 }

@@ -25,11 +25,12 @@ struct ClusterLayout {
   private static let cutLabelCountMax: Int = 6
 
   /// Returns nil if the nodes don't fit in `room`.
-  init?(_ view: ClusterView, at time: UInt64, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
-    guard let geometry = ClusterGeometry(view, in: room) else { return nil }
+  init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
+    guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
     cuts = Self.cutLabels(view, geometry, in: room, glyphs)
-    tokens = TokenLayout(view, at: time, geometry, in: room, avoiding: cuts.map { $0.rect }, after: places, glyphs: glyphs)
+    let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
+    tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: cuts.map { $0.rect }, glyphs: glyphs)
   }
 
   /// Dim dots for the way ahead of each token, and then bright ones for the way behind it.
@@ -40,12 +41,12 @@ struct ClusterLayout {
     for item in tokens.items {
       let message = item.token.message
       let reached = item.lane.distance(of: item.rect)
-      let showsWayAhead = !message.isRoutine && message.status == .inFlight
+      let showsWayAhead = !item.isDot && item.symbol == nil
       let brightStyle = Style(message.content.role)
       for point in item.lane.spacedPoints {
         let dim = Dot(point: point, symbol: "·", style: Style(.dim))
         if item.lane.distance(of: point) < reached {
-          behind.append(message.isRoutine ? dim : Dot(point: point, symbol: "•", style: brightStyle))
+          behind.append(item.isDot || item.symbol != nil ? dim : Dot(point: point, symbol: "•", style: brightStyle))
         } else if showsWayAhead {
           ahead.append(dim)
         }

@@ -6,31 +6,48 @@ import TerminalUI
 struct TokenLane {
   /// The line's cells that are not part of any box, from the sender to the receiver.
   let points: [Point]
-  let arrow: String
   /// The distance from the sender to the receiver. Rows count double, because a cell is twice as high as it is wide.
   private let direction: Point
   private let obstacles: [Rect]
   private let room: Rect
 
+  private static let arrows: [[String]] = [["↖", "↑", "↗"], ["←", "", "→"], ["↙", "↓", "↘"]]
+
   init?(_ link: NodeLink, _ geometry: ClusterGeometry, in room: Rect) {
-    guard let from = geometry.boxes[link.from], let to = geometry.boxes[link.to], from != to else { return nil }
-    let (dx, dy): (Int, Int) = (to.x - from.x, 2 * (to.y - from.y))
-    let length: Double = Double(dx * dx + dy * dy).squareRoot()
-    let start = Point(
-      x: from.x + from.width / 2 - Int((Double(2 * dy) / length).rounded()), y: from.y + 1 + Int((Double(dx) / length).rounded()))
-    let (count, obstacles): (Int, [Rect]) = (max(abs(dx), abs(dy) / 2), geometry.obstacles)
-    points = (0...count).map { step in
-      let part: Double = Double(step) / Double(count)
-      return Point(x: start.x + Int((Double(dx) * part).rounded()), y: start.y + Int((Double(dy / 2) * part).rounded()))
+    guard let from = geometry.slots.rects[link.from], let to = geometry.slots.rects[link.to], from != to else { return nil }
+    let offset = Point(x: to.x - from.x, y: to.y - from.y)
+    direction = Point(x: offset.x, y: 2 * offset.y)
+    obstacles = geometry.obstacles
+    self.room = room
+
+    // Keep to the right of the centre line. Only a box is high enough for two horizontal lanes.
+    let length = Double(direction.x * direction.x + direction.y * direction.y).squareRoot()
+    let sideways = geometry.shape == .box ? 2 : 1
+    var start = Point(x: from.x + from.width / 2, y: from.y)
+    start.x -= Int((Double(sideways * direction.y) / length).rounded())
+    if geometry.shape == .box { start.y += 1 + Int((Double(direction.x) / length).rounded()) }
+    points = Self.line(from: start, by: offset).filter { point in
+      room.contains(point) && !geometry.obstacles.contains { $0.contains(point) }
     }
-    .filter { point in room.contains(point) && !obstacles.contains { $0.contains(point) } }
-    (direction, self.obstacles, self.room) = (Point(x: dx, y: dy), obstacles, room)
-    // Round the direction to the nearest multiple of 45 degrees.
-    let (right, down): (Int, Int) = (12 * abs(dx) < 5 * abs(dy) ? 0 : dx.signum(), 12 * abs(dy) < 5 * abs(dx) ? 0 : dy.signum())
-    arrow = [["↖", "↑", "↗"], ["←", "", "→"], ["↙", "↓", "↘"]][down + 1][right + 1]
   }
 
-  var pointsLeft: Bool { ["↖", "←", "↙"].contains(arrow) }
+  private static func line(from start: Point, by offset: Point) -> [Point] {
+    let count = max(abs(offset.x), abs(offset.y))
+    return (0...count).map { step in
+      let share = Double(step) / Double(count)
+      return Point(x: start.x + Int((Double(offset.x) * share).rounded()), y: start.y + Int((Double(offset.y) * share).rounded()))
+    }
+  }
+
+  /// The direction, rounded to a multiple of 45 degrees. The tangent of half that angle is about 5/12.
+  private var heading: Point {
+    let isVertical = 12 * abs(direction.x) < 5 * abs(direction.y)
+    let isHorizontal = 12 * abs(direction.y) < 5 * abs(direction.x)
+    return Point(x: isVertical ? 0 : direction.x.signum(), y: isHorizontal ? 0 : direction.y.signum())
+  }
+
+  var arrow: String { Self.arrows[heading.y + 1][heading.x + 1] }
+  var pointsLeft: Bool { heading.x < 0 }
 
   /// The points for a dotted line: no two are side by side.
   var spacedPoints: [Point] {
@@ -51,7 +68,8 @@ struct TokenLane {
   func stops(width: Int) -> [Rect] {
     var stops: [Rect] = []
     for point in points {
-      var (left, right): (Int, Int) = (room.x, room.maxX)
+      var left = room.x
+      var right = room.maxX
       for obstacle in obstacles where (obstacle.y..<obstacle.maxY).contains(point.y) {
         if obstacle.x < point.x { left = max(left, obstacle.maxX) } else { right = min(right, obstacle.x) }
       }

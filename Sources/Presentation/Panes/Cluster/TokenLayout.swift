@@ -2,25 +2,29 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Where the tokens were in the last frame. A token never moves back from there.
-struct TokenPlaces: Sendable {
-  fileprivate var boxes: [NodeID: Rect] = [:]
-  /// The place of each token, by the number of its message.
-  fileprivate var rects: [Int: Rect] = [:]
-}
-
-/// Places each message's token on its lane, as far along as the simulated time says. A token that would cover another one waits.
+/// Places each message's token on its lane, as far along as ``TokenMotion`` says. A token that would cover another one waits.
 struct TokenLayout {
   struct Item {
     let token: MessageToken
     let lane: TokenLane
+    var form: TokenForm = .arrow
     var text = StyledText()
     var rect: Rect = .empty
-    /// The symbol that replaces the token once it is lost or can go no further.
-    var symbol: String?
+    /// The places that the token can reach, in order.
     fileprivate var stops: [Rect] = []
-    /// The position in `stops` that the simulated time asks for.
+    /// The position in `stops` that the token heads for now.
     fileprivate var goal: Int = 0
+    /// The position in `stops` at which it would rest.
+    fileprivate var restingGoal: Int = 0
+
+    /// Whether the token is the bare dot of a heartbeat.
+    var isDot: Bool { token.message.isRoutine && text.columns == 1 }
+
+    /// The symbol that replaces the token once it is lost or can go no further. The sequence diagram uses the same ones.
+    var symbol: String? {
+      if token.message.status == .lost { return "×" }
+      return token.message.status == .blocked && goal >= stops.count - 1 ? "ø" : nil
+    }
   }
 
   private(set) var items: [Item] = []
@@ -28,137 +32,229 @@ struct TokenLayout {
   private(set) var hiddenCount: Int = 0
 
   private let view: ClusterView
+  private let look: ClusterLook
   private let geometry: ClusterGeometry
-  private let time: UInt64
+  private let motion: TokenMotion
   private let glyphs: GlyphSet
-  private let isWordy: Bool
   private let labels: [Rect]
 
-  /// A lane that offers a token fewer places than this gets a shorter token, which can be seen to move.
-  private static let stopCountMin: Int = 3
-  private static let wordySize = Size(width: 54, height: 20)
+  /// For each long form, the smallest picture that uses it, and the number of cells that the picture needs for every token.
+  private static let formLimits: [(form: TokenForm, room: Size, cellsPerToken: Int)] = [
+    (.sentence, Size(width: 54, height: 17), 150),
+    (.name, Size(width: 40, height: 11), 100),
+    (.word, Size(width: 0, height: 0), 55),
+  ]
 
-  /// - Parameter labels: Areas other than the boxes that tokens must not cover.
+  /// - Parameter labels: Areas other than the nodes that tokens must not cover.
   init(
-    _ view: ClusterView, at time: UInt64, _ geometry: ClusterGeometry, in room: Rect, avoiding labels: [Rect], after last: TokenPlaces,
+    _ view: ClusterView, _ look: ClusterLook, _ geometry: ClusterGeometry, _ motion: TokenMotion, in room: Rect, avoiding labels: [Rect],
     glyphs: GlyphSet
   ) {
-    (self.view, self.time, self.geometry, self.glyphs, self.labels) = (view, time, geometry, glyphs, labels)
-    isWordy = room.size.holds(Self.wordySize) && view.nodes.count <= 7
-    let previous: [Int: Rect] = last.boxes == geometry.boxes ? last.rects : [:]
-    var unplaced: [Item] = []
-    for token in view.tokens {
-      guard let lane = TokenLane(NodeLink(from: token.message.from, to: token.message.to), geometry, in: room) else { continue }
-      var item = Item(token: token, lane: lane)
-      if let rect = previous[token.message.number], isFree(rect, margin: 0) {
-        keep(&item, at: rect)
-        items.append(item)
-      } else {
-        unplaced.append(item)
-      }
+    self.view = view
+    self.look = look
+    self.geometry = geometry
+    self.motion = motion
+    self.glyphs = glyphs
+    self.labels = labels
+    let all = look.tokens(of: view).compactMap { token in
+      TokenLane(token.message.link, geometry, in: room).map { Item(token: token, lane: $0) }
     }
-    for position in items.indices.reversed() where items[position].stops.isEmpty {
-      let item: Item = items.remove(at: position)
-      items.append(placed(item, notBefore: item.rect) ?? item)
-    }
-    // Moving one token can make room for another, so go round twice.
-    for _ in 0..<2 {
-      for position in items.indices { advance(position) }
-    }
-    for item in unplaced.filter({ !$0.token.message.isRoutine }) + unplaced.filter({ $0.token.message.isRoutine }) {
-      if let item = placed(item, notBefore: nil) {
-        items.append(item)
-      } else if item.token.message.status != .blocked && item.token.message.status != .lost {
-        hiddenCount += 1 + item.token.otherCount
-      }
-    }
-    for position in items.indices { markIfStopped(position) }
+    let new = all.filter { !keep($0) }
+    moveKeptTokens()
+    add(new, longest: Self.longestForm(in: room.size, tokenCount: all.count))
   }
 
   var places: TokenPlaces {
-    TokenPlaces(boxes: geometry.boxes, rects: Dictionary(uniqueKeysWithValues: items.map { ($0.token.message.number, $0.rect) }))
+    var places = TokenPlaces(slots: geometry.slots, event: motion.event, time: motion.time)
+    for item in items {
+      let message = item.token.message
+      places.tokens[message.number] = TokenPlaces.Place(rect: item.rect, form: item.form, hasRested: motion.hasRested(message))
+    }
+    return places
   }
 
-  /// Leaves a token where it was. If its text or its lane has changed, it gets no stops, and waits there until it can be placed further on.
-  private func keep(_ item: inout Item, at rect: Rect) {
-    let text: StyledText = forms(of: item).first { $0.columns <= rect.width } ?? StyledText()
-    prepare(&item, text)
-    item.rect = rect
-    if !item.stops.contains(rect) { item.stops = [] }
+  private static func longestForm(in room: Size, tokenCount: Int) -> TokenForm {
+    let cellCount = room.width * room.height
+    return formLimits.first { room.holds($0.room) && tokenCount * $0.cellsPerToken <= cellCount }?.form ?? .tight
   }
 
-  private mutating func advance(_ position: Int) {
-    let item: Item = items[position]
-    guard item.token.message.status != .lost, let current = item.stops.firstIndex(of: item.rect), current < item.goal else { return }
-    if let stop = item.stops[(current + 1)...item.goal].last(where: { isFree($0, margin: 1, ignoring: position) }) {
-      items[position].rect = stop
+  // MARK: Tokens of the last frame
+
+  /// Leaves a token where it was in the last frame, and returns whether it could.
+  private mutating func keep(_ item: Item) -> Bool {
+    guard let place = motion.previous[item.token.message.number], isFree(place.rect, margin: 0) else { return false }
+    guard geometry.obstacles.allSatisfy({ $0.intersection(place.rect).isEmpty }) else { return false }
+    var kept = written(item, as: place.form)
+    kept.rect = place.rect
+    items.append(kept)
+    return true
+  }
+
+  private mutating func moveKeptTokens() {
+    for position in items.indices.reversed() where !items[position].stops.contains(items[position].rect) {
+      let item = items.remove(at: position)
+      items.append(refitted(item))
+    }
+    // Moving one token can make room for another, so go round twice.
+    for _ in 0..<2 {
+      for position in items.indices { moveTowardGoal(position, isForward: true) }
     }
   }
 
-  /// Returns the token in the free place that is nearest to its goal, in the longest form for which there is one.
-  private func placed(_ item: Item, notBefore previous: Rect?) -> Item? {
-    var item: Item = item
-    let forms: [StyledText] = forms(of: item)
-    let least: Int = previous.map(item.lane.distance) ?? .min
-    for margin in [1, 0] {
-      for text in forms {
-        prepare(&item, text)
-        guard item.stops.count >= (margin == 0 || text == forms.last ? 1 : Self.stopCountMin) else { continue }
-        let order: [Int] = item.stops.indices.sorted { (abs($0 - item.goal), $0) < (abs($1 - item.goal), $1) }
-        guard
-          let stop = order.lazy.map({ item.stops[$0] }).first(where: { item.lane.distance(of: $0) >= least && isFree($0, margin: margin) })
-        else { continue }
-        item.rect = stop
-        return item
+  /// Finds a place further on for a token whose text or lane has changed. If there is none, the token waits in a form that fits.
+  private func refitted(_ item: Item) -> Item {
+    var result = item
+    let reached = item.lane.distance(of: item.rect)
+    for form in item.form.andShorter {
+      result = written(item, as: form)
+      if let stop = result.stops.first(where: { item.lane.distance(of: $0) >= reached && isFree($0, margin: 0) }) {
+        result.rect = stop
+        return result
+      }
+      if result.text.columns <= item.rect.width { break }
+    }
+    return result
+  }
+
+  /// Moves a token as near to its goal as it can get, if the goal lies in the given direction.
+  private mutating func moveTowardGoal(_ position: Int, isForward: Bool) {
+    let item = items[position]
+    guard item.token.message.status != .lost, let current = item.stops.firstIndex(of: item.rect) else { return }
+    let candidates = stride(from: item.goal, to: current, by: isForward ? -1 : 1)
+    guard let stop = candidates.first(where: { isFree(item.stops[$0], margin: 1, ignoring: position) }) else { return }
+    items[position].rect = item.stops[stop]
+  }
+
+  // MARK: New tokens
+
+  /// New tokens get the form that suits their resting places, so that their text doesn't change when the picture stops.
+  private mutating func add(_ new: [Item], longest: TokenForm) {
+    let keptCount = items.count
+    let waves = waves(of: new)
+    for wave in waves { add(wave: wave, longest: longest) }
+    let isCrowded = hiddenCount > 0 || items[keptCount...].contains { $0.form == .arrow && $0.token.message.canArrive }
+    if isCrowded && longest < .tight {
+      items.removeSubrange(keptCount...)
+      hiddenCount = 0
+      for wave in waves { add(wave: wave, longest: .tight) }
+    }
+    for position in keptCount..<items.count where items[position].goal < items[position].restingGoal {
+      moveTowardGoal(position, isForward: false)
+    }
+  }
+
+  /// Groups the tokens by kind. Heartbeats and messages that cannot arrive come last, and within a group the longest lanes do.
+  private func waves(of new: [Item]) -> [[Item]] {
+    func priority(_ message: MessageView) -> Int {
+      if message.number == look.selectedMessage && !message.canArrive { return 0 }
+      return message.isRoutine || !message.canArrive ? 2 : 1
+    }
+    var waves: [[Item]] = []
+    for item in new.sorted(by: { priority($0.token.message) < priority($1.token.message) }) {
+      if let position = waves.firstIndex(where: { $0[0].token.message.looksLike(item.token.message) }) {
+        waves[position].append(item)
+      } else {
+        waves.append([item])
+      }
+    }
+    return waves.map { wave in wave.sorted { $0.lane.points.count < $1.lane.points.count } }
+  }
+
+  /// Gives a whole wave the longest form in which it fits. If there is none, each token takes what room it finds.
+  private mutating func add(wave: [Item], longest: TokenForm) {
+    // A message that will not arrive stays short, so that it gets close to what stops it.
+    if wave[0].token.message.canArrive {
+      for form in longest.andShorter where form < .tight {
+        if addNearGoals(wave, as: form) { return }
+      }
+    }
+    for item in wave {
+      if let item = squeezedIn(item) {
+        items.append(item)
+      } else if item.token.message.canArrive {
+        hiddenCount += 1 + item.token.otherCount
+      }
+    }
+  }
+
+  /// Adds all the tokens within a third of a lane of their resting places, or none of them.
+  private mutating func addNearGoals(_ wave: [Item], as form: TokenForm) -> Bool {
+    let oldCount = items.count
+    for unwritten in wave {
+      let item = written(unwritten, as: form)
+      let canMove = item.stops.count > 1
+      guard canMove, let item = placed(item, within: max(item.stops.count / 3, 1), margin: 1) else {
+        items.removeSubrange(oldCount...)
+        return false
+      }
+      items.append(item)
+    }
+    return true
+  }
+
+  private func squeezedIn(_ unwritten: Item) -> Item? {
+    for form in [TokenForm.tight, .arrow] {
+      let item = written(unwritten, as: form)
+      for margin in [1, 0] {
+        if let item = placed(item, within: item.stops.count, margin: margin) { return item }
       }
     }
     return nil
   }
 
+  /// Returns the token at the free stop that is nearest to its resting place.
+  private func placed(_ item: Item, within tolerance: Int, margin: Int) -> Item? {
+    func freeStop(_ position: Int) -> Rect? {
+      item.stops.indices.contains(position) && isFree(item.stops[position], margin: margin) ? item.stops[position] : nil
+    }
+    for offset in 0...tolerance {
+      guard let stop = freeStop(item.restingGoal - offset) ?? freeStop(item.restingGoal + offset) else { continue }
+      var result = item
+      result.rect = stop
+      return result
+    }
+    return nil
+  }
+
+  // MARK: Stops
+
   private func isFree(_ rect: Rect, margin: Int, ignoring own: Int? = nil) -> Bool {
-    let area = Rect(x: rect.x - margin, y: rect.y, width: rect.width + 2 * margin, height: 1)
-    return labels.allSatisfy { $0.intersection(area).isEmpty }
-      && items.indices.allSatisfy { $0 == own || items[$0].rect.intersection(area).isEmpty }
+    func isClear(of other: Rect) -> Bool { other.y != rect.y || other.maxX + margin <= rect.x || rect.maxX + margin <= other.x }
+    return labels.allSatisfy(isClear) && items.indices.allSatisfy { $0 == own || isClear(of: items[$0].rect) }
   }
 
-  private func prepare(_ item: inout Item, _ text: StyledText) {
-    let message: MessageView = item.token.message
-    let stops: [Rect] = item.lane.stops(width: text.columns)
-    (item.text, item.stops) = (text, reachable(stops, by: message))
-    item.goal = min(Int((message.progress(at: time) * Double(max(stops.count - 1, 0))).rounded()), max(item.stops.count - 1, 0))
+  /// Returns the token with the text, the stops and the goals that it has in a form.
+  private func written(_ item: Item, as form: TokenForm) -> Item {
+    let message = item.token.message
+    var result = item
+    result.form = form
+    result.text = form.text(of: item.token, on: item.lane, look, glyphs)
+    let all = item.lane.stops(width: result.text.columns)
+    let stops = reachable(all, by: message)
+    func position(at share: Double) -> Int {
+      let wanted = Int((share * Double(all.count - 1)).rounded())
+      return max(min(wanted, stops.count - 1), 0)
+    }
+    result.stops = stops
+    result.goal = position(at: motion.share(of: message))
+    result.restingGoal = position(at: motion.restingShare(of: message))
+    return result
   }
 
-  /// A message stops at the wall of a partition, before the middle of a link that is cut or holds it, or in front of a node that is down.
+  /// A message stops at the wall of a partition, in the middle of a link that is cut or holds it, or in front of a node that is down.
   private func reachable(_ stops: [Rect], by message: MessageView) -> [Rect] {
-    if view.network.isPartitioned(between: message.from, and: message.to), let side = geometry.side(of: message.from) {
+    if view.network.isPartitioned(between: message.from, and: message.to), let side = geometry.slots.side(of: message.from) {
       return stops.filter { $0.x >= side.x - 1 && $0.maxX <= side.maxX + 1 }
     }
-    let isReceiverUp: Bool = view.nodes.contains { $0.id == message.to && $0.isRunning }
-    return message.status == .held || (message.status == .blocked && isReceiverUp) ? Array(stops.prefix(stops.count * 2 / 5 + 1)) : stops
+    let isStoppedByLink = message.status == .blocked && view.nodes.contains { $0.id == message.to && $0.isRunning }
+    return message.status == .held || isStoppedByLink ? Array(stops.prefix(stops.count / 2 + 1)) : stops
   }
+}
 
-  /// Uses the same symbols as the sequence diagram.
-  private mutating func markIfStopped(_ position: Int) {
-    let item: Item = items[position]
-    if item.token.message.status == .lost { items[position].symbol = "×" }
-    if item.token.message.status == .blocked && item.goal >= item.stops.count - 1 { items[position].symbol = "ø" }
-  }
+extension MessageView {
+  fileprivate var canArrive: Bool { status != .blocked && status != .lost }
 
-  /// The ways to write a token, longest first.
-  private func forms(of item: Item) -> [StyledText] {
-    let (token, message): (MessageToken, MessageView) = (item.token, item.token.message)
-    if message.isRoutine { return [StyledText(glyphs.show("●"), .message)] }
-    let arrow: String = message.status == .held ? "■" : item.lane.arrow
-    let word: String = message.content.word.cut(toColumns: 6, ellipsis: glyphs.ellipsis) + token.countText
-    // Where trails are short, the lanes of a broadcast are hard to tell apart, so name the receiver.
-    let receiver: String = message.content.kind.isResponse ? "" : view.name(of: message.to).cut(toColumns: 4, ellipsis: glyphs.ellipsis)
-    func form(_ text: String, to name: String = "") -> String { item.lane.pointsLeft ? name + arrow + text : text + arrow + name }
-    let sentence: String = message.content.summary.cut(toColumns: 14, ellipsis: glyphs.ellipsis) + token.countText
-    // A message that will not arrive stays short, so that it gets close to what stops it.
-    let forms: [String] =
-      message.status == .blocked || message.status == .lost
-      ? [form(word), arrow]
-      : (isWordy ? [" \(form(sentence)) "] : []) + [form(word, to: receiver), form(word), form("", to: receiver), arrow]
-    return forms.map { StyledText(glyphs.show($0), message.content.role, [.bold, .reverse]) }
+  fileprivate func looksLike(_ other: MessageView) -> Bool {
+    content.kind == other.content.kind && isRoutine == other.isRoutine && canArrive == other.canArrive
   }
 }

@@ -7,13 +7,16 @@ struct WaveCaption {
   private let waves: [[MessageView]]
   private let view: ClusterView
 
-  init(_ view: ClusterView) {
+  /// - Parameter drawn: The messages that the picture shows.
+  init(_ view: ClusterView, drawn: [MessageView]) {
+    let byArrival = drawn.sorted { ($0.flight?.upperBound ?? 0, $0.number) < ($1.flight?.upperBound ?? 0, $1.number) }
     var waves: [[MessageView]] = []
-    for message in view.messages.prefix(64) where message.status == .inFlight && !message.isRoutine {
+    for message in byArrival where message.status == .inFlight && !message.isRoutine {
       let position: Int? = waves.firstIndex { $0[0].hub == message.hub && $0[0].content.isAlike(message.content) }
       if let position { waves[position].append(message) } else { waves.append([message]) }
     }
-    (self.waves, self.view) = (waves, view)
+    self.waves = waves
+    self.view = view
   }
 
   /// The message delay that the leading wave belongs to. Nil if nothing is in flight, or the source doesn't count delays.
@@ -38,12 +41,16 @@ struct WaveCaption {
     return first.count == 1 ? "no leader; \(first[0]) has the shortest timer" : "no leader"
   }
 
+  private static func subject(_ senders: [String], namesAll: Bool) -> String {
+    if senders.count == 1 { return senders[0] }
+    guard namesAll else { return "\(senders.count) nodes" }
+    return senders.dropLast().joined(separator: ", ") + " and " + senders[senders.count - 1]
+  }
+
   private func sentence(_ wave: [MessageView], namesAll: Bool) -> String {
     let content: MessageView.Content = wave[0].content
     let senders: [String] = Set(wave.map { $0.from }).sorted().map(view.name)
-    let subject: String =
-      senders.count == 1
-      ? senders[0] : namesAll ? senders.dropLast().joined(separator: ", ") + " and " + senders[senders.count - 1] : "\(senders.count) nodes"
+    let subject = Self.subject(senders, namesAll: namesAll)
     func says(_ verb: String, _ object: String) -> String { "\(subject) \(verb)\(senders.count == 1 ? "s" : "") \(object)" }
     let receiver: String = view.name(of: wave[0].to)
     let areVoters: Bool = !view.nodes.contains { node in [.learner, .nonMember].contains(node.role) && wave.contains { $0.from == node.id }

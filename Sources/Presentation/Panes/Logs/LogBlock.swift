@@ -10,6 +10,10 @@ struct LogBlock {
   let isPadded: Bool
   let showsTerm: Bool
   let glyphs: GlyphSet
+  /// False if there is room for the label only. Its style alone then shows the state.
+  var showsMarks: Bool = true
+
+  static let unmarkedConflictStyle = Style(.conflict, [.bold, .underline, .reverse])
 
   private var core: String {
     let gap: String = isPadded || glyphs.tick.count > 1 ? " " : ""
@@ -32,14 +36,19 @@ struct LogBlock {
 
   /// Returns a width that also fits the entry once it is leader-approved and committed, so that columns don't shift as its state changes.
   func width(latestTerm: Term) -> Int {
+    guard showsMarks else { return label.columns }
     let term: Int = showsTerm ? " t\(cell.term ?? latestTerm)".utf8.count : 0
     let stable: Int = cell.hasEntry ? label.columns + term + 2 : 0
     return max(core.columns + 2 * brackets.open.count, stable) + (isPadded ? 2 : 0)
   }
 
   func text(width: Int, isRunning: Bool, coloursByTerm: Bool) -> StyledText {
-    let (open, close): (String, String) = brackets
     var style: Style = style(isRunning: isRunning, coloursByTerm: coloursByTerm)
+    guard showsMarks else {
+      if cell.state == .conflict { style = Self.unmarkedConflictStyle }
+      return StyledText(label.padded(toColumns: width, .center), style.attributes.contains(.reverse) ? style : style.on(.statusBar))
+    }
+    let (open, close): (String, String) = brackets
     if cell.isNew { style.attributes.insert(.underline) }
     return StyledText(open + core.padded(toColumns: width - 2 * open.count, .center) + close, style)
   }

@@ -49,6 +49,7 @@ struct LogsPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    if let stage = context.ui.stage { return StageLogsDrawing(context, stage).drawPane(in: rect, on: &canvas) }
     let isBesideCluster = context.ui.layout.map { $0.kind != .compact && !$0[.cluster].isEmpty } ?? false
     LogsDrawing(
       view: context.cluster, selectedNode: context.ui.selectedNode, isFocused: context.ui.isFocused, highlights: context.ui.highlights

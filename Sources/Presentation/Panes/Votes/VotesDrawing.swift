@@ -97,8 +97,13 @@ struct VotesDrawing {
   }
 
   /// The legend entries for the vote symbols that are in use.
-  var key: [StyledText] {
-    let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap { $0.options }.flatMap { $0.marks.values })
+  var key: [StyledText] { key(of: Array(view.tallies.prefix(4))) }
+
+  /// The legend entries for ``stageLines(width:height:)``.
+  var stageKey: [StyledText] { key(of: contest) }
+
+  private func key(of tallies: [VoteTally]) -> [StyledText] {
+    let used: Set<VoteTally.Mark> = Set(tallies.flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
       (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "unreachable"),
     ]
@@ -118,8 +123,12 @@ struct VotesDrawing {
     let lines = [header("", columns)] + rows(of: contest, columns)
     let leading = contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
-    let gap: [StyledText] = lines.count + 2 * leading.thresholds.count + note.count <= height ? [StyledText()] : []
-    return lines + gauges(of: leading, width: width).flatMap { gap + [$0] } + note
+    let gauges = gauges(of: leading, width: width)
+    let spare = height - lines.count - gauges.count - note.count
+    // Half a note would mislead. The last threshold normally determines the outcome.
+    guard spare >= 0 else { return lines + gauges.suffix(max(height - lines.count, 0)) }
+    let gap = spare >= gauges.count ? [StyledText()] : []
+    return lines + gauges.flatMap { gap + [$0] } + note
   }
 
   private func gauges(of tally: VoteTally, width: Int) -> [StyledText] {

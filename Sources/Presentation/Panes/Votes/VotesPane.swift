@@ -12,7 +12,14 @@ struct VotesPane: Component, Hashable {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     for (row, line) in Self.lines(context, size: room.size).enumerated() { canvas.write(line, row: row, in: room) }
-    if !context.ui.isQuestionOpen { canvas.writeLegend(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).key, below: rect) }
+    guard !context.ui.isQuestionOpen else { return }
+    let drawing = VotesDrawing(view: context.cluster, glyphs: canvas.glyphs)
+    canvas.writeLegend(Self.showsOneContest(context.ui) ? drawing.stageKey : drawing.key, below: rect)
+  }
+
+  private static func showsOneContest(_ ui: RenderContext.UIState) -> Bool {
+    let isPresented = ui.layout?.kind == .stage && !ui.isFocused
+    return isPresented || ui.stage != nil
   }
 
   static func lines(_ context: RenderContext, size: Size) -> [StyledText] {
@@ -20,7 +27,7 @@ struct VotesPane: Component, Hashable {
     if context.ui.isQuestionOpen {
       return StyledText("The votes are hidden until you answer the question.", .dim).wrapped(toColumns: size.width)
     }
-    if context.ui.layout?.kind == .stage && !context.ui.isFocused {
+    if showsOneContest(context.ui) {
       return VotesDrawing(view: context.cluster, glyphs: context.ui.glyphs).stageLines(width: size.width, height: size.height)
     }
     var closing: [StyledText] = []

@@ -32,8 +32,9 @@ extension ScreenPart {
     case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .cluster:
       var places: TokenPlaces = TokenPlaces()
-      ClusterDrawing(view: view, time: context.ui.time, highlights: context.ui.highlights, run: context.source.run)
-        .drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
+      var drawing = ClusterDrawing(context)
+      drawing.look.selectedNode = nil
+      drawing.drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
     case .race: break
     }
     return canvas.buffer.trimmed()

@@ -124,7 +124,7 @@ extension Playback {
   private mutating func advanceScene(milliseconds: Int, in run: inout Run, _ around: Surroundings) -> Update {
     var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time), headline: run.briefHeadline)
     let timeBefore = current.pace.time
-    let glides = movement != nil && isMovingPicture
+    let isLessonMoving = movement != nil
     var budget = Double(milliseconds) * speed(in: run)
     var update = Update()
     for _ in 0..<Pace.eventCountMax {
@@ -132,7 +132,9 @@ extension Playback {
       update.actions += playEvent(in: &run, around.keys)
       update.needsRedraw = true
       current.move(toCursorOf: run, isLast: !isPacing(around))
-      if glides { current.restProgress = 0 }
+      let endsPage = isLessonMoving && movement == nil
+      let standsStill = endsPage || (isPacing(around) && current.pace.hold >= Self.glideMilliseconds)
+      if standsStill && isMovingPicture { current.restProgress = 0 }
     }
     scene = current
     if isMovingPicture && current.pace.time != timeBefore { update.needsRedraw = true }

@@ -1,0 +1,44 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// What the picture of a cluster shows and marks.
+struct ClusterLook {
+  var selectedNode: NodeID?
+  var selectedMessage: Int?
+  var highlights: Set<Highlight> = []
+  var stage: StageLook?
+
+  var isOnStage: Bool { stage != nil }
+  var showsTerms: Bool { stage?.showsTerms ?? true }
+  var showsTimers: Bool { stage?.showsTimers ?? true }
+  var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }
+
+  func pointsAt(_ message: MessageView) -> Bool { highlights.contains(.message(message.number)) }
+
+  /// The tokens to draw. Of the messages on a link, a token shows the one that is selected or pointed at, if there is one.
+  func tokens(of view: ClusterView) -> [MessageToken] {
+    var view = view
+    if !hiddenMessages.isEmpty { view.messages.removeAll { hiddenMessages.contains($0.number) } }
+    var tokens = view.tokens
+    guard selectedMessage != nil || !highlights.isEmpty else { return tokens }
+    let preferred = view.messages.filter { $0.number == selectedMessage } + view.messages.filter(pointsAt)
+    for (position, token) in tokens.enumerated() {
+      if let message = preferred.first(where: { $0.link == token.message.link }) { tokens[position].message = message }
+    }
+    return tokens
+  }
+}
+
+extension ClusterLook {
+  init(_ ui: RenderContext.UIState) {
+    self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
+    guard let stage else { return }
+    if stage.showsSelection { selectedMessage = ui.selectedMessage }
+    if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
+  }
+}
+
+extension MessageView {
+  var link: NodeLink { NodeLink(from: from, to: to) }
+}

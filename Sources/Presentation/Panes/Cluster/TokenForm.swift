@@ -1,0 +1,75 @@
+import ClusterView
+import Raft
+import RaftSession
+import TerminalUI
+
+/// The ways to write a token, longest first. A value is shown whole or not at all.
+enum TokenForm: CaseIterable, Comparable, Sendable {
+  /// The kind of message and its value, such as ` append x → `.
+  case sentence
+  /// Like `word`, but on a lesson's stage a request without a value has the Raft paper's name, such as ` RequestVote → `.
+  case name
+  /// ` x → `
+  case word
+  /// `x→`
+  case tight
+  case arrow
+
+  private static let valueWidthMax: Int = 12
+  private static let tightWidthMax: Int = 7
+
+  /// This form and the shorter ones.
+  var andShorter: [TokenForm] { Self.allCases.filter { $0 >= self } }
+
+  func text(of token: MessageToken, on lane: TokenLane, _ look: ClusterLook, _ glyphs: GlyphSet) -> StyledText {
+    let message = token.message
+    let namesHeartbeat = look.isOnStage && self <= .name
+    if message.isRoutine && !namesHeartbeat { return StyledText(glyphs.show("●"), .message) }
+    var arrow = message.status == .held ? "■" : lane.arrow
+    if showsOthers(of: token) { arrow += lane.arrow }
+    let words = message.isRoutine ? Self.heartbeatWord(message.content) : words(for: message.content, isOnStage: look.isOnStage)
+    let space = self <= .word ? " " : ""
+    let text = lane.pointsLeft ? arrow + space + words : words + space + arrow
+    return StyledText(glyphs.show(space + text + space), message.content.role, [.bold, .reverse])
+  }
+
+  /// Whether the token has a second arrow, which stands for the other messages on its link.
+  func showsOthers(of token: MessageToken) -> Bool { token.otherCount > 0 && self != .arrow }
+
+  func words(for content: MessageView.Content, isOnStage: Bool) -> String {
+    let paperName = isOnStage ? content.paperName : nil
+    let hasValue = content.hasEntries && Self.isWhole(content.value, within: Self.valueWidthMax)
+    switch self {
+    case .sentence where !content.isForeign:
+      if hasValue { return (paperName ?? content.verb) + " " + content.value }
+      return paperName ?? (content.hasEntries && content.kind.isResponse ? content.word : content.verb)
+    case .name where !hasValue: return paperName ?? Self.word(for: content, width: Self.valueWidthMax)
+    case .sentence, .name, .word: return Self.word(for: content, width: Self.valueWidthMax)
+    case .tight: return Self.word(for: content, width: Self.tightWidthMax)
+    case .arrow: return ""
+    }
+  }
+
+  private static func heartbeatWord(_ content: MessageView.Content) -> String { content.kind.isResponse ? "ok" : "heartbeat" }
+
+  private static func word(for content: MessageView.Content, width: Int) -> String {
+    var words = [content.word, content.verb]
+    if !content.isForeign && width > tightWidthMax {
+      if content.kind == .fastVote && !content.isRefusal { words.insert(content.summary, at: 0) }
+      if content.kind == .preVote || content.kind == .snapshot { words.reverse() }
+    }
+    return words.first { isWhole($0, within: width) } ?? content.verb.cut(toColumns: width, ellipsis: "…")
+  }
+
+  private static func isWhole(_ text: String, within width: Int) -> Bool { text.columns <= width && !text.unicodeScalars.contains("…") }
+}
+
+extension MessageView.Content {
+  /// The name of the request, if it is one of the three in the Raft paper.
+  var paperName: String? {
+    switch kind {
+    case .append, .vote, .snapshot: MessageNames.paper.name(of: kind)
+    default: nil
+    }
+  }
+}

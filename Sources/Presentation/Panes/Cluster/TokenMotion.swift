@@ -1,0 +1,70 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// The moment that a picture of the cluster shows.
+struct PictureMoment: Sendable {
+  var event: Int = 0
+  /// The simulated time, if it may be later than the event.
+  var time: UInt64?
+  var isPlaying: Bool = false
+  /// How far the tokens have glided toward their resting places, from 0 to 1.
+  var restProgress: Double = 1
+}
+
+/// Where the tokens were in the last frame. A token never moves back from there.
+struct TokenPlaces: Sendable {
+  struct Place: Sendable {
+    var rect: Rect
+    var form: TokenForm
+    var hasRested: Bool
+  }
+
+  var slots: NodeSlots?
+  var event: Int = 0
+  var time: UInt64 = 0
+  /// The place of each token, by the number of its message.
+  var tokens: [Int: Place] = [:]
+}
+
+/// Says how far along its lane each token belongs, as a share from 0 to 1.
+///
+/// A token that is sent while time passes starts at its sender. When time stops, tokens move out to where they are clear of the sender and
+/// of each other, and later cover the rest of the way from there.
+struct TokenMotion {
+  let event: Int
+  let time: UInt64
+  /// The tokens of the last frame. Empty unless this frame follows on from it.
+  let previous: [Int: TokenPlaces.Place]
+  private let isResting: Bool
+  private let restProgress: Double
+
+  /// Where a message rests that has just been sent.
+  private static let restingStart: Double = 0.5
+  /// Where a message is when it is due. It stops short, so that replies don't pile up against their receiver.
+  private static let end: Double = 0.85
+
+  init(_ moment: PictureMoment, eventTime: UInt64, slots: NodeSlots, after last: TokenPlaces) {
+    let time = moment.time ?? eventTime
+    let isRewound = moment.event < last.event || time < last.time
+    let followsOn = last.slots == slots && !isRewound
+    let holdsAtNewEvent = time == eventTime && moment.event != last.event
+    let isTimePassing = moment.isPlaying && !holdsAtNewEvent && moment.restProgress >= 1
+    self.time = time
+    event = moment.event
+    previous = followsOn ? last.tokens : [:]
+    isResting = !followsOn || !isTimePassing
+    restProgress = moment.restProgress
+  }
+
+  func hasRested(_ message: MessageView) -> Bool { isResting || previous[message.number]?.hasRested == true }
+
+  func restingShare(of message: MessageView) -> Double { share(of: message, from: Self.restingStart) }
+
+  func share(of message: MessageView) -> Double { share(of: message, from: hasRested(message) ? Self.restingStart * restProgress : 0) }
+
+  private func share(of message: MessageView, from start: Double) -> Double {
+    let end = message.status == .blocked ? 1 : Self.end
+    return start + (end - start) * message.progress(at: time)
+  }
+}

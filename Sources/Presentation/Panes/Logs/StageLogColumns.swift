@@ -1,0 +1,138 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Fits the logs into the narrow pane of a lesson's stage. It gives up detail step by step before it leaves out any index, and keeps the
+/// indexes that the page points at in view.
+struct StageLogColumns {
+  /// How the entries of one column are written.
+  struct Form {
+    var isPadded: Bool = true
+    var showsTerm: Bool = true
+    var valueLength: Int = 24
+    /// Whether a no-op is written as ``StageLogColumns/noOpMark``.
+    var abbreviatesNoOp: Bool = false
+    /// If set, an entry is only the number of its term in a block this wide, as in the Raft paper's figures.
+    var figureWidth: Int?
+  }
+
+  struct Column {
+    /// The index into `ClusterView.columns`.
+    var position: Int
+    var form: Form
+    var width: Int
+    /// One block per node.
+    var blocks: [LogBlock]
+  }
+
+  private(set) var columns: [Column] = []
+  private let view: ClusterView
+  private let width: Int
+  private let glyphs: GlyphSet
+  private let values: [String]
+  /// The positions of the columns that the page points at.
+  private let pointed: [Int]
+
+  static let noOp: String = "no-op"
+  static let noOpMark: String = "-"
+  private static let paddedWidthMin: Int = 10
+  private static let shortValueLength: Int = 12
+  private static let shortestValueLength: Int = 7
+
+  /// - Parameter needsTerms: Whether the page is about terms, which are then the last detail to go.
+  init(_ view: ClusterView, width: Int, needsTerms: Bool, highlights: Set<Highlight>, glyphs: GlyphSet) {
+    self.view = view
+    self.width = width
+    self.glyphs = glyphs
+    values = Set(view.nodes.flatMap { $0.cells }.map { $0.value }).sorted()
+    pointed = view.columns.indices.filter { position in
+      view.nodes.contains { highlights.contains(.cell($0.id, view.columns[position].index)) }
+    }
+    columns = view.columns.indices.map { column($0, Form()) }
+    if spareWidth < 0 { reform { $0.isPadded = false } }
+    if isFigure { fitFigure() } else { fitValues(needsTerms: needsTerms) }
+    scroll()
+  }
+
+  var spareWidth: Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
+
+  /// Whether most indexes hold entries that were given by their terms alone.
+  private var isFigure: Bool { 2 * columns.count(where: hasBareEntry) > columns.count }
+
+  private func hasBareEntry(_ column: Column) -> Bool {
+    column.blocks.contains { $0.cell.bareTerm(at: view.columns[column.position].index) != nil }
+  }
+
+  private mutating func fitFigure() {
+    for figureWidth in [3, 2, 1] where spareWidth < 0 { reform { $0.figureWidth = figureWidth } }
+  }
+
+  private mutating func fitValues(needsTerms: Bool) {
+    if !needsTerms { narrow(where: { $0.hasOneTerm }, by: { $0.showsTerm = false }) }
+    narrow(where: { $0.isSettled }, by: { $0.abbreviatesNoOp = true })
+    narrow(where: { $0.isSettled }, by: { $0.showsTerm = false })
+    narrow(where: { _ in true }, by: { $0.abbreviatesNoOp = true })
+    narrow(where: { _ in true }, by: { $0.valueLength = Self.shortValueLength })
+    narrow(where: { $0.isSettled }, by: { $0.valueLength = Self.shortestValueLength })
+    narrow(where: { _ in true }, by: { $0.valueLength = Self.shortestValueLength })
+  }
+
+  private mutating func reform(_ change: (inout Form) -> Void) {
+    for place in columns.indices { reform(at: place, change) }
+  }
+
+  /// Changes the form of matching columns, oldest first, until the columns fit.
+  private mutating func narrow(where matches: (Column) -> Bool, by change: (inout Form) -> Void) {
+    for place in columns.indices where spareWidth < 0 && matches(columns[place]) { reform(at: place, change) }
+  }
+
+  private mutating func reform(at place: Int, _ change: (inout Form) -> Void) {
+    var form = columns[place].form
+    change(&form)
+    columns[place] = column(columns[place].position, form)
+  }
+
+  /// Leaves out the oldest indexes, up to the first one that the page points at, and then the newest.
+  private mutating func scroll() {
+    while spareWidth < 0 && columns.count > 1 {
+      if pointed.contains(columns[0].position) { columns.removeLast() } else { columns.removeFirst() }
+    }
+  }
+
+  private func column(_ position: Int, _ form: Form) -> Column {
+    let index = view.columns[position].index
+    let labels = ValueLabels(values, length: form.valueLength)
+    let widthMin = form.figureWidth ?? (form.isPadded ? Self.paddedWidthMin : 2)
+    var column = Column(position: position, form: form, width: max("\(index)".count, widthMin), blocks: [])
+    for node in view.nodes {
+      let cell = node.cells[position]
+      // Most nodes have the same entry, and measuring one is slow.
+      if let last = column.blocks.last, last.cell == cell {
+        column.blocks.append(last)
+        continue
+      }
+      let block = block(cell, at: index, form, labels)
+      column.blocks.append(block)
+      column.width = max(column.width, block.width(latestTerm: view.term))
+    }
+    return column
+  }
+
+  private func block(_ cell: LogCell, at index: LogIndex, _ form: Form, _ labels: ValueLabels) -> LogBlock {
+    if form.figureWidth != nil, let term = cell.term, !cell.isViolation {
+      return LogBlock(cell: cell, label: "\(term)", isPadded: false, showsTerm: false, glyphs: glyphs, showsMarks: false)
+    }
+    if let term = cell.bareTerm(at: index) {
+      return LogBlock(cell: cell, label: "t\(term)", isPadded: form.isPadded, showsTerm: false, glyphs: glyphs)
+    }
+    let label = form.abbreviatesNoOp && cell.value == Self.noOp ? Self.noOpMark : labels[cell.value]
+    return LogBlock(cell: cell, label: label, isPadded: form.isPadded, showsTerm: form.showsTerm, glyphs: glyphs)
+  }
+}
+
+extension StageLogColumns.Column {
+  fileprivate var hasOneTerm: Bool { Set(blocks.compactMap { $0.cell.term }).count <= 1 }
+
+  /// Whether every node knows that this index is committed.
+  fileprivate var isSettled: Bool { hasOneTerm && blocks.allSatisfy { $0.cell.state == .committed || $0.cell.state == .compacted } }
+}
