@@ -146,7 +146,7 @@ import Testing
     driver.command("settle")
     for (width, height) in [(80, 24), (120, 36), (200, 60)] {
       let text = driver.picture(width, height)
-      #expect(["Joint configuration: new", "S1,S3-S6, old S1-S5;", "ends it"].allSatisfy { text.contains($0) }, "\(width)×\(height)")
+      #expect(["Joint configuration: new", "S1,S3-S6, old S1-S5;", ":leave"].allSatisfy { text.contains($0) }, "\(width)×\(height)")
     }
     #expect(plain.split(separator: "\n").count == driver.picture(80, 24).split(separator: "\n").count)
   }

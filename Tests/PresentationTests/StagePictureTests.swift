@@ -74,6 +74,11 @@ import Testing
     #expect(try #require(canvas.hits.first { $0.target == .message(last) }).rect.origin == canvas.buffer.selection)
   }
 
+  @Test("the stage reports a joint configuration") func joint() throws {
+    let run = try run("joint add 6 remove 2 explicit", "settle")
+    #expect(draw(ClusterPane(), run, 44, 9).buffer.picture().contains("old S1-S5, new S1,S3-S6"))
+  }
+
   @Test("an index that the page points at stays in view") func pointing() throws {
     var run = try run(nodes: 3)
     for number in 1...30 { _ = try run.perform(line: "propose 1 v\(number)") }

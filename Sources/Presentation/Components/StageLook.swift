@@ -7,6 +7,11 @@ struct StageLook: Hashable, Sendable {
   /// Whether the logs show the leader's next and match index for each follower.
   var showsProgress: Bool = false
   var showsSelection: Bool = false
+  /// False in presenter mode, where the user types commands and does not choose messages in the picture.
+  var isLesson: Bool = true
   /// Messages that are in flight, but belong to a later page.
   var hiddenMessages: Set<MessageNumber> = []
+
+  /// Presenter mode on a small screen.
+  static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)
 }

@@ -9,11 +9,15 @@ struct NodeRows {
   let rects: [Rect]
   /// The distance from one row to the next.
   let step: Int
-  /// The width of the names, with a column for a pointer on each side.
+  /// The width of the names, with a column for a pointer on each side, and of the roles if they are shown.
   let nameWidth: Int
   private let nodes: [NodeView]
+  private let showsRoles: Bool
 
-  private static let stepMax: Int = 4
+  private static let stepMax: Int = 6
+  /// A table this wide is usually the only picture, so it also says which node leads and which are down.
+  private static let widthForRoles: Int = 76
+  private static let roleWidth: Int = "candidate".count
 
   /// - Parameter reservesLineBelow: Whether the last node needs a free line under it, like the others.
   init(_ nodes: [NodeView], in room: Rect, reservesLineBelow: Bool = false) {
@@ -26,7 +30,9 @@ struct NodeRows {
     self.step = step
     header = room.row(0)
     rects = nodes.indices.prefix(body.height).map { body.row(top + $0 * step) }
-    nameWidth = (nodes.map { $0.name.columns }.max() ?? 0) + 2
+    showsRoles = room.width >= Self.widthForRoles
+    let longestName = nodes.map { $0.name.columns }.max() ?? 0
+    nameWidth = longestName + 2 + (showsRoles ? Self.roleWidth + 1 : 0)
   }
 
   /// The width to the right of the names.
@@ -39,6 +45,9 @@ struct NodeRows {
     for (node, row) in zip(nodes, rects) {
       let style = node.role == .follower ? Style(.text, .bold) : node.role.style
       canvas.write(StyledText(node.name, style), row: 0, column: 1, in: row)
+      if showsRoles, node.role != .follower, let word = node.role.words.first(where: { $0.count <= Self.roleWidth }) {
+        canvas.write(StyledText(word, style), row: 0, column: nameWidth - Self.roleWidth - 1, in: row)
+      }
       canvas.hit(row, .node(node.id))
       if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
     }

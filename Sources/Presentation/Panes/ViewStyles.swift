@@ -10,6 +10,21 @@ extension Style {
 }
 
 extension NodeView.Role {
+  /// The ways to write the role, longest first.
+  var words: [String] {
+    switch self {
+    case .leader: ["LEADER", "LEAD"]
+    case .staleLeader: ["STALE LEADER", "STALE"]
+    case .crashed: ["CRASHED", "DOWN"]
+    case .candidate: ["candidate", "cand."]
+    case .preCandidate: ["pre-vote", "pre"]
+    case .unreported: ["role unknown", "role ?"]
+    case .nonMember: ["non-member", "outside", "out"]
+    case .learner: ["learner", "learn"]
+    case .follower, .unknown: [rawValue]
+    }
+  }
+
   var style: Style {
     switch self {
     case .leader: Style(.leader, .bold)

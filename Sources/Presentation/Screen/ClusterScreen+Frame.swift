@@ -50,7 +50,7 @@ extension ClusterScreen {
       focusedPane: focus.pane, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages, onlyPane: onlyPane)
     let layout = ScreenLayout(size: canvas.buffer.size, needs)
     context.ui.layout = layout
-    context.ui.stage = layout.isSmallStage ? StageLook(showsTimers: true, showsTerms: true, showsSelection: true) : nil
+    context.ui.stage = layout.isSmallStage ? .presenting : nil
     let modeText = playback.status ?? liveText ?? "paused"
     StatusLine(
       view: viewModel.cluster, event: cursor, eventCount: eventCount, mode: modeText, isLive: isLive, count: input.count,

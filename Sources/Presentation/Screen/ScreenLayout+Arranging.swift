@@ -67,7 +67,9 @@ extension ScreenLayout {
   private mutating func arrangeStage(_ area: Rect, _ needs: Requirements) {
     // The messages and the event list take the cluster's place while they have the focus.
     let lead: Pane = [.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster
-    place([lead, .logs, .votes], in: area, tableRows: needs.logRows + 3)
+    // Besides its frame, the logs pane needs a row for its legend. A narrow one needs two instead, for notes that wrap.
+    let extraRows = isSmallStage ? 4 : 3
+    place([lead, .logs, .votes], in: area, tableRows: needs.logRows + extraRows)
     lower = area.rows(self[.logs].height)
   }
 

@@ -50,6 +50,7 @@ struct ClusterCaption {
     var named: Set<String> = []
     var keys: [StyledText] = []
     for item in tokens.items where item.symbol == nil && item.form != .sentence && item.form != .arrow {
+      if item.token.message.isRoutine { continue }
       let content = item.token.message.content
       let words = item.form.words(for: content, isOnStage: true)
       guard let name = content.paperName, name != words, named.insert(name).inserted else { continue }

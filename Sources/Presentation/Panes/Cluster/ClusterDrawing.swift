@@ -44,9 +44,9 @@ struct ClusterDrawing {
   private func heading(_ title: String) -> StyledText {
     let plain = StyledText(title, .title, .bold)
     guard look.isOnStage else { return plain }
-    if let property = view.violatedProperty { return plain + " " + StyledText(" VIOLATED: \(property) ", .error, [.bold, .reverse]) }
-    let isJoint = view.membership != nil && run?.membership.isJoint == true
-    return isJoint ? plain + StyledText(": joint configuration", .milestone) : plain
+    if let property = view.violatedProperty { return plain + " " + StyledText("VIOLATED: \(property)", .error, [.bold, .reverse]) }
+    guard view.membership != nil, let members = run?.membership, members.isJoint else { return plain }
+    return plain + StyledText(": old \(view.list(members.votersOutgoing)), new \(view.list(members.voters))", .milestone)
   }
 
   private func drawSides(_ strips: [Rect], on canvas: inout Canvas) {

@@ -8,6 +8,7 @@ struct ClusterLook {
   var selectedMessage: Int?
   var highlights: Set<Highlight> = []
   var stage: StageLook?
+  var showsLostMessages: Bool = true
 
   var isOnStage: Bool { stage != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
@@ -20,6 +21,7 @@ struct ClusterLook {
   func tokens(of view: ClusterView) -> [MessageToken] {
     var view = view
     if !hiddenMessages.isEmpty { view.messages.removeAll { hiddenMessages.contains($0.number) } }
+    if !showsLostMessages { view.lostMessages = [] }
     var tokens = view.tokens
     guard selectedMessage != nil || !highlights.isEmpty else { return tokens }
     let preferred = view.messages.filter { $0.number == selectedMessage } + view.messages.filter(pointsAt)
@@ -34,7 +36,9 @@ extension ClusterLook {
   init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
     guard let stage else { return }
-    if stage.showsSelection { selectedMessage = ui.selectedMessage }
+    // A page at rest would show only the last of its losses, or one from an earlier page.
+    showsLostMessages = ui.isPlaying || stage.showsSelection
+    if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
     if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
   }
 }

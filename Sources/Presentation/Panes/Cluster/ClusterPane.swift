@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Shows the cluster's current state. The pane handles clicks but can't be focused.
+/// Shows the cluster's current state.
 struct ClusterPane: Component {
   static let place: String = "the cluster"
   static let observedAspects: RenderContext.Aspects = [.node, .time]

@@ -16,21 +16,6 @@ struct NodeDrawing {
   private var isSelected: Bool { node.id == look.selectedNode }
   private var isPointedAt: Bool { look.highlights.contains(.node(node.id)) }
 
-  /// The ways to write the role, longest first.
-  private var roleWords: [String] {
-    switch node.role {
-    case .leader: ["LEADER", "LEAD"]
-    case .staleLeader: ["STALE LEADER", "STALE"]
-    case .crashed: ["CRASHED", "DOWN"]
-    case .candidate: ["candidate", "cand."]
-    case .preCandidate: ["pre-vote", "pre"]
-    case .unreported: ["role unknown", "role ?"]
-    case .nonMember: ["non-member", "outside", "out"]
-    case .learner: ["learner", "learn"]
-    case .follower, .unknown: [node.role.rawValue]
-    }
-  }
-
   private var roleStyle: Style {
     switch node.role {
     case .leader: Style(.leader, [.bold, .reverse])
@@ -51,7 +36,7 @@ struct NodeDrawing {
     canvas.write(title(width: top.width, canvas.glyphs), row: 0, in: top)
     if isSelected && look.isOnStage { canvas.buffer.select(top.columns(0, count: node.name.columns + 2)) }
 
-    let word = roleWords.first { $0.count <= inside.width } ?? ""
+    let word = node.role.words.first { $0.count <= inside.width } ?? ""
     canvas.write(StyledText(word.padded(toColumns: inside.width, .center), roleStyle), row: 0, in: inside)
     if isPointedAt { canvas.point(at: 1..<box.width - 1, in: box.row(1)) }
     if look.showsTimers, let timer = node.timerBar(width: inside.width, emptyRole: .dim) { canvas.write(timer, row: 2, column: 1, in: box) }
@@ -82,7 +67,7 @@ struct NodeDrawing {
   /// - Parameter timerWidth: 0 for no timer.
   func label(width: Int, timerWidth: Int, _ glyphs: GlyphSet) -> StyledText {
     let name = (isSelected ? glyphs.pointer : " ") + glyphs.show(node.name)
-    let roles = node.role == .follower ? [""] : roleWords.map { " " + $0 }
+    let roles = node.role == .follower ? [""] : node.role.words.map { " " + $0 }
     let term = look.showsTerms ? " t\(node.termText)" : ""
     let full = roles.map { name + $0 + term + " " }
     if timerWidth > 0, let timer = node.timerBar(width: timerWidth, emptyRole: .dim),

@@ -65,10 +65,13 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
 }
 
 extension MessageView.Content {
-  /// The name of the request, if it is one of the three in the Raft paper.
+  /// What lessons call the message, if it is not the token's usual word: the name in the Raft paper or thesis.
   var paperName: String? {
     switch kind {
     case .append, .vote, .snapshot: MessageNames.paper.name(of: kind)
+    case .heartbeat: "heartbeat"
+    case .readIndex: "read index?"
+    case .readIndexResponse: "read index"
     default: nil
     }
   }

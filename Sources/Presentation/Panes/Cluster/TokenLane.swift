@@ -10,6 +10,8 @@ struct TokenLane {
   private let direction: Point
   private let obstacles: [Rect]
   private let room: Rect
+  /// The sender and the cells that touch it.
+  private let senderArea: Rect
 
   private static let arrows: [[String]] = [["↖", "↑", "↗"], ["←", "", "→"], ["↙", "↓", "↘"]]
 
@@ -18,7 +20,11 @@ struct TokenLane {
     let offset = Point(x: to.x - from.x, y: to.y - from.y)
     direction = Point(x: offset.x, y: 2 * offset.y)
     obstacles = geometry.obstacles
-    self.room = room
+    let sender = geometry.boxes[link.from] ?? from
+    senderArea = Rect(x: sender.x - 1, y: sender.y - 1, width: sender.width + 2, height: sender.height + 2)
+    // A token between two nodes on one side of a partition must not overlap the wall.
+    let sharedSide = geometry.slots.sides.first { $0.contains(from.origin) && $0.contains(to.origin) }
+    self.room = sharedSide ?? room
 
     // Keep to the right of the centre line. Only a box is high enough for two horizontal lanes.
     let length = Double(direction.x * direction.x + direction.y * direction.y).squareRoot()
@@ -63,6 +69,12 @@ struct TokenLane {
   func distance(of rect: Rect) -> Int { (2 * rect.x + rect.width) * direction.x + 4 * rect.y * direction.y }
 
   func distance(of point: Point) -> Int { distance(of: Rect(x: point.x, y: point.y, width: 1, height: 1)) }
+
+  /// How far along `stops` a token must be so as not to touch its sender, as a share. 0 if no stop is that far.
+  func clearance(among stops: [Rect]) -> Double {
+    let position = stops.firstIndex { $0.intersection(senderArea).isEmpty } ?? 0
+    return Double(position) / Double(max(stops.count - 1, 1))
+  }
 
   /// The places for a token of this width, in order. Each touches the line, and covers no box.
   func stops(width: Int) -> [Rect] {

@@ -235,9 +235,10 @@ struct TokenLayout {
       let wanted = Int((share * Double(all.count - 1)).rounded())
       return max(min(wanted, stops.count - 1), 0)
     }
+    let shares = motion.shares(of: message, clearance: item.lane.clearance(among: all))
     result.stops = stops
-    result.goal = position(at: motion.share(of: message))
-    result.restingGoal = position(at: motion.restingShare(of: message))
+    result.goal = position(at: shares.now)
+    result.restingGoal = position(at: shares.resting)
     return result
   }
 

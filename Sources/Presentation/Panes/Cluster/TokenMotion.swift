@@ -39,8 +39,8 @@ struct TokenMotion {
   private let isResting: Bool
   private let restProgress: Double
 
-  /// Where a message rests that has just been sent.
-  private static let restingStart: Double = 0.5
+  /// Where a message rests that has just been sent. Just short of the middle, it has a stop left on even the shortest lane.
+  private static let restingStart: Double = 0.49
   /// Where a message is when it is due. It stops short, so that replies don't pile up against their receiver.
   private static let end: Double = 0.85
 
@@ -59,9 +59,14 @@ struct TokenMotion {
 
   func hasRested(_ message: MessageView) -> Bool { isResting || previous[message.number]?.hasRested == true }
 
-  func restingShare(of message: MessageView) -> Double { share(of: message, from: Self.restingStart) }
-
-  func share(of message: MessageView) -> Double { share(of: message, from: hasRested(message) ? Self.restingStart * restProgress : 0) }
+  /// Where a token belongs now, and where it would rest.
+  ///
+  /// - Parameter clearance: The share from which the token no longer touches its sender.
+  func shares(of message: MessageView, clearance: Double) -> (now: Double, resting: Double) {
+    let restingStart = min(max(Self.restingStart, clearance), Self.end)
+    let start = hasRested(message) ? restingStart * restProgress : 0
+    return (share(of: message, from: start), share(of: message, from: restingStart))
+  }
 
   private func share(of message: MessageView, from start: Double) -> Double {
     let end = message.status == .blocked ? 1 : Self.end

@@ -23,6 +23,7 @@ struct StageLogColumns {
     var width: Int
     /// One block per node.
     var blocks: [LogBlock]
+    var isPointedAt: Bool = false
   }
 
   private(set) var columns: [Column] = []
@@ -52,6 +53,7 @@ struct StageLogColumns {
     if spareWidth < 0 { reform { $0.isPadded = false } }
     if isFigure { fitFigure() } else { fitValues(needsTerms: needsTerms) }
     scroll()
+    restoreValues()
   }
 
   var spareWidth: Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
@@ -69,12 +71,20 @@ struct StageLogColumns {
 
   private mutating func fitValues(needsTerms: Bool) {
     if !needsTerms { narrow(where: { $0.hasOneTerm }, by: { $0.showsTerm = false }) }
-    narrow(where: { $0.isSettled }, by: { $0.abbreviatesNoOp = true })
-    narrow(where: { $0.isSettled }, by: { $0.showsTerm = false })
+    narrow(where: { $0.isBackground }, by: { $0.showsTerm = false })
+    narrow(where: { !$0.isPointedAt }, by: { $0.abbreviatesNoOp = true })
+    if spareWidth < 0 && startsWithDispensableNoOp { columns.removeFirst() }
     narrow(where: { _ in true }, by: { $0.abbreviatesNoOp = true })
-    narrow(where: { _ in true }, by: { $0.valueLength = Self.shortValueLength })
-    narrow(where: { $0.isSettled }, by: { $0.valueLength = Self.shortestValueLength })
-    narrow(where: { _ in true }, by: { $0.valueLength = Self.shortestValueLength })
+    narrow(where: { !$0.isPointedAt }, by: { $0.valueLength = Self.shortValueLength })
+    narrow(where: { !$0.isPointedAt }, by: { $0.valueLength = Self.shortestValueLength })
+    let pointedWidth = columns.filter { $0.isPointedAt }.reduce(-1) { $0 + $1.width + 1 }
+    if pointedWidth > width { narrow(where: { $0.isPointedAt }, by: { $0.valueLength = Self.shortestValueLength }) }
+  }
+
+  /// The first leader's no-op is worth less than a whole value, unless a log would look empty without it.
+  private var startsWithDispensableNoOp: Bool {
+    guard columns.count > 1, columns[0].isBackground, columns[0].hasOnlyNoOps else { return false }
+    return columns[1].blocks.allSatisfy { $0.cell.hasEntry }
   }
 
   private mutating func reform(_ change: (inout Form) -> Void) {
@@ -95,7 +105,16 @@ struct StageLogColumns {
   /// Leaves out the oldest indexes, up to the first one that the page points at, and then the newest.
   private mutating func scroll() {
     while spareWidth < 0 && columns.count > 1 {
-      if pointed.contains(columns[0].position) { columns.removeLast() } else { columns.removeFirst() }
+      if columns[0].isPointedAt { columns.removeLast() } else { columns.removeFirst() }
+    }
+  }
+
+  /// Gives the width that is left back to abbreviated values, from the newest.
+  private mutating func restoreValues() {
+    for place in columns.indices.reversed() where columns[place].form.abbreviatesNoOp {
+      let narrow = columns[place]
+      reform(at: place) { $0 = Form(isPadded: false, showsTerm: narrow.form.showsTerm) }
+      if spareWidth < 0 { columns[place] = narrow }
     }
   }
 
@@ -104,6 +123,7 @@ struct StageLogColumns {
     let labels = ValueLabels(values, length: form.valueLength)
     let widthMin = form.figureWidth ?? (form.isPadded ? Self.paddedWidthMin : 2)
     var column = Column(position: position, form: form, width: max("\(index)".count, widthMin), blocks: [])
+    column.isPointedAt = pointed.contains(position)
     for node in view.nodes {
       let cell = node.cells[position]
       // Most nodes have the same entry, and measuring one is slow.
@@ -133,6 +153,11 @@ struct StageLogColumns {
 extension StageLogColumns.Column {
   fileprivate var hasOneTerm: Bool { Set(blocks.compactMap { $0.cell.term }).count <= 1 }
 
-  /// Whether every node knows that this index is committed.
-  fileprivate var isSettled: Bool { hasOneTerm && blocks.allSatisfy { $0.cell.state == .committed || $0.cell.state == .compacted } }
+  fileprivate var hasOnlyNoOps: Bool { blocks.allSatisfy { $0.cell.value == StageLogColumns.noOp } }
+
+  /// Whether every node knows that this index is committed, and the page does not point at it.
+  fileprivate var isBackground: Bool {
+    guard hasOneTerm, !isPointedAt else { return false }
+    return blocks.allSatisfy { $0.cell.state == .committed || $0.cell.state == .compacted }
+  }
 }

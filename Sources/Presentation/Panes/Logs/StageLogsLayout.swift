@@ -18,7 +18,9 @@ struct StageLogsLayout {
 
   init(_ view: ClusterView, _ stage: StageLook, highlights: Set<Highlight>, in room: Rect, glyphs: GlyphSet) {
     var free = room
-    let lines = view.membership.map { glyphs.show(StyledText($0, .milestone)).wrapped(toColumns: max(room.width - 2, 1)) } ?? []
+    // A lesson's text explains a membership change in its own words.
+    let membership = stage.isLesson ? nil : view.membership
+    let lines = membership.map { glyphs.show(StyledText($0, .milestone)).wrapped(toColumns: max(room.width - 2, 1)) } ?? []
     note = view.nodes.count + lines.count < room.height ? lines : []
     noteArea = free.takeBottom(note.count).columns(1)
     let rows = NodeRows(view.nodes, in: free, reservesLineBelow: stage.showsProgress)

@@ -41,15 +41,19 @@ struct StoresTable {
   init(_ cluster: Cluster, width: Int, glyphs: GlyphSet) {
     let keys = Set(cluster.nodes.flatMap { $0.application.pairs }.map { $0.key }).sorted()
     var keyCount = min(keys.count, Self.keyCountMax)
+    var onlyReadKey: String?
     for density in Self.densities {
       gap = density.gap
-      columns = Builder(cluster: cluster, density: density, glyphs: glyphs).columns(keys: Array(keys.prefix(keyCount)))
+      onlyReadKey = density.namesReadKey ? nil : Self.latestReadKey(in: cluster)
+      let builder = Builder(cluster: cluster, density: density, onlyReadKey: onlyReadKey, glyphs: glyphs)
+      columns = builder.columns(keys: Array(keys.prefix(keyCount)))
       if totalWidth <= width { break }
     }
     while totalWidth > width && keyCount > 1 {
       keyCount -= 1
       columns.remove(at: keyCount)
     }
+    if let onlyReadKey { notes.append(StyledText("reads of \(onlyReadKey)", .dim)) }
     if keys.isEmpty { notes.append(StyledText("no keys yet", .dim)) }
     if keyCount < keys.count { notes.append(StyledText("\(keyCount) of \(keys.count) keys", .warning)) }
     let hasStaleValue = columns.contains { column in column.cells.contains { $0.spans.first?.style == Builder.staleStyle } }
@@ -58,9 +62,17 @@ struct StoresTable {
 
   var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
 
+  private static func latestReadKey(in cluster: Cluster) -> String? {
+    var reads = cluster.nodes.flatMap { $0.reads }
+    if let answer = cluster.readAnswers.last { reads.append(answer.request) }
+    return reads.max { $0.number < $1.number }?.key
+  }
+
   private struct Builder {
     let cluster: Cluster
     let density: Density
+    /// Without room to name each read's key, only the reads of one key are shown.
+    let onlyReadKey: String?
     let glyphs: GlyphSet
 
     static let staleStyle = Style(.conflict, [.bold, .underline])
@@ -99,9 +111,12 @@ struct StoresTable {
     }
 
     private func latestRead(at node: SimulatedNode) -> StyledText {
-      let answer = cluster.readAnswers.last { $0.request.node == node.id }
+      func isShown(_ read: ReadRequest) -> Bool { onlyReadKey == nil || read.key == onlyReadKey }
+      let answer = cluster.readAnswers.last { $0.request.node == node.id && isShown($0.request) }
       let lastAnswered = answer?.request.number ?? 0
-      if let pending = node.reads.last, pending.number > lastAnswered { return prefix(for: pending) + StyledText("waiting…", .warning) }
+      if let pending = node.reads.last(where: isShown), pending.number > lastAnswered {
+        return prefix(for: pending) + StyledText("waiting…", .warning)
+      }
       guard let answer else { return StyledText() }
       guard let value = answer.value else { return prefix(for: answer.request) + StyledText("no value", .dim) }
       return prefix(for: answer.request) + StyledText(ValueLabels.label(of: value, length: density.textLength), .text, .bold)

@@ -4,6 +4,7 @@ import TerminalUI
 
 /// The widths in a table of votes. A line has a title, a label, one mark per node, and a result.
 struct VoteColumns {
+  /// The width of the title and the space after it. 0 if the title is in the header, to leave room for the labels.
   let titleWidth: Int
   /// The width of the title and the label together.
   let labelWidth: Int
@@ -21,9 +22,9 @@ struct VoteColumns {
 
   /// - Parameter isSpacious: Whether the marks are spread out, to be read from the back of a room.
   init(_ tallies: [VoteTally], nodeCount: Int, width: Int, isSpacious: Bool) {
-    titleWidth = tallies.map { $0.title.count }.max() ?? 0
+    let longestTitle = tallies.map { $0.title.count }.max() ?? 0
     let longestLabel = tallies.flatMap { $0.options }.map { $0.label.columns }.max() ?? 0
-    let wanted = titleWidth + 1 + longestLabel + 1
+    let wanted = longestTitle + 1 + longestLabel + 1
     let free = width - Self.resultWidth
     if isSpacious {
       let widest = Self.spaciousWidths.first { width >= $0.paneMin && nodeCount <= $0.nodeCountMax }
@@ -33,6 +34,8 @@ struct VoteColumns {
       nodeWidth = hasRoomForNames ? Self.namedNodeWidth : Self.numberedNodeWidth
     }
     labelWidth = max(min(wanted, free - nodeWidth * nodeCount), 0)
+    let isCramped = labelWidth < wanted
+    titleWidth = isSpacious && isCramped ? 0 : longestTitle + 1
   }
 
   var showsNames: Bool { nodeWidth >= Self.namedNodeWidth }

@@ -60,7 +60,7 @@ struct VotesDrawing {
   /// Formats the votes for one value or candidate. Uses a second line if the label doesn't fit before the per-node vote symbols.
   private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, _ columns: VoteColumns) -> [StyledText] {
     let role: StyleRole = tally.outcome == .open ? tally.purpose.role(rivalRank: option.rivalRank) : .text
-    let paddedTitle = StyledText(title.padded(toColumns: columns.titleWidth + 1), .dim)
+    let paddedTitle = StyledText(title.padded(toColumns: columns.titleWidth), .dim)
     let head = glyphs.show(paddedTitle + StyledText(option.label, role, .bold))
     var marks = StyledText()
     for node in view.nodes { marks += mark(option.marks[node.id], role: role).padded(toColumns: columns.nodeWidth) }
@@ -120,7 +120,7 @@ struct VotesDrawing {
   func stageLines(width: Int, height: Int) -> [StyledText] {
     guard let tally = contest.first else { return lines(width: width, height: height) }
     let columns = VoteColumns(contest, nodeCount: view.nodes.count, width: width, isSpacious: true)
-    let lines = [header("", columns)] + rows(of: contest, columns)
+    let lines = [header(columns.titleWidth == 0 ? tally.title : "", columns)] + rows(of: contest, columns)
     let leading = contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
     let gauges = gauges(of: leading, width: width)
