@@ -22,10 +22,14 @@ struct PartitionOverlay: Component {
     run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(run, selectedNode))]
   }
 
+  private static let chosenStyle = Style(.linkCut, [.bold, .reverse])
+  /// The part of a node's row in a table that has its name.
+  private static let nameColumns: Int = 4
+
   private let nodes: [NodeID]
   private let proposal: [NodeID]
   private let cutLinks: [Link]
-  /// The sides of the partition that the user has typed so far. All remaining nodes form one more side.
+  /// The sides of the partition that the user has typed or clicked so far. All remaining nodes form one more side.
   private var typed: [[NodeID]] = [[]]
 
   private init(_ run: Run, _ selectedNode: NodeID) {
@@ -50,13 +54,22 @@ struct PartitionOverlay: Component {
     case .enter: return [.close] + screenActions
     case .backspace: if typed[typed.count - 1].popLast() == nil && typed.count > 1 { typed.removeLast() }
     case .character("|"): if typed.last?.isEmpty == false { typed.append([]) }
-    default:
-      guard let node = press.digit.map({ NodeID($0) }), nodes.contains(node) else { break }
-      let wasChosen: Bool = typed[typed.count - 1].contains(node)
-      typed = typed.map { $0.filter { $0 != node } }
-      if !wasChosen { typed[typed.count - 1].append(node) }
+    default: if let digit = press.digit { toggle(NodeID(digit)) }
     }
     return []
+  }
+
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    if case .node(let node) = target { toggle(node) }
+    return []
+  }
+
+  /// Moves a node to the side that is being chosen, or off it.
+  private mutating func toggle(_ node: NodeID) {
+    guard nodes.contains(node) else { return }
+    let wasChosen: Bool = typed[typed.count - 1].contains(node)
+    typed = typed.map { $0.filter { $0 != node } }
+    if !wasChosen { typed[typed.count - 1].append(node) }
   }
 
   private var screenActions: [ScreenAction] {
@@ -70,9 +83,30 @@ struct PartitionOverlay: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    takeOverNodes(on: &canvas)
     let line: Rect = context.ui.layout?.notice ?? rect.row(rect.height - 2)
-    let text: String = sides.map { $0.map(context.cluster.name).joined(separator: " ") }.joined(separator: " | ")
     canvas.buffer.fill(line)
-    canvas.write(StyledText(" Partition into ", .prompt) + StyledText(" \(text) ", .linkCut, [.bold, .reverse]), row: 0, in: line)
+    canvas.hit(line, .nothing)
+    var text = StyledText(" Partition into ", .prompt) + StyledText(" ", Self.chosenStyle)
+    for (position, side) in sides.enumerated() {
+      if position > 0 { text.append("| ", Self.chosenStyle) }
+      for node in side {
+        let name: String = context.cluster.name(of: node)
+        canvas.hit(line.columns(text.columns, count: name.columns), .node(node))
+        text.append(name + " ", Self.chosenStyle)
+      }
+    }
+    canvas.write(text, row: 0, in: line)
+  }
+
+  /// Makes the nodes that the panes have drawn clickable through the prompt, and marks the chosen ones.
+  private func takeOverNodes(on canvas: inout Canvas) {
+    for area in canvas.hits {
+      guard case .node(let node) = area.target else { continue }
+      canvas.hit(area.rect, area.target)
+      guard typed.joined().contains(node) else { continue }
+      let marked: Rect = area.owner == .pane(.cluster) ? area.rect : area.rect.columns(0, count: Self.nameColumns)
+      canvas.buffer.restyle(marked) { $0 = Self.chosenStyle }
+    }
   }
 }
