@@ -73,7 +73,9 @@ struct Subcommands: ParsableCommand {
     if subcommands.contains(word) || scenarios.contains(word) { return arguments }
     let isFile: Bool = TextFile.exists(word)
     if isFile ? LessonSource.isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
-      return ["lesson"] + arguments.map { $0 == "--plain" ? "--text" : $0 }
+      let isPrinted: Bool = ["--plain", "--text", "--html", "--check"].contains(where: arguments.contains)
+      let page: [String] = isPrinted ? [] : typed.flatMap { PageLink(address: $0)?.pageOption ?? [] }
+      return ["lesson"] + page + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
     if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
     if let match: String = Keyword.match(word, in: subcommands + scenarios) {

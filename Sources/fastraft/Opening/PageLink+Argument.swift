@@ -4,6 +4,12 @@ import RaftSession
 import TextFormats
 
 extension PageLink {
+  /// The option of `fastraft lesson` that opens the link's page, if it names one.
+  var pageOption: [String] {
+    guard case .lesson(let path) = self, let page: String = Course().lessonAndPage(in: path).page else { return [] }
+    return ["--page=\(page)"]
+  }
+
   /// Returns the argument that opens the same thing as this link: a share token, or the name of a built-in lesson or scenario.
   func argument() throws -> String {
     switch self {
@@ -11,7 +17,6 @@ extension PageLink {
     case .lesson(let name), .scenario(let name):
       let names: [String] = BuiltInScenario.all.map(\.name) + BuiltInLesson.course.map(\.name)
       if let match: String = Keyword.match(name, in: names) { return match }
-      // The terminal program takes a page as an option, so a link to one opens the lesson at its start.
       if let match: String = Keyword.match(Course().lessonAndPage(in: name).name, in: names) { return match }
       let hint: String = Keyword.hint(for: name, in: names, otherwise: "if it is part of a course, open its file instead")
       throw Failure.unusable("the link opens \(SourceText.excerpt(name)), which is not a built-in lesson or scenario; \(hint)")
