@@ -16,6 +16,7 @@ struct FrameEncoder {
     var flags: Int
   }
 
+  var card = CardEncoder()
   private var previous: CellBuffer?
   private var previousAreas: [PointerArea]?
   private var paints: [Style: Paint] = [:]
@@ -84,13 +85,9 @@ struct FrameEncoder {
 
   private mutating func paint(of style: Style, _ appearance: Appearance) -> Paint {
     if let known: Paint = paints[style] { return known }
-    let resolved: ResolvedStyle = appearance.theme.resolve(style, at: .trueColor)
-    var color: RGB = resolved.foreground.rgb ?? appearance.ground.foreground
-    var background: RGB = resolved.background.rgb ?? appearance.ground.background
-    if resolved.attributes.contains(.reverse) { swap(&color, &background) }
-    if resolved.attributes.contains(.dim) { color = color.dimmed(towards: background) }
-    let flags: Int = (resolved.attributes.contains(.bold) ? 1 : 0) | (resolved.attributes.contains(.underline) ? 2 : 0)
-    let paint: Paint = Paint(colors: Array(",\(color.value),\(background.value),".utf8), flags: flags)
+    let look: Appearance.Look = appearance.look(of: style)
+    let flags: Int = (look.attributes.contains(.bold) ? 1 : 0) | (look.attributes.contains(.underline) ? 2 : 0)
+    let paint = Paint(colors: Array(",\(look.color.value),\(look.background.value),".utf8), flags: flags)
     paints[style] = paint
     return paint
   }
@@ -114,16 +111,4 @@ extension [UInt8] {
 
   /// The text of a JSON array that has been written up to its last element, or not at all if it is empty.
   fileprivate func closingArray() -> String { isEmpty ? "[]" : String(decoding: self, as: UTF8.self) + "]" }
-}
-
-extension ResolvedColor {
-  fileprivate var rgb: RGB? { if case .rgb(let color) = self { color } else { nil } }
-}
-
-extension RGB {
-  /// This colour at 60% opacity on `background`, as in exported pictures.
-  fileprivate func dimmed(towards background: RGB) -> RGB {
-    func mix(_ own: UInt8, _ other: UInt8) -> UInt8 { UInt8((Int(own) * 3 + Int(other) * 2) / 5) }
-    return RGB(red: mix(red, background.red), green: mix(green, background.green), blue: mix(blue, background.blue))
-  }
 }

@@ -17,6 +17,8 @@ struct Place {
   var event: Int
   var lessonStop: Int
   var unsavedCount: Int
+  /// The length of the lesson, which shows whether it has been rewritten since. Release 0.4 did not store it.
+  var lessonEventCount: Int
 
   init(of screen: ClusterScreen) {
     switch screen.origin {
@@ -28,6 +30,7 @@ struct Place {
     (branch, event) = screen.position
     lessonStop = screen.lessonStop ?? 0
     unsavedCount = screen.unsavedCount
+    lessonEventCount = screen.lessonEventCount
   }
 
   /// Reads the arguments of a `restore` request, which has the fields in the order of ``json``.
@@ -40,10 +43,12 @@ struct Place {
     event = request.number(5, in: counts)
     lessonStop = request.number(6, in: counts)
     unsavedCount = request.number(7, in: counts)
+    lessonEventCount = request.number(8, in: counts)
   }
 
   var json: String {
-    JSONText.array(
-      [kind.rawValue, name, title].map { JSONText.string($0) } + [branch, event, lessonStop, unsavedCount].map { String($0) })
+    let texts: [String] = [kind.rawValue, name, title].map { JSONText.string($0) }
+    let numbers: [String] = [branch, event, lessonStop, unsavedCount, lessonEventCount].map { String($0) }
+    return JSONText.array(texts + numbers)
   }
 }

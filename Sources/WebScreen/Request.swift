@@ -5,7 +5,7 @@ struct Request {
   enum Verb: String {
     /// A key, named as in the browser's `KeyboardEvent.key`, or `BackTab`.
     case key
-    /// The name of a touch screen's button.
+    /// The name of a button.
     case control
     /// Text from an on-screen keyboard or an input method. Each character counts as a key.
     case type
@@ -30,6 +30,10 @@ struct Request {
     case progress
     /// The text after `#` in a link.
     case link
+    /// `open` or `closed`: how the course's contents were in the entry of the browser's history that the user went to.
+    case contents
+    /// The number of nodes of a new cluster, and `fast` or `classic`.
+    case cluster
     /// The names and contents of files. Lessons and scenarios join the course, and the first file is opened.
     case open
     /// The names and contents of lessons and scenarios, which are checked and join the course.

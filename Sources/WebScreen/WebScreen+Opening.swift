@@ -1,6 +1,7 @@
 import Presentation
 import RaftLessons
 import RaftSession
+import RaftSimulation
 import RaftTraces
 import TerminalUI
 import TextFormats
@@ -11,6 +12,8 @@ enum Opening {
   case welcome
   case run(Start, origin: RunSource?)
   case lesson(name: String)
+  /// Another page of the open lesson, which keeps the reader's answers.
+  case page(stop: Int)
   case trace([TraceRun], title: String, files: [String])
 }
 
@@ -30,6 +33,7 @@ extension WebScreen {
       screen.replace(with: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
       if let problem = start.problem { effects.append(.problem(problem)) }
     case .lesson(let name): screen.openLesson(name)
+    case .page(let stop): screen.show(stop: stop)
     case .trace(let runs, let title, let files):
       screen.replace(with: ClusterScreen(trace: runs, title: title), origin: nil)
       effects.append(.openedTrace(files: files))
@@ -42,6 +46,16 @@ extension WebScreen {
     screen.askBeforeLeaving(for: .open(path: name))
   }
 
+  mutating func offerCluster(nodeCount: Int, isFast: Bool) {
+    offer(.run(Start(newCluster: ClusterSettings(nodeCount: nodeCount, seed: 1, fastPath: isFast)), origin: nil), named: "#")
+  }
+
+  /// Opens or closes the contents. They do not open over another dialog, which may be waiting for an answer.
+  mutating func showContents(_ isShown: Bool) {
+    if isShown && screen.inputMode == .main { screen.interrupt(withActionNamed: "gallery") }
+    if !isShown && HostedScreen(screen).showsContents { screen.interrupt() }
+  }
+
   mutating func follow(_ link: PageLink?) throws(PageProblem) {
     switch link {
     case nil: offer(.welcome, named: "#")
@@ -51,6 +65,9 @@ extension WebScreen {
       }
     case .lesson(let path)?:
       let (name, page): (String, String?) = screen.course.lessonAndPage(in: path)
+      if screen.origin == .lesson(name), let number = Int(page ?? "1"), number >= 1, number <= HostedScreen(screen).lessonStopCount {
+        return offer(.page(stop: number - 1), named: name)
+      }
       offer(.lesson(name: try item(.lesson, named: name).name + (page.map { "/" + $0 } ?? "")), named: name)
     case .scenario(let name)?:
       let lessons: [String] = screen.course.items(.lesson).map { $0.name }

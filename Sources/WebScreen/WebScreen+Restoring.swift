@@ -29,6 +29,8 @@ extension WebScreen {
       }
       show(.lesson(name: place.name))
       screen.resume(try run(of: text, at: place, lesson: screen.lessonRun), lessonStop: place.lessonStop, unsavedCount: 0)
+      // In a rewritten lesson, the stored event may belong to another page.
+      if place.branch == 0 && place.lessonEventCount != screen.lessonEventCount { screen.show(stop: place.lessonStop) }
     case .run, .scenario:
       let run: Run = try run(of: text, at: place, lesson: nil)
       show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))

@@ -22,6 +22,7 @@ public struct WebScreen {
     screen = ClusterScreen(
       run: Self.newCluster, themeName: appearance.name, themeNames: appearance.names, isMouseOn: true, keyMap: .page)
     screen.pageAddress = "fastraft.html"
+    screen.hostShowsLessonCard = true
     screen.welcome()
   }
 
@@ -60,6 +61,8 @@ public struct WebScreen {
     case .theme: restoreTheme(named: request.text(0), own: request.text(1))
     case .progress: screen.remember(LessonProgress(text: request.text(0)))
     case .link: try follow(PageLink(fragment: request.text(0)))
+    case .contents: showContents(request.text(0) == "open")
+    case .cluster: offerCluster(nodeCount: request.number(0, in: 1...9), isFast: request.text(1) == "fast")
     case .open: try open(request.files)
     case .add: add(request.files)
     case .course: replaceCourse(with: request.files)
@@ -71,17 +74,24 @@ public struct WebScreen {
     guard let size else { return [] }
     if appearance.theme.name.isEmpty { appearance.follow(isSystemLight: false) }
     let buffer: CellBuffer = screen.frame(size: size, glyphs: .unicode)
-    let controls: [String] = screen.controls.map { "[\(JSONText.string($0.name)),\(JSONText.string($0.label)),\($0.isPrimary ? 1 : 0)]" }
-    return [
+    let hosted = HostedScreen(screen)
+    let layout = PageLayout(of: screen)
+    var members: [(String, String)] = [
       ("size", "[\(size.width),\(size.height)]"),
       ("ground", "[\(appearance.ground.foreground.value),\(appearance.ground.background.value)]"),
       ("rows", encoder.changedRows(of: buffer, appearance)),
       ("cursor", buffer.cursor.map { "[\($0.x),\($0.y)]" } ?? "null"),
       ("areas", encoder.changedAreas(isMouseOn ? screen.pointerAreas : [])),
       ("mode", JSONText.string(screen.inputMode.rawValue)),
-      ("controls", JSONText.array(controls)),
+      ("controls", JSONText.array(screen.controls.map { $0.json })),
+      ("layout", JSONText.string(layout.rawValue)),
+      ("canStack", hosted.canStackPanes ? "true" : "false"),
+      ("speed", JSONText.string(hosted.speedText)),
+      ("isPresenting", hosted.isPresenting ? "true" : "false"),
       ("spoken", JSONText.string(screen.spokenText(of: buffer))),
       ("place", Place(of: screen).json),
     ]
+    if let card: String = encoder.card.changed(layout == .stage ? screen.lessonCard : nil, appearance) { members.append(("card", card)) }
+    return members
   }
 }

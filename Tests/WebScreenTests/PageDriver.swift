@@ -7,6 +7,7 @@ final class PageDriver {
   private var screen = WebScreen()
   private var rows: [String] = []
   private(set) var response: [String: Any] = [:]
+  private(set) var card: [String: Any] = [:]
   private(set) var work = ""
 
   init(columns: Int = 120, rows: Int = 36) throws { try send("resize", "\(columns)", "\(rows)") }
@@ -16,7 +17,11 @@ final class PageDriver {
   var place: [String] { (response["place"] as? [Any] ?? []).map { "\($0)" } }
   var problems: [String] { effects("problem").map { $0[0] } }
   var labels: [String] { controls.map { $0[1] } }
-  private var controls: [[String]] { (response["controls"] as? [[Any]] ?? []).map { $0.map { "\($0)" } } }
+  private var controls: [[String]] { answers + Self.controls(in: card["buttons"]) + Self.controls(in: response["controls"]) }
+  var answers: [[String]] { Self.controls(in: card["answers"]) }
+  var primaryLabel: String? { controls.first { $0[2] == "1" }?[1] }
+
+  private static func controls(in json: Any?) -> [[String]] { (json as? [[Any]] ?? []).map { $0.map { "\($0)" } } }
 
   /// The values of the last response's effects with this name.
   func effects(_ name: String) -> [[String]] {
@@ -36,6 +41,7 @@ final class PageDriver {
         return text.allSatisfy(\.isASCII) || (run[4] as? Int ?? 0) & 4 != 0 ? text : String(repeating: text, count: columns)
       }.joined()
     }
+    if let changed = response["card"] { card = changed as? [String: Any] ?? [:] }
     if let new = effects("newWork").last { work = new[0] }
     work += effects("moreWork").map { $0[0] }.joined()
   }
@@ -44,6 +50,13 @@ final class PageDriver {
 
   func tap(_ labels: String...) throws {
     for label in labels { try send("control", try #require(controls.first { $0[1] == label }, "no \(label) in \(self.labels)")[0]) }
+  }
+
+  /// Clicks the first occurrence of some text in the grid.
+  func click(_ part: String) throws {
+    let row = try #require(rows.firstIndex { $0.contains(part) }, "no \(part) in\n\(text)")
+    let column = rows[row].components(separatedBy: part)[0].count
+    try send("mouse", "press", "\(column)", "\(row)")
   }
 
   /// The link that the screen copies.

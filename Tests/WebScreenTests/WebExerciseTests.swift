@@ -4,10 +4,13 @@ import Testing
   @Test("Buttons solve an exercise, and a reload keeps the attempt") func solving() throws {
     let page = try PageDriver()
     try page.send("paste", "https://example.org/fastraft.html#lesson/elect-a-leader")
-    try page.tap("Hint", "Begin again", "Down", "Down", "Campaign", "Step")
+    try page.tap("Hint", "Begin again")
+    try page.click("S3")
+    try page.click("Start an election")
+    try page.tap("Step")
     let reloaded = try page.reloaded()
-    for _ in 0..<7 { try reloaded.tap("Step") }
+    for _ in 0..<7 where reloaded.labels.contains("Step") { try reloaded.tap("Step") }
     #expect(reloaded.spoken.contains("Solved"))
-    #expect(try reloaded.reloaded().text.contains("The token to hand in"))
+    #expect(try reloaded.reloaded().labels.contains("Copy the token"))
   }
 }

@@ -100,12 +100,28 @@ import WebScreen
     let page = try PageDriver(columns: 80, rows: 24)
     try page.send("link", "lesson/leader-election")
     var answerCount = 0
-    for _ in 0..<60 where !page.labels.contains("Next lesson") {
-      if page.labels.contains("b") { answerCount += 1 }
-      try page.tap(page.labels.contains("b") ? "b" : page.labels[1])
+    for _ in 0..<100 where page.place[1] == "leader-election" {
+      if !page.answers.isEmpty { answerCount += 1 }
+      try page.tap(try #require(page.answers.last?[1] ?? page.primaryLabel))
     }
-    try page.tap("Next lesson")
-    #expect(answerCount > 0 && page.place[1] == "split-votes-and-timers")
+    #expect(answerCount > 0 && page.place[1] == "elect-a-leader")
+  }
+
+  @Test(arguments: [48, 80, 120]) func clicksOnNodesFormAPartition(columns: Int) throws {
+    let page = try PageDriver(columns: columns, rows: 36)
+    try page.tap("Partition")
+    for name in ["S3", "S4", "S5", "S4"] { try page.click(name) }
+    try page.tap("Split")
+    #expect(page.text.contains(":partition 3 5 | 1 2 4"))
+  }
+
+  @Test func aLessonsLinkNamesItsPageUntilTheReaderExperiments() throws {
+    let page = try PageDriver()
+    try page.send("link", "lesson/figure-8/3")
+    try page.press("PageDown")
+    #expect(try page.link() == "fastraft.html#lesson/figure-8/4")
+    try page.press(".")
+    #expect(try page.link().hasPrefix("fastraft.html#fastraft1."))
   }
 
   @Test func malformedRequestsAreRefused() {

@@ -3,17 +3,19 @@ import { describePlace } from "./session.js";
 /** The end of the link to a lesson or a scenario. Other things have no name. */
 export const linkTo = (kind, name) => ({ lesson: `#lesson/${name}`, scenario: `#${name}` }[kind] || "");
 
-/** Keeps the address bar and the tab's title in step with what is open, so that either can be bookmarked. */
+/**
+ * Keeps the address bar and the tab's title in step with what is open. The contents, a scenario and each page of a lesson get an entry in
+ * the browser's history.
+ */
 export class Address {
   constructor(siteTitle, send) {
     this.siteTitle = siteTitle || "fastraft";
-    this.shown = null;
-    /** Whether the address has changed since the last thing was opened, and so may have opened the next one. */
+    this.send = send;
+    /** The history entry of what is on the screen. */
+    this.shown = {};
+    /** Whether the screen is catching up with the address. What it opens then belongs to the current entry, not to a new one. */
     this.isFollowed = true;
-    addEventListener("hashchange", () => {
-      this.isFollowed = true;
-      send("link", this.fragment);
-    });
+    addEventListener("popstate", ({ state }) => this.open(Boolean(state && state.isContents)));
   }
 
   get fragment() {
@@ -24,17 +26,38 @@ export class Address {
     return location.href.split("#")[0];
   }
 
-  follow(place) {
-    const { kind, name, title } = describePlace(place);
-    if (this.shown === `${kind} ${name} ${title}`) return;
-    this.shown = `${kind} ${name} ${title}`;
-    document.title = title ? `${title} – ${this.siteTitle}` : this.siteTitle;
+  open(isContents) {
+    const isOpen = !this.isFollowed && location.hash === this.shown.hash;
+    this.isFollowed = true;
+    if (!isOpen) this.send("link", this.fragment);
+    this.send("contents", isContents ? "open" : "closed");
+  }
+
+  /** `isLatest` is whether the frame answers the last request. */
+  follow({ place, layout, mode }, isLatest) {
+    const { kind, name, title, pageNumber } = describePlace(place);
+    const isContents = layout === "contents";
+    // A dialog may be asking whether to leave unsaved changes for the new address.
+    const isAsking = mode !== "main" && !isContents;
+    if (this.isFollowed && (!isLatest || isAsking)) return;
+    const subject = `${kind} ${name} ${title} ${pageNumber}`;
+    const isSameSubject = subject === this.shown.subject;
+    if (isSameSubject && isContents === this.shown.isContents && !this.isFollowed) return;
+    let link = linkTo(kind, name) + (pageNumber > 1 ? `/${pageNumber}` : "");
     // A shared run has no name, so it keeps the link that opened it.
-    const isShared = kind === "run" && title !== "" && this.isFollowed;
+    if (kind === "run" && title !== "" && this.isFollowed) link = location.hash;
+    else if (isSameSubject) link = this.shown.link;
+    this.record(link, isContents);
+    this.shown = { subject, link, isContents, hash: location.hash };
     this.isFollowed = false;
-    if (isShared) return;
+    document.title = title ? `${title} – ${this.siteTitle}` : this.siteTitle;
+  }
+
+  record(link, isContents) {
+    const hasChanged = link !== this.shown.link || isContents !== this.shown.isContents;
     try {
-      history.replaceState(null, "", this.page + linkTo(kind, name));
+      if (hasChanged && !this.isFollowed) history.pushState({ isContents }, "", this.page + link);
+      else history.replaceState({ isContents }, "", this.page + link);
     } catch (error) {
       // A page in a sandboxed frame may not change its address.
     }

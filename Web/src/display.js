@@ -24,6 +24,7 @@ export class Display {
     this.textRows = [];
     this.columns = 0;
     this.grid = null;
+    this.needs = { layout: "panes", canStack: true };
     this.measure();
     new ResizeObserver(() => this.measure()).observe(element("screen"));
     this.watchScale();
@@ -41,7 +42,9 @@ export class Display {
   measure() {
     const scale = devicePixelRatio;
     const { width, height } = element("screen").getBoundingClientRect();
-    const grid = { ...chooseGrid(Math.floor(width * scale), Math.floor(height * scale), scale), scale };
+    const area = { width: Math.floor(width * scale), height: Math.floor(height * scale), scale };
+    const textSize = parseFloat(getComputedStyle(element("card")).fontSize);
+    const grid = { ...chooseGrid(area, this.needs, textSize), scale };
     element("grid").style.left = `${Math.max(0, Math.floor((width * scale - grid.columns * grid.cellWidth) / 2)) / scale}px`;
     const before = this.grid;
     this.grid = grid;
@@ -50,6 +53,15 @@ export class Display {
       this.paintAll();
     }
     if (before && (before.columns !== grid.columns || before.rows !== grid.rows)) this.onResize(grid.columns, grid.rows);
+  }
+
+  /** Rearranges the page. The grid is hidden until a frame of its new size arrives. */
+  arrange({ layout, canStack }) {
+    if (this.needs.layout === layout && this.needs.canStack === canStack) return;
+    this.needs = { layout, canStack };
+    Object.assign(document.body.dataset, this.needs);
+    element("grid").classList.add("outdated");
+    this.measure();
   }
 
   /** The size of a cell in CSS pixels. */
@@ -79,6 +91,7 @@ export class Display {
       if (!isResized) this.paint(row, before);
     }
     if (isResized) this.paintAll();
+    if (columns === this.grid.columns && rowCount === this.grid.rows) element("grid").classList.toggle("outdated", false);
     this.showGround(frame.ground);
     const cursor = element("cursor");
     cursor.hidden = !frame.cursor;
@@ -93,6 +106,7 @@ export class Display {
     style.setProperty("--ground", cssColor(ground));
     document.querySelector("meta[name=theme-color]").content = cssColor(ground);
     style.colorScheme = (ground >> 8 & 0xff) > 0x80 ? "light" : "dark";
+    document.documentElement.dataset.scheme = style.colorScheme;
   }
 
   paintAll() {

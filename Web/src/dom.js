@@ -12,3 +12,10 @@ export const cssColor = (value) => `#${value.toString(16).padStart(6, "0")}`;
 export const hasOpenDialog = () => document.querySelector("dialog[open]") !== null;
 
 export const focusScreen = () => element("screen").focus({ preventScroll: true });
+
+/** Sets an element's text only if it has changed, which keeps the browser's translation of it. */
+export function setText(node, text) {
+  if (node.dataset.text === text) return;
+  node.dataset.text = text;
+  node.textContent = text;
+}

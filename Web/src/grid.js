@@ -1,27 +1,71 @@
 // Chooses the size of a cell. Cells are whole device pixels, so that lines and blocks join at any zoom.
 
-const SMALLEST = { columns: 80, rows: 24 };
 const LARGEST = { columns: 500, rows: 200 };
+const ALL_PANES = { columns: 80, rows: 24 };
 /** Sizes at which the screen shows more panes, best first. Each is worth a slightly smaller font. */
-const ROOMY = [{ columns: 120, rows: 36 }, { columns: 108, rows: 30 }];
+const MORE_PANES = [{ columns: 120, rows: 36 }, { columns: 108, rows: 30 }];
+/** The cluster above the logs, for free play on an upright phone. */
+const STACKED_PANES = { columns: 44, rows: 24 };
+/** The least that the stage needs for its pictures. */
+const STACKED = { columns: 44, rows: 18 };
+const SIDE_BY_SIDE = { columns: 70, rows: 12 };
+/** Sizes at which the pictures have room for their labels. */
+const ROOMY_STAGES = [{ columns: 80, rows: 16 }, { columns: 44, rows: 22 }];
+/** An upright tablet gets this many columns, so that its pictures are stacked and large. */
+const UPRIGHT_COLUMNS = 64;
+/** An area counts as upright from this ratio of height to width. */
+const UPRIGHT_RATIO = 0.7;
 
-/** Returns the grid for an area of `width` by `height` device pixels, at `scale` device pixels for each CSS pixel. */
-export function chooseGrid(width, height, scale) {
-  const grid = (cellWidth, cellHeight = cellWidth * 2) => ({
+/** Widths of a cell in CSS pixels. The narrowest readable one has a font of 12 pixels. */
+const USUAL_WIDTH = 9;
+const COMPACT_WIDTH = 8;
+const READABLE_WIDTH = 7.25;
+/** The width of a cell on the stage, as a fraction of the size of the lesson's text. */
+const STAGE_WIDTH = 0.58;
+/** Heights of a cell, in widths. The rows of a list are tall, so that a finger can hit them. */
+const USUAL_HEIGHT = 2;
+const LIST_HEIGHT = 3;
+const TIGHT_HEIGHT = 1.85;
+
+/** The grid with the largest cells, up to `widest`, that has at least `size`. */
+function fit({ width, height }, size, widest, lineHeight = USUAL_HEIGHT) {
+  const tallest = Math.floor(height / size.rows);
+  const cellWidth = Math.max(3, Math.floor(Math.min(width / size.columns, tallest / TIGHT_HEIGHT, Math.round(widest))));
+  const cellHeight = Math.max(5, Math.min(tallest, Math.floor(cellWidth * lineHeight)));
+  return {
     cellWidth,
     cellHeight,
     columns: Math.max(1, Math.min(Math.floor(width / cellWidth), LARGEST.columns)),
     rows: Math.max(1, Math.min(Math.floor(height / cellHeight), LARGEST.rows)),
-  });
-  const holds = (candidate, size) => candidate.columns >= size.columns && candidate.rows >= size.rows;
-  const pixels = (cssPixels) => Math.max(3, Math.round(cssPixels * scale));
-  for (const size of [...ROOMY, SMALLEST]) {
-    for (let cellWidth = pixels(9); cellWidth >= pixels(8); cellWidth--) {
-      if (holds(grid(cellWidth), size)) return grid(cellWidth);
-    }
-  }
-  // Shrink the font until 80 by 24 cells fit, and set the lines closer if height is what is missing.
-  const tallest = Math.floor(height / SMALLEST.rows);
-  const cellWidth = Math.max(3, Math.min(Math.floor(width / SMALLEST.columns), Math.floor(tallest / 1.8), pixels(9)));
-  return grid(cellWidth, Math.max(5, Math.min(tallest, cellWidth * 2)));
+  };
+}
+
+function fitAny(area, sizes, widest) {
+  return sizes.map((size) => fit(area, size, widest)).reduce((best, grid) => (grid.cellWidth > best.cellWidth ? grid : best));
+}
+
+function panesGrid(area, widest) {
+  const narrowest = Math.round(COMPACT_WIDTH * area.scale);
+  const roomy = MORE_PANES.map((size) => fit(area, size, widest)).find((grid) => grid.cellWidth >= narrowest);
+  return roomy || fit(area, ALL_PANES, widest);
+}
+
+function stageGrid(area, widest) {
+  const roomy = fitAny(area, ROOMY_STAGES, widest);
+  return roomy.cellWidth >= READABLE_WIDTH * area.scale ? roomy : fitAny(area, [SIDE_BY_SIDE, STACKED], widest);
+}
+
+/**
+ * Returns the grid for an `area`, which has a width and a height in device pixels, and a scale in device pixels for each CSS pixel.
+ * `layout` is a case of Sources/WebScreen/PageLayout.swift, and `canStack` is whether the panes can do with fewer than 80 columns.
+ * `textSize` is the size of a lesson's text in CSS pixels.
+ */
+export function chooseGrid(area, { layout, canStack }, textSize) {
+  const large = textSize * STAGE_WIDTH * area.scale;
+  const isUpright = area.height > area.width * UPRIGHT_RATIO;
+  const isNarrow = area.width < ALL_PANES.columns * READABLE_WIDTH * area.scale;
+  if (layout === "stage") return stageGrid(area, isUpright ? Math.max(large, area.width / UPRIGHT_COLUMNS) : large);
+  if (layout === "contents") return fit(area, STACKED, large, isUpright ? LIST_HEIGHT : USUAL_HEIGHT);
+  if (canStack && isUpright && isNarrow) return fit(area, STACKED_PANES, COMPACT_WIDTH * area.scale);
+  return layout === "presenter" ? fit(area, ALL_PANES, large) : panesGrid(area, USUAL_WIDTH * area.scale);
 }

@@ -5,10 +5,12 @@ const NAMED_KEYS = new Set([
   "PageDown",
 ]);
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
+/** Safari ends a composition before it reports the key that did so. Only this code shows that the input method has used the key. */
+const INPUT_METHOD_KEY_CODE = 229;
 
 /** The name of the key for the module, or null if the key belongs to the browser. */
 function keyName(event) {
-  if (event.isComposing || event.metaKey) return null;
+  if (event.isComposing || event.keyCode === INPUT_METHOD_KEY_CODE || event.metaKey) return null;
   if ([...event.key].length === 1) {
     // Many layouts type characters such as | and [ with AltGr or Option.
     const isTyped = event.getModifierState("AltGraph") || (event.altKey && event.ctrlKey !== IS_APPLE);
@@ -51,6 +53,8 @@ export class Keyboard {
     const wasLeaving = this.isLeaving;
     this.isLeaving = name === "Escape" && this.mode === "main";
     if (isTab && wasLeaving) return;
+    // The arrows scroll a lesson's text while it has the focus.
+    if (event.target === element("story") && (isTab || name === "ArrowUp" || name === "ArrowDown")) return;
     if (event.target.tagName === "BUTTON") {
       if (isTab || name === "Enter" || name === " ") return;
       focusScreen();

@@ -1,9 +1,11 @@
 // Connects the parts of the page. The module decides what is on the screen; the page delivers input, paints and performs effects.
 import { Address } from "./address.js";
 import { Announcer } from "./announcer.js";
+import { Card } from "./card.js";
+import { ControlBar } from "./control-bar.js";
 import { Course } from "./course.js";
 import { Display } from "./display.js";
-import { element, focusScreen, hasOpenDialog } from "./dom.js";
+import { element, focusScreen } from "./dom.js";
 import { Engine } from "./engine.js";
 import { chooseFiles, copy, download, receiveFiles } from "./files.js";
 import { Keyboard } from "./keyboard.js";
@@ -11,13 +13,15 @@ import { removeMessage, removePassingMessages, showMessage, showProblem } from "
 import { Pointer } from "./pointer.js";
 import { Session } from "./session.js";
 import { lastingStorage } from "./storage.js";
-import { TouchBar } from "./touch-bar.js";
+import { Tools } from "./tools.js";
 
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
 const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows), showState);
 const keyboard = new Keyboard(engine, send);
 const pointer = new Pointer(display, engine, send);
-const touchBar = new TouchBar(send, keyboard);
+const controlBar = new ControlBar(send, keyboard);
+const tools = new Tools(send);
+const card = new Card(send);
 const announcer = new Announcer();
 const session = new Session();
 const course = new Course(send);
@@ -80,15 +84,23 @@ function onResponse(response) {
   }
   if (course.dialog.open && problems.length > 0) course.showProblems(problems);
   else problems.forEach(showProblem);
-  if (!response.rows) return;
+  if (response.rows) showFrame(response);
+}
+
+function showFrame(frame) {
   element("loading").hidden = true;
-  display.show(response);
-  if (response.areas) pointer.areas = response.areas;
-  keyboard.follow(response.mode);
-  touchBar.follow(response.controls);
-  announcer.follow(response);
-  address.follow(response.place);
-  session.follow(response.place);
+  address.follow(frame, engine.queue.length === 0);
+  session.follow(frame.place);
+  controlBar.follow(frame);
+  tools.follow(frame);
+  const hasNewCard = "card" in frame;
+  if (hasNewCard) card.show(frame.card);
+  display.arrange(frame);
+  if (hasNewCard) display.measure();
+  display.show(frame);
+  if (frame.areas) pointer.areas = frame.areas;
+  keyboard.follow(frame.mode);
+  announcer.follow(frame);
 }
 
 function onBusy(isBusy) {
@@ -125,14 +137,8 @@ function onFailure(reason, hasLoaded) {
 }
 
 function connectButtons() {
-  element("tools").addEventListener("click", ({ target }) => {
-    if (target.dataset.command) send("command", target.dataset.command);
-    if (target.dataset.action) send("action", target.dataset.action);
-    if (!hasOpenDialog()) focusScreen();
-  });
   element("open").onclick = chooseFiles;
   element("picture").onclick = async () => download("fastraft.png", await display.png());
-  element("about").onclick = () => element("about-dialog").showModal();
   for (const dialog of document.querySelectorAll("dialog")) dialog.addEventListener("close", focusScreen);
   element("trap-dialog").addEventListener("close", ({ target }) => (target.returnValue === "new" ? start([]) : goBack()));
 }
@@ -163,8 +169,5 @@ const reloaded = session.reloaded();
 if (reloaded) start(session.requestsFor(reloaded));
 else if (address.fragment) start([["link", address.fragment]]);
 else greet();
-const isUpright = matchMedia("(any-pointer: coarse) and (max-width: 600px) and (orientation: portrait)");
-if (isUpright.matches) showMessage("turn", "Turn your phone sideways for larger text.");
-isUpright.addEventListener("change", () => removeMessage("turn"));
 // Taking the focus in a frame would scroll the page around it.
 if (window === window.top) focusScreen();

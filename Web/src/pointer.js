@@ -5,6 +5,8 @@ const [INERT, CLICKABLE, DRAGGABLE] = [0, 1, 2];
 /** How far a finger or the wheel must travel to scroll by one row, in CSS pixels. */
 const SWIPE_PIXELS = 22;
 const WHEEL_PIXELS = 50;
+/** How far a tap may miss its target, in CSS pixels. A row is much smaller than a finger. */
+const TAP_PIXELS = 14;
 
 /** Delivers clicks, drags, swipes and the wheel. A drag selects text, except on the timeline. */
 export class Pointer {
@@ -32,6 +34,14 @@ export class Pointer {
     const [column, row] = this.display.cellAt(event);
     const area = this.areas.findLast(([x, y, width, height]) => column >= x && column < x + width && row >= y && row < y + height);
     return area ? area[4] : INERT;
+  }
+
+  /** The point of a tap, moved to the nearest clickable area if it just missed one. */
+  aim(event) {
+    if (event.pointerType === "mouse") return event;
+    const points = [0, TAP_PIXELS / 2, TAP_PIXELS].flatMap((reach) => [[0, -reach], [0, reach], [-reach, 0], [reach, 0]])
+      .map(([right, down]) => ({ clientX: event.clientX + right, clientY: event.clientY + down }));
+    return points.find((point) => this.useAt(point) === CLICKABLE) || event;
   }
 
   down(event) {
@@ -70,7 +80,7 @@ export class Pointer {
     if (!start || event.type === "pointercancel" || this.isSwiping) return;
     const hasMoved = Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY) > 4;
     if (hasMoved && !getSelection().isCollapsed) return;
-    for (const action of ["press", "release"]) this.send("mouse", action, ...this.display.cellAt(start));
+    for (const action of ["press", "release"]) this.send("mouse", action, ...this.display.cellAt(this.aim(start)));
   }
 
   turnWheel(event) {

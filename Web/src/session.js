@@ -6,7 +6,9 @@ const SAVE_MILLISECONDS = 300;
 const TRACE_BYTES_MAX = 1 << 20;
 
 /** Names the fields of Sources/WebScreen/Place.swift. */
-export const describePlace = ([kind, name, title, , , , unsavedCount]) => ({ kind, name, title, hasUnsaved: unsavedCount > 0 });
+export function describePlace([kind, name, title, , , lessonStop, unsavedCount]) {
+  return { kind, name, title, pageNumber: lessonStop + 1, hasUnsaved: unsavedCount > 0 };
+}
 
 const isState = (value) => Boolean(value) && typeof value.work === "string" && Array.isArray(value.place);
 

@@ -15,6 +15,7 @@ if (!nativePath) {
 }
 const compiled = new WebAssembly.Module(readFileSync(modulePath));
 const SIZES = [[80, 24], [108, 30], [120, 36], [160, 44]];
+const STAGE_SIZES = [[44, 18], [70, 12], [64, 30], [126, 24]];
 const INPUTS_PER_SEED = 250;
 let frameCount = 0;
 
@@ -42,6 +43,7 @@ class Pair {
     }
     const response = JSON.parse(own);
     if (response.rows) [this.frame, frameCount] = [response, frameCount + 1];
+    if ("card" in response) this.card = response.card;
     this.areas = response.areas || this.areas;
     for (const [name, text] of response.effects) this.work = { newWork: text, moreWork: this.work + text }[name] || this.work;
     return response;
@@ -68,10 +70,10 @@ class Pair {
   async readLesson() {
     const position = () => String([this.frame.place[4], this.frame.place[5]]);
     const [, name] = this.frame.place;
-    for (const seen = new Set(); this.frame.place[1] === name && !seen.has(position());) {
+    for (const seen = new Set(); this.card && this.frame.place[1] === name && !seen.has(position());) {
       seen.add(position());
       assert.ok(seen.size < 2000, "the lesson does not end");
-      if (!this.frame.controls.some(([, label]) => label === "Begin again")) {
+      if (!this.card.blocks.some(([kind]) => kind === "goal")) {
         await this.send("key", "l");
         continue;
       }
@@ -120,7 +122,7 @@ async function compareBuiltIn() {
     });
   }
   for (const [number, name] of lessons.entries()) {
-    await compare(name, SIZES[number % SIZES.length], async (pair) => {
+    await compare(name, STAGE_SIZES[number % STAGE_SIZES.length], async (pair) => {
       await pair.open("link", `lesson/${name}`);
       await pair.readLesson();
     });
@@ -170,7 +172,7 @@ async function compareLargeNumbers() {
 
 async function compareRandom(trace) {
   for (let seed = Number(firstSeed); seed < Number(firstSeed) + inputCount / INPUTS_PER_SEED; seed++) {
-    const random = new RandomInputs(seed, SIZES);
+    const random = new RandomInputs(seed, [...SIZES, ...STAGE_SIZES]);
     await compare(`seed ${seed}`, random.pick(SIZES), async (pair) => {
       await pair.send("system", random.pick(["light", "dark"]), random.pick(["motion", "still"]));
       await pair.open(...random.pick([
@@ -178,12 +180,14 @@ async function compareRandom(trace) {
         ["open", "run.log", trace],
       ]));
       for (let count = 0; count < INPUTS_PER_SEED; count++) {
-        for (const request of random.next(pair.frame, pair.areas)) await pair.send(...request);
+        for (const request of random.next({ ...pair.frame, card: pair.card }, pair.areas)) await pair.send(...request);
       }
       // Whatever the inputs led to must survive a reload.
       const { work, frame: { place } } = pair;
       const links = await pair.effects("copy", "action", "share");
       await pair.open("restore", work, ...place);
+      // A lesson's page comes back at the end of its movement.
+      if (String(links).includes("#lesson/")) place[4] = Math.max(place[4], pair.frame.place[4]);
       assert.deepEqual([pair.frame.place, await pair.effects("copy", "action", "share")], [place, links]);
     });
   }

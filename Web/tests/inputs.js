@@ -91,12 +91,13 @@ export class RandomInputs {
     return [["mouse", action, ...point], ...drag];
   }
 
-  extra({ wake, controls, mode }) {
+  extra({ wake, controls, card, mode }) {
     if (wake !== null && this.below(3) === 0) return [["wait", wake + this.below(200)]];
     if (mode === "typing" && this.below(8) === 0) return [[this.pick(["type", "paste"]), this.pick(TEXTS)]];
     const draw = this.below(100);
     if (draw === 0) return [["resize", ...this.pick(this.sizes)]];
     if (draw <= 2) return [["command", this.pick(COMMANDS)]];
-    return draw <= 6 && controls.length > 0 ? [["control", this.pick(controls)[0]]] : [];
+    const buttons = card ? [...controls, ...card.answers, ...card.buttons] : controls;
+    return draw <= 6 && buttons.length > 0 ? [["control", this.pick(buttons)[0]]] : [];
   }
 }

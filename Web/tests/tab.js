@@ -8,11 +8,14 @@ export const PAGE = resolve(process.env.FASTRAFT_PAGE || ".build/packages/fastra
 export const DESKTOP = { width: 1280, height: 720, deviceScaleFactor: 1, mobile: false };
 /** A phone held sideways, less the browser's own bar. */
 export const PHONE = { width: 844, height: 340, deviceScaleFactor: 3, mobile: true };
+export const UPRIGHT_PHONE = { ...PHONE, width: 390, height: 664 };
 export const TABLET = { width: 1180, height: 740, deviceScaleFactor: 2, mobile: true };
 
 /** Generous, because it only matters when a test fails or the machine is overloaded. */
 const PATIENCE_MILLISECONDS = Number(process.env.FASTRAFT_PATIENCE || 120) * 1000;
-const KEY_CODES = { Backspace: 8, Tab: 9, Enter: 13, Escape: 27, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40 };
+const KEY_CODES = {
+  Backspace: 8, Tab: 9, Enter: 13, Escape: 27, PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40,
+};
 
 /** Waits until `check` returns something truthy, and returns that. */
 export async function until(check, describe = () => String(check)) {
@@ -99,8 +102,13 @@ export class Tab {
     return this.run(() => [...document.getElementById("text").children].map((row) => row.textContent));
   }
 
+  /** The text of the grid, and of a lesson's card. */
   async text() {
-    return (await this.rows()).join("\n");
+    return [...await this.rows(), ...await this.texts("#card :is(h1, p, button)")].join("\n");
+  }
+
+  hash() {
+    return this.run(() => location.hash);
   }
 
   /** The number of the current event, and the number of events. */
@@ -173,12 +181,25 @@ export class Tab {
   /** Clicks or taps the buttons with these labels. Each must be visible and not covered. */
   async click(...labels) {
     for (const label of labels) {
-      await this.touch(await until(() => this.run((wanted) => [...document.querySelectorAll("button")].flatMap((button) => {
+      await this.touch(await until(() => this.run((wanted) => [...document.querySelectorAll("button, label")].flatMap((button) => {
         const { left, top, width, height } = button.getBoundingClientRect();
         const [x, y] = [left + width / 2, top + height / 2];
         return button.textContent === wanted && document.elementFromPoint(x, y) === button ? [{ x, y }] : [];
       })[0], label), async () => `the button "${label}" among ${await this.texts("button")}`));
     }
+  }
+
+  /** Chooses the last answer to a lesson's question, after scrolling to it, or else the button that leads on. */
+  async readOn() {
+    await this.run(() => document.getElementById("story").scrollBy(0, innerHeight));
+    const answer = (await this.texts("#answers button")).pop();
+    await this.click(answer || (await this.texts("#card .primary"))[0]);
+  }
+
+  /** Clicks one of the page's own buttons, after opening the menu if it is in there. */
+  async menu(label) {
+    if (!(await this.texts("button")).includes(label)) await this.click("Menu");
+    await this.click(label);
   }
 
   /** Writes files, given by name and contents, and returns their paths. */
@@ -197,7 +218,7 @@ export class Tab {
   /** Clicks a button that asks for files, and chooses them. */
   async choose(label, files) {
     this.chooser = null;
-    await this.click(label);
+    await this.menu(label);
     await this.call("DOM.setFileInputFiles", { backendNodeId: await until(() => this.chooser), files: this.write(files) });
   }
 

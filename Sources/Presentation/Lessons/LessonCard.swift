@@ -18,8 +18,8 @@ package struct LessonCard: Hashable, Sendable {
     }
   }
 
-  let chapter: String?
-  let lessonTitle: String
+  package let chapter: String?
+  package let lessonTitle: String
   /// The page's title.
   package var title: String
   package let pageNumber: Int

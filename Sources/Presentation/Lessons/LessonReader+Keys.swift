@@ -58,6 +58,13 @@ extension LessonReader {
     return [KeyHintSpec.rows("select"), KeyHintSpec(.startAgain, label: "begin again")] + always
   }
 
+  /// The keys that get a button beside the card. The card of an exercise or an experiment has its own button for playing.
+  func buttonHints(at place: Bookmark, isPlaying: Bool) -> [KeyHintSpec] {
+    let isReading = attempt == nil && phase(at: place) != .away
+    let play = isReading ? [KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play")] : []
+    return play + footerHints.filter { $0.actions.count == 1 && $0.actions != [.gallery] }
+  }
+
   func action(for key: KeyEvent, at place: Bookmark, _ keys: KeyMap) -> Action? {
     let action = keys.action(for: key, among: keyHints(at: place))
     // The stage's own keys give way to any that the user has configured.

@@ -2,6 +2,7 @@ import TerminalUI
 
 /// The introduction shown at startup. It replaces the lower panes until a key is pressed.
 enum WelcomePanel {
+  private static let widthMax: Int = 72
   private static let introduction: String =
     "fastraft shows how a Raft cluster elects a leader, commits values and recovers from failures, one message at a time."
   private static let choices: [(key: Character, command: String, text: String)] = [
@@ -19,12 +20,13 @@ enum WelcomePanel {
     canvas.hit(rect, .nothing)
     let inside: Rect = Panel(StyledText("Welcome", .title, .bold), isFocused: true).draw(
       in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    let width: Int = min(inside.width, 72)
+    let width: Int = min(inside.width, widthMax)
     var lines: [(text: StyledText, key: KeyEvent?)] = StyledText(introduction, .text, .bold).wrapped(toColumns: width).map { ($0, nil) }
     var options: [(name: String, text: String, key: KeyEvent?)] = choices.map {
       command(for: .character($0.key), keys: keys) == nil ? (":\($0.command)", $0.text, nil) : (String($0.key), $0.text, .character($0.key))
     }
-    let play: String = "Try it yourself: type a value, press Enter, then press \(keys.name(of: .forward)) to step"
+    let steps: String = "type a value, press Enter, then press \(keys.name(of: .forward)) to step"
+    let play: String = "Try it yourself: " + (width < widthMax ? "propose a value" : steps)
     options.append((keys.name(of: .propose), play, keys.keys(of: .propose).first))
     for (number, option) in options.enumerated() {
       if inside.height >= 9 || (number == 0 && inside.height >= 6) { lines.append((StyledText(), nil)) }

@@ -67,8 +67,8 @@ extension ClusterScreen {
   }
 
   mutating func share() {
-    let token = lesson?.attempt?.token
-    inSimulation { [pageAddress] in $0.share(solvedToken: token, address: pageAddress) }
+    if let link = HostedScreen(self).linkToLessonPage { return perform([.ask(.copy(link)), .inform("Copied the link to this page.")]) }
+    inSimulation { [pageAddress, token = lesson?.attempt?.token] in $0.share(solvedToken: token, address: pageAddress) }
   }
 
   /// Goes to the first event that violated an invariant and explains it.

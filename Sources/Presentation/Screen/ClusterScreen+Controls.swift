@@ -11,7 +11,7 @@ extension ClusterScreen {
     var maker = ControlMaker(keys: keyMap, nodeCount: source.nodeIDs.count)
     if let top = stack.last { return maker.dialogControls(for: top.keyHints) }
     if let letter = input.pendingLetter { return maker.controls(for: letter.keyHints) }
-    if isOnStage, let lesson { return maker.controls(for: lesson.footerHints.filter { $0.actions.count == 1 }) }
+    if isOnStage, let lesson { return maker.controls(for: lesson.buttonHints(at: bookmark, isPlaying: playback.isRunning)) }
     maker.primary = .forward
     if let footer = source.traits.footer { return maker.controls(for: footer.filter { !$0.actions.contains(.leave) }) }
     let interventions = MainKeyHints.interventions(hasLeader: simulatedRun?.leaderID != nil, selected: nodeName(focus.node))

@@ -79,7 +79,7 @@ extension ClusterScreen {
   }
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.
-  mutating func interrupt() {
+  package mutating func interrupt() {
     while stack.last?.isFullScreen == false { stack.removeLast() }
     input.count = nil
     input.pendingLetter = nil

@@ -111,10 +111,10 @@ export const cases = {
   },
 
   async "text can be selected with the mouse"(open) {
-    const tab = await open("#lesson/what-is-a-log");
-    const start = await tab.locate("A replicated log is");
-    await tab.drag({ ...start, x: start.x - 0.4 * start.cell }, { ...start, x: start.x + 15.5 * start.cell });
-    assert.equal(await tab.run(() => String(getSelection())), "A replicated log");
+    const tab = await open();
+    const start = await tab.locate("fastraft shows how");
+    await tab.drag({ ...start, x: start.x - 0.4 * start.cell }, { ...start, x: start.x + 13.5 * start.cell });
+    assert.equal(await tab.run(() => String(getSelection())), "fastraft shows");
   },
 
   async "headlines, lessons and dialogs are announced"(open) {
@@ -122,10 +122,10 @@ export const cases = {
     await spoken(tab, "Start the lessons");
     await tab.press("K");
     await spoken(tab, "S1 crashes");
-    await tab.press("O", "ArrowDown");
-    await spoken(tab, "leader-election");
+    await tab.press("O", "ArrowDown", "ArrowDown");
+    await spoken(tab, "Leader election");
     await tab.press("ArrowUp", "Enter", "Enter");
-    await spoken(tab, "A replicated log is a list of entries");
+    await spoken(tab, (await tab.texts("#blocks p"))[0]);
   },
 
   async "playing moves on by itself, and an idle page runs nothing"(open) {

@@ -79,10 +79,9 @@ export const cases = {
 
     const student = await open("", { page });
     assert.equal(await student.run(() => document.title), "CS </title> 101");
-    const listed = [...(await student.text()).matchAll(/(?:lesson|scenario) \d* +(\S+)/g)].map((match) => match[1]);
-    assert.deepEqual(listed.slice(0, 4), ["week-2", "week-10", "x", "what-is-a-log"]);
+    assert.match(await student.text(), /Your course.*\n.*Two.*\n.*Ten.*\n.*Three <\/script> nodes.*\n.*Electing a leader/);
     await student.press("Enter");
-    await student.shows("Next lesson: Ten");
+    await student.shows("Next: Ten");
     await (await open("#x", { page })).shows("Three </script> nodes");
   },
 };

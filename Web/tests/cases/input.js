@@ -40,9 +40,9 @@ export const cases = {
   async "the mouse works on hints, lists and the timeline"(open) {
     const tab = await open();
     await tab.touch(await tab.locate("Start the lessons"));
-    await tab.shows("A replicated log");
+    assert.equal(await tab.hash(), "#lesson/what-is-a-log");
     await tab.click("Lessons");
-    for (let count = 0; count < 2; count++) await tab.touch(await tab.locate("leader-election"));
+    await tab.touch(await tab.locate("Leader election"));
     assert.equal(await tab.run(() => location.hash), "#lesson/leader-election");
     await tab.command("open fast-commit");
     const hint = await tab.locate("→ step");
@@ -56,6 +56,17 @@ export const cases = {
     const before = await tab.text();
     await tab.call("Input.dispatchMouseEvent", { type: "mouseWheel", x: 640, y: 360, deltaX: 0, deltaY: 120 });
     await until(async () => await tab.text() !== before);
+  },
+
+  async "the Enter that confirms an input method's text in Safari does not submit the prompt"(open) {
+    const tab = await open();
+    await tab.press("p");
+    await tab.call("Input.insertText", { text: "日本" });
+    await tab.call("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", windowsVirtualKeyCode: 229 });
+    await tab.call("Input.insertText", { text: "語" });
+    await tab.shows("propose at S2: 日本語");
+    await tab.press("Enter");
+    await tab.shows(":propose 2 日本語");
   },
 
   async "what users type stays text"(open) {

@@ -1,15 +1,98 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { until } from "../tab.js";
 
 const PROGRAM = process.env.FASTRAFT_PROGRAM || ".build/debug/fastraft";
 const fragmentOf = (link) => link.slice(link.indexOf("#"));
+const pageNumber = async (tab) => parseInt((await tab.texts("#page-number"))[0]);
+
+/** Presses the browser's Back or Forward button. */
+async function travel(tab, steps) {
+  await tab.run((count) => new Promise((done) => {
+    addEventListener("popstate", () => done(), { once: true });
+    history.go(count);
+  }), steps);
+  await tab.settle();
+}
+
+/** Opens the page with the storage that another release left behind. */
+async function openWithStorage(open, areas, fragment) {
+  const fill = (stored) => {
+    for (const [area, values] of Object.entries(stored)) {
+      window[area].clear();
+      for (const [key, value] of Object.entries(values)) window[area].setItem(`fastraft ${location.pathname} ${key}`, value);
+    }
+  };
+  const tab = await open(fragment);
+  await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${fill})(${JSON.stringify(areas)})` });
+  await tab.reload();
+  return tab;
+}
 
 export const cases = {
+  async "the address and Copy link keep a lesson's page, which Page Down and Page Up turn"(open) {
+    const tab = await open("#lesson/figure-8");
+    await tab.press("PageDown", "PageDown", "PageDown", "PageUp");
+    assert.deepEqual([await tab.hash(), await pageNumber(tab)], ["#lesson/figure-8/3", 3]);
+    await tab.run(() => navigator.clipboard.writeText(""));
+    await tab.menu("Copy link");
+    const other = await open(fragmentOf(await until(() => tab.run(() => navigator.clipboard.readText()))));
+    assert.deepEqual([await other.hash(), await other.texts("#story")], ["#lesson/figure-8/3", await tab.texts("#story")]);
+    await other.press(".");
+    assert.match(await other.link(), /#fastraft1\./);
+  },
+
+  async "the browser's Back and Forward stay in the course"(open) {
+    const tab = await open();
+    await tab.press("b", "PageDown");
+    await tab.click("Lessons");
+    await tab.touch(await tab.locate("Leader election"));
+    await travel(tab, -1);
+    await tab.shows("Contents: ");
+    for (const page of [2, 1]) {
+      await travel(tab, -1);
+      assert.deepEqual([await tab.run(() => document.title), await pageNumber(tab)], ["What is a log? – fastraft", page]);
+    }
+    await travel(tab, -1);
+    await tab.shows("Start the lessons");
+    await travel(tab, 4);
+    assert.match((await tab.texts("#heading"))[0], /Leader election$/);
+  },
+
+  async "Back asks before unsaved work is lost"(open) {
+    const tab = await open("#lesson/reads");
+    await tab.command("open fast-commit");
+    await tab.press("G", "K");
+    const position = await tab.position();
+    await travel(tab, -1);
+    await tab.shows("1 unsaved change");
+    await tab.click("Cancel");
+    await tab.reload();
+    assert.deepEqual([await tab.hash(), await tab.position()], ["#fast-commit", position]);
+  },
+
+  async "the storage of release 0.4 still opens"(open) {
+    const [reading, working] = Object.values(JSON.parse(readFileSync("Tests/Compatibility/0fb69db9/browser-storage.json")));
+    const reader = await openWithStorage(open, reading, "#lesson/figure-8");
+    const fresh = await open("#lesson/figure-8/4");
+    assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [4, await fresh.texts("#story")]);
+    await reader.press("O");
+    await reader.shows("Contents: 1 of");
+    await reader.menu("Theme");
+    await until(async () => (await reader.texts("#spoken"))[0].includes("colorblind"));
+
+    const reloaded = await openWithStorage(open, working, "#fast-commit");
+    const returning = await openWithStorage(open, { ...working, sessionStorage: {} }, "");
+    await returning.click("Resume");
+    for (const tab of [reloaded, returning]) {
+      assert.match(String((await tab.download(() => tab.menu("Save"))).bytes), /propose 3 kept\ncrash 5/);
+    }
+  },
+
   async "links open lessons and scenarios, and the address follows the screen"(open) {
     const tab = await open("#lesson/what-is-a-log");
-    await tab.shows("A replicated log");
+    assert.equal(await pageNumber(tab), 1);
     assert.equal(await tab.run(() => document.title), "What is a log? – fastraft");
     await tab.run(() => (location.hash = "#Fast-Commit"));
     await until(() => tab.run(() => location.hash === "#fast-commit"));
@@ -46,7 +129,7 @@ export const cases = {
       const tab = await open(fragment);
       assert.deepEqual(await tab.problems(), [problem]);
       await tab.press("b");
-      await tab.shows("A replicated log");
+      assert.equal(await tab.hash(), "#lesson/what-is-a-log");
       assert.deepEqual(await tab.texts("#messages span"), []);
     }
   },
@@ -64,11 +147,11 @@ export const cases = {
 
   async "a lesson's page and the progress survive a reload"(open) {
     const tab = await open("#lesson/what-is-a-log");
-    await tab.press("L", "L");
+    await tab.press("PageDown", "PageDown");
     await tab.reload();
-    await tab.shows("Storing values");
+    assert.equal(await pageNumber(tab), 3);
     const other = await open("", { context: tab.context });
     await other.press("O");
-    assert.match(await other.text(), /what-is-a-log +3\/\d/);
+    assert.match(await other.text(), /What is a log\? .*3(\/| of )\d/);
   },
 };

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { PHONE, TABLET, until } from "../tab.js";
+import { PHONE, TABLET, until, UPRIGHT_PHONE } from "../tab.js";
 
 /** The labels of the buttons that are small, cut off or partly outside the window. */
-const awkwardButtons = (tab) => tab.run(() => [...document.querySelectorAll("#touch button")].filter((button) => {
+const awkwardButtons = (tab) => tab.run(() => [...document.querySelectorAll("#bar button, #card-buttons button")].filter((button) => {
   const { width, height, right, bottom } = button.getBoundingClientRect();
   return width > 0 && (Math.min(width, height) < 32 || right > innerWidth || bottom > innerHeight || button.scrollWidth > width + 1);
 }).map((button) => button.textContent));
@@ -23,6 +23,7 @@ async function driveCluster(tab) {
 
 export const cases = {
   "buttons drive a cluster on a phone": async (open) => driveCluster(await open("", { device: PHONE })),
+  "buttons drive a cluster on an upright phone": async (open) => driveCluster(await open("", { device: UPRIGHT_PHONE })),
   "buttons drive a cluster on a tablet": async (open) => driveCluster(await open("", { device: TABLET, scheme: "light" })),
 
   async "a phone held sideways follows a lesson to its end"(open) {
@@ -30,16 +31,16 @@ export const cases = {
     const rows = await tab.rows();
     assert.ok(rows[0].length >= 80 && rows.length >= 24);
     assert.ok(await tab.run(() => parseFloat(document.getElementById("text").style.fontSize)) >= 12);
-    await tab.click("Lessons", "Down", "Open");
+    await tab.click("Lessons", "Down", "Down", "Open");
     let answerCount = 0;
-    for (let labels = []; !labels.includes("Next lesson"); labels = await tab.texts("#controls button")) {
+    while ((await tab.hash()).startsWith("#lesson/leader-election")) {
       assert.deepEqual(await awkwardButtons(tab), []);
-      if (labels.includes("b")) answerCount++;
-      if (labels.length > 0) await tab.click(labels.includes("b") ? "b" : labels[1]);
+      if ((await tab.texts("#answers button")).length > 0) answerCount++;
+      await tab.readOn();
     }
     assert.ok(answerCount > 0);
     await tab.click("Lessons");
-    assert.match(await tab.text(), /leader-election +✓/);
+    assert.match(await tab.text(), /✓ +Leader election/);
   },
 
   async "a phone has a keyboard, a menu and swiping"(open) {
@@ -57,10 +58,16 @@ export const cases = {
     await tab.shows("Help");
   },
 
-  async "a phone held upright shows the whole screen, and suggests turning it"(open) {
-    const tab = await open("#fast-commit", { device: { ...PHONE, width: 390, height: 700 } });
+  async "a phone held upright has readable text, and suggests turning it for all the panes"(open) {
+    const tab = await open("", { device: UPRIGHT_PHONE });
+    for (const [text, label] of [["Start the lessons", "Step"], ["Logs", "Lessons"], ["Contents: ", "Open"], ["Cluster", "All panes"]]) {
+      await tab.shows(text);
+      assert.ok(await tab.run(() => parseFloat(document.getElementById("text").style.fontSize)) >= 12, text);
+      assert.deepEqual([await awkwardButtons(tab), await tab.texts("#turn")], [[], []]);
+      await tab.click(label);
+    }
     assert.ok((await tab.rows())[0].length >= 80);
-    assert.deepEqual(await tab.texts("#messages span"), ["Turn your phone sideways for larger text."]);
-    assert.deepEqual(await awkwardButtons(tab), []);
+    assert.deepEqual(await tab.texts("#turn"), ["Turn your phone sideways for larger text."]);
+    await tab.click("Lesson", "Continue");
   },
 };

@@ -1,0 +1,91 @@
+// A lesson's text and buttons, as HTML. Sources/WebScreen/CardEncoder.swift describes the data.
+import { keepFocusOut, showButtons } from "./buttons.js";
+import { create, cssColor, element, setText } from "./dom.js";
+
+/** The kinds of block that are code or drawings, which must be neither translated nor reordered. */
+const LITERAL_KINDS = ["diagram", "commands", "token"];
+
+function createSpan([text, color, background, isBold]) {
+  if (color === null && background === null && !isBold) return text;
+  const span = create(isBold ? "b" : "span", {}, text);
+  if (color !== null) span.style.color = cssColor(color);
+  if (background !== null) span.style.background = cssColor(background);
+  return span;
+}
+
+/** Hebrew and Arabic letters, and those of the other right-to-left scripts beside them. */
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
+
+/** The direction of most words. The browser would go by the first, which is often a name such as S1 in any language. */
+function directionOf(text) {
+  const words = text.match(/\p{L}[\p{L}\p{M}]+/gu) || [];
+  const count = words.filter((word) => RIGHT_TO_LEFT.test(word)).length;
+  return count > 0 && count * 2 >= words.length ? "rtl" : "auto";
+}
+
+function createBlock([kind, spans]) {
+  const block = create("p", { className: kind }, ...spans.map(createSpan));
+  block.translate = !LITERAL_KINDS.includes(kind);
+  block.dir = block.translate ? directionOf(block.textContent) : "ltr";
+  return block;
+}
+
+export class Card {
+  constructor(send) {
+    this.send = send;
+    this.page = null;
+    /** The JSON of each block that is shown. */
+    this.blocks = [];
+    keepFocusOut(element("card"));
+  }
+
+  /** `card` is null if there is none. */
+  show(card) {
+    element("card").hidden = card === null;
+    element("heading").hidden = card === null;
+    element("progress").hidden = card === null || card.pageCount < 2;
+    if (card === null) return;
+    setText(element("chapter"), card.chapter ? `${card.chapter} › ` : "");
+    setText(element("lesson-title"), card.lessonTitle);
+    setText(element("card-title"), card.title);
+    element("card-title").dir = directionOf(card.title);
+    showButtons(element("answers"), card.answers, this.send);
+    card.answers.forEach(([, label], position) => (element("answers").children[position].dir = directionOf(label)));
+    showButtons(element("card-buttons"), card.buttons, this.send);
+    const changed = this.showBlocks(card.blocks);
+    const page = `${card.lessonTitle} ${card.pageNumber}/${card.pageCount}`;
+    if (page !== this.page) {
+      this.showProgress(card);
+      element("story").scrollTop = 0;
+    } else {
+      this.reveal(changed.find((block) => block.matches(".hint, .verdict")));
+    }
+    this.page = page;
+  }
+
+  /** Returns the new elements. The others are left alone, so that they stay selected or translated. */
+  showBlocks(blocks) {
+    const parent = element("blocks");
+    const before = this.blocks;
+    this.blocks = blocks.map((block) => JSON.stringify(block));
+    while (parent.children.length > blocks.length) parent.lastChild.remove();
+    return blocks.flatMap((block, position) => {
+      if (before[position] === this.blocks[position]) return [];
+      const node = createBlock(block);
+      if (position < before.length) parent.children[position].replaceWith(node);
+      else parent.append(node);
+      return [node];
+    });
+  }
+
+  /** Unlike scrollIntoView, this does not scroll the page around a frame. */
+  reveal(block) {
+    if (block) element("story").scrollTop = block.offsetTop;
+  }
+
+  showProgress({ pageNumber, pageCount }) {
+    setText(element("page-number"), `${pageNumber} of ${pageCount}`);
+    const dots = Array.from({ length: pageCount }, (_, position) => create("i", { className: position < pageNumber ? "read" : "" }));
+    element("dots").replaceChildren(...dots);
+  }
+}

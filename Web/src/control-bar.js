@@ -1,0 +1,19 @@
+import { keepFocusOut, showButtons } from "./buttons.js";
+import { element, setText } from "./dom.js";
+
+/** The buttons that stand in for keys. The screen supplies most of them, and they change with what it is showing. */
+export class ControlBar {
+  constructor(send, keyboard) {
+    this.send = send;
+    element("slower").onclick = () => send("action", "slower");
+    element("faster").onclick = () => send("action", "faster");
+    element("type").onclick = () => keyboard.showField();
+    keepFocusOut(element("bar"));
+  }
+
+  follow({ controls, mode, speed }) {
+    showButtons(element("controls"), controls, this.send);
+    setText(element("speed-value"), speed);
+    if (element("bar").dataset.mode !== mode) element("bar").dataset.mode = mode;
+  }
+}
