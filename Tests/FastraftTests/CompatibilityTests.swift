@@ -63,6 +63,7 @@ import Testing
     arguments: [
       ("f82a46a", "cluster", 2803, [2707, 2065, 2064, 627], [84, 64, 64, 19]),
       ("cd5349e2", "data", 915, [721, 850, 650, 220], [21, 26, 20, 6]),
+      ("0fb69db9", "data", 867, [715, 819, 639, 214], [22, 25, 19, 6]),
     ])
   func recordings(release: String, archive: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack("fastraft-data", of: release, archive: archive)
@@ -74,7 +75,8 @@ import Testing
   }
 
   /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token.
-  @Test("Tokens with optional settings replay unchanged") func tokensWithSettings() throws {
+  @Test("Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8)])
+  func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
         let token: String
@@ -84,18 +86,21 @@ import Testing
 
       let tokens: [Token]
     }
-    _ = try unpack("fastraft-data", of: "cd5349e2", archive: "data")
+    _ = try unpack("fastraft-data", of: release, archive: "data")
     let tokens = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: files.file("expected.json"))).tokens
-    #expect(tokens.count == 5)
+    #expect(tokens.count == count)
     for stored in tokens {
-      #expect(try output(of: ["share", "--open", stored.token]).split(separator: "\n").count == stored.commands.count + 2)
+      let lines = try output(of: ["share", "--open", stored.token]).split(separator: "\n")
+      #expect(lines.count { !$0.hasPrefix("given ") } == stored.commands.count + 2)
       try files.write(stored.scenario, to: "scenario")
       #expect(try output(of: ["share", files.file("scenario").path]) == stored.token + "\n")
     }
   }
 
-  @Test("A trace that a released build exported still passes its checks") func trace() throws {
-    _ = try unpack("fastraft-data", of: "cd5349e2", archive: "data")
-    #expect(try output(of: ["open", files.file("run.trace").path, "--check"]).contains("5 nodes, 569 events: no violation found"))
+  @Test("A trace that a released build exported still passes its checks", arguments: [("cd5349e2", 569), ("0fb69db9", 578)])
+  func trace(release: String, eventCount: Int) throws {
+    _ = try unpack("fastraft-data", of: release, archive: "data")
+    #expect(
+      try output(of: ["open", files.file("run.trace").path, "--check"]).contains("5 nodes, \(eventCount) events: no violation found"))
   }
 }
