@@ -6,7 +6,7 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
   case outputIsNotATerminal
   /// `TERM` is unset or empty.
   case typeNotSet
-  /// `TERM` has no terminfo entry.
+  /// Neither `TERM` nor its fallback has a terminfo entry.
   case typeUnknown(String)
   /// The terminal has no cursor addressing, for example `dumb`.
   case typeCannotBeDrawnOn(String)
@@ -19,7 +19,7 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
     case .outputIsNotATerminal: "standard output is not a terminal; the interactive screen needs a terminal to draw on"
     case .typeNotSet: "TERM is not set; set it to the terminal's type, such as xterm-256color"
     case .typeUnknown(let name):
-      "TERM is '\(Self.shown(name))', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"
+      "TERM is '\(Self.shown(name))', which is not in the terminfo database; install its entry, or that of xterm-256color"
     case .typeCannotBeDrawnOn(let name):
       "TERM is '\(Self.shown(name))', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color"
     case .cannotBeSetUp(let name): "cannot initialize the terminal with TERM set to '\(Self.shown(name))'"

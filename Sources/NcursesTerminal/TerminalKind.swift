@@ -7,11 +7,15 @@ struct TerminalKind {
   var depth: ColorDepth
   var colors: ColorNumbers
 
+  /// A terminal without a terminfo entry is usually newer than the database, and such terminals emulate xterm.
+  private static let fallbackType: String = "xterm-256color"
+
   /// Looks up `TERM`. If 24-bit colour is wanted, prefers a direct-colour entry for the same terminal.
   init(environment: (String) -> String?, choice: ColorChoice) throws(TerminalError) {
-    guard let type = environment("TERM"), !type.isEmpty else { throw .typeNotSet }
+    guard let requested = environment("TERM"), !requested.isEmpty else { throw .typeNotSet }
+    let type = terminal_describe(requested).is_known ? requested : Self.fallbackType
     let description = terminal_describe(type)
-    guard description.is_known else { throw .typeUnknown(type) }
+    guard description.is_known else { throw .typeUnknown(requested) }
     guard description.can_be_drawn_on else { throw .typeCannotBeDrawnOn(type) }
     name = type
     colors = ColorNumbers(count: Int(description.color_count), isDirect: description.is_direct_color)

@@ -85,7 +85,7 @@ struct ManualCommand: ParsableCommand {
 
   private static func addPlaces(to page: inout RoffPage) {
     page.section("environment")
-    page.item("TERM, COLORTERM", "The type of the terminal, and whether it shows 24-bit colour.")
+    page.item("TERM, COLORTERM", "The type of the terminal, and whether it shows 24-bit colour. An unknown type means xterm-256color.")
     page.item("NO_COLOR", "If set and not empty, disables colour. --color overrides it.")
     page.item("LC_ALL, LC_CTYPE, LANG", "If the locale is not UTF-8, only ASCII characters are drawn.")
     page.item("XDG_CONFIG_HOME, HOME", "The base directory of your configuration and themes.")

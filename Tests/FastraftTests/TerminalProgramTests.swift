@@ -85,7 +85,6 @@ struct TerminalProgramTests {
   @Test(
     "An unusable terminal gets a one-line error and status 2, and nothing is drawn",
     arguments: [
-      ("nonsense", "TERM is 'nonsense', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"),
       (
         "dumb",
         "TERM is 'dumb', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color; "

@@ -104,7 +104,7 @@ struct TerminalSessionTests {
     "The colour depth is limited by both the option and the terminal",
     arguments: [
       ("auto", [:], "indexed256"), ("auto", ["NO_COLOR": "1"], "monochrome"), ("16", ["NO_COLOR": "1"], "ansi16"),
-      ("never", [:], "monochrome"),
+      ("never", [:], "monochrome"), ("auto", ["TERM": "xterm-ghostty"], "indexed256"), ("auto", ["TERM": "nonsense"], "indexed256"),
       ("auto", ["TERM": "screen"], "ansi16"), ("auto", ["TERM": "vt100"], "monochrome"), ("always", ["TERM": "vt100"], "monochrome"),
     ])
   func colors(choice: String, environment: [String: String], depth: String) throws {
@@ -141,7 +141,6 @@ struct TerminalSessionTests {
   @Test(
     "An unusable terminal gets a one-line error, and nothing is drawn",
     arguments: [
-      ("nonsense", "TERM is 'nonsense', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"),
       ("dumb", "TERM is 'dumb', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color"),
       ("", "TERM is not set; set it to the terminal's type, such as xterm-256color"),
     ])
