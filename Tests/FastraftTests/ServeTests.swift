@@ -6,6 +6,7 @@ import Testing
   /// Copies a program using a child process. If this process wrote the copy, another test's child could inherit the open file descriptor,
   /// and running the copy would fail with ETXTBSY.
   private func install(_ file: String, as program: String) throws {
+    try FileManager.default.createDirectory(at: URL(filePath: program).deletingLastPathComponent(), withIntermediateDirectories: true)
     let result = try Invocation(program: "/usr/bin/env", arguments: ["install", "-m", "755", file, program]).run()
     try #require(result.status == 0, "\(result.errors)")
   }
@@ -28,6 +29,20 @@ import Testing
     let result = try serve(["--nodes", "3"])
     #expect(result.status == 2 && result.output.isEmpty)
     #expect(result.errors == "fastraft: serve needs fastraft-node, which was not found; run Packaging/install in the source directory\n")
+  }
+
+  @Test(
+    "In a checkout, fastraft-node is found with either build system",
+    arguments: [
+      ".build/arm64-apple-macosx/debug", ".build/out/Products/Debug", ".build-other/x86_64-unknown-linux-gnu/Products/Debug-linux",
+    ])
+  func checkout(directory: String) throws {
+    let files = try TemporaryFiles()
+    let program = files.file("\(directory)/fastraft").path
+    try install(Fastraft.path, as: program)
+    try files.write("#!/bin/sh\necho found\n", to: "script")
+    try install(files.file("script").path, as: files.file("RealNodes/.build/debug/fastraft-node").path)
+    #expect(try Invocation(program: program, arguments: ["serve", "--nodes", "3"]).run().output == "found\n")
   }
 
   @Test("fastraft-node receives all options, and its output and exit status are passed through") func handOver() throws {

@@ -15,17 +15,24 @@ enum NodeExecutable {
     (try? FileManager.default.attributesOfItem(atPath: "\(directory)/fastraft-node"))?[.modificationDate] as? Date ?? .distantPast
   }
 
+  /// The node's build directories in the package whose own build directory contains `directory`. The depth of `directory` depends on the
+  /// build system.
+  private static func nodeBuilds(inPackageAbove directory: URL) -> [String] {
+    let components = directory.path.split(separator: "/")
+    guard let buildPosition = components.lastIndex(where: { $0.hasPrefix(".build") }) else { return [] }
+    let package = components[..<buildPosition].joined(separator: "/")
+    let builds = ["release", "debug"].map { "/\(package)/RealNodes/.build/\($0)" }
+    // Prefer the newer build, because the other one may be outdated or lack TLS.
+    return builds.sorted { buildDate(in: $0) > buildDate(in: $1) }
+  }
+
   private static var candidates: [String] {
     var directories: [String] = []
     // If `argv[0]` has no slash, this executable was found through PATH, which is searched below anyway.
     if CommandLine.arguments[0].contains("/"), let path: UnsafeMutablePointer<CChar> = realpath(CommandLine.arguments[0], nil) {
       defer { free(path) }
       let own: URL = URL(filePath: String(cString: path)).deletingLastPathComponent()
-      // SwiftPM puts executables in .build/SYSTEM/CONFIGURATION, so the package root is three levels up.
-      let package: URL = own.deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-      // Prefer the newer build, because the other one may be outdated or lack TLS.
-      let builds: [String] = ["release", "debug"].map { package.appending(path: "RealNodes/.build/\($0)").path }
-      directories = [own.path] + builds.sorted { buildDate(in: $0) > buildDate(in: $1) }
+      directories = [own.path] + nodeBuilds(inPackageAbove: own)
     }
     directories += (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)
     return directories.map { "\($0)/fastraft-node" }
