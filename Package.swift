@@ -32,6 +32,9 @@ let ncurses: [LinkerSetting] = [
   .linkedLibrary("ncurses", .when(platforms: [.macOS])), .linkedLibrary("ncursesw", .when(platforms: [.linux])),
 ]
 
+/// These cannot be in a header: on Darwin, curses.h is a Clang module, which does not see the macros of the file that includes it.
+let wideCharacters: [CSetting] = ["_GNU_SOURCE", "_XOPEN_SOURCE_EXTENDED", "NCURSES_WIDECHAR"].map { .define($0, to: "1") }
+
 /// The Git commit to embed in the program. Only release scripts set it, so an ordinary build is not invalidated by every new commit.
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
@@ -78,7 +81,7 @@ let program: [Target] = [
   .target(name: "CBuildOrigin", cSettings: commit),
   .target(name: "CBuiltInFiles"),
   .target(name: "CCrashGuard"),
-  .target(name: "CNcurses", linkerSettings: ncurses),
+  .target(name: "CNcurses", cSettings: wideCharacters, linkerSettings: ncurses),
   module("BuiltInFiles", ["CBuiltInFiles"]),
   module("ClusterView", ["Raft"]),
   module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
@@ -136,6 +139,7 @@ let tools: [Target] = [
 ]
 
 let testTargets: [Target] = [
+  .target(name: "FieldReflection", path: "Tests/FieldReflection", swiftSettings: strict),
   .target(
     name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
     swiftSettings: strict),
@@ -157,10 +161,10 @@ let testTargets: [Target] = [
   tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
   tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
   tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
-  tests("RaftTests", ["Raft", "RaftTesting"]),
-  tests("RaftTracesTests", ["RaftTraces", "TestSupport"]),
+  tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),
+  tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
   tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
-  tests("RaftVerificationTests", ["RaftVerification", "TestSupport"]),
+  tests("RaftVerificationTests", ["FieldReflection", "RaftVerification", "TestSupport"]),
   tests("RepositoryTests", ["BuiltInFiles", "Raft", "TestSupport"]),
   tests("TerminalUITests", ["TerminalUI"]),
   tests("TextFormatsTests", ["TextFormats"]),

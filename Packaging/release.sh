@@ -13,6 +13,14 @@ need() {
   command -v "$1" >/dev/null || fail "$1 is not installed; it is in the Debian package $2"
 }
 
+need_linux() {
+  [ "$(uname)" = Linux ] || fail "this script needs Linux and bash 4.4; elsewhere, run it in the Docker image swift:6.3-bookworm"
+}
+
+need_debian() {
+  [ -e /etc/debian_version ] || fail "this script needs Debian or Ubuntu; elsewhere, run it in the Docker image swift:6.3-bookworm"
+}
+
 need_program() {
   [ -x "$1" ] || fail "$1 is missing; build it with Packaging/build-release"
 }

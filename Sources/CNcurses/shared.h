@@ -2,13 +2,7 @@
 #ifndef CNCURSES_SHARED_H
 #define CNCURSES_SHARED_H
 
-#ifndef _GNU_SOURCE
-#define _GNU_SOURCE 1
-#endif
-#ifndef _XOPEN_SOURCE_EXTENDED
-#define _XOPEN_SOURCE_EXTENDED 1
-#endif
-#define NCURSES_WIDECHAR 1
+// Package.swift defines the macros that enable wide characters.
 #include <curses.h>
 #include <wchar.h>
 

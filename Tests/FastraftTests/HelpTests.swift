@@ -88,7 +88,7 @@ struct HelpTests {
       COMP_WORDS=(fastraft "$@") COMP_CWORD=$# COMP_LINE="fastraft $*"
       COMP_POINT=${#COMP_LINE}
       previous=("${COMP_WORDS[@]: -2:1}")
-      _fastraft fastraft "${COMP_WORDS[-1]}" "${previous[0]}"
+      _fastraft fastraft "${COMP_WORDS[COMP_CWORD]}" "${previous[0]}"
       echo "${COMPREPLY[*]}"
       """
     var variables = ProcessInfo.processInfo.environment

@@ -19,7 +19,10 @@ final class TerminalHarness {
 
   /// The path of a program in the tests' build directory.
   static func builtProgram(_ name: String) -> String {
-    URL(fileURLWithPath: ProcessInfo.processInfo.arguments[0]).deletingLastPathComponent().appendingPathComponent(name).path
+    // On macOS, the tests are a bundle in that directory, and the running program is a helper from the toolchain.
+    let bundle = Bundle(for: TerminalHarness.self).bundleURL
+    let tests = bundle.pathExtension == "xctest" ? bundle : URL(filePath: CommandLine.arguments[0])
+    return tests.deletingLastPathComponent().appending(path: name).path
   }
 
   /// A private directory, which is also the program's home and configuration directory.
@@ -33,7 +36,8 @@ final class TerminalHarness {
     width: Int = 120, height: Int = 36, term: String = "tmux-256color", locale: String = "C.UTF-8", environment: [String: String] = [:],
     style: String = "default"
   ) throws {
-    directory = FileManager.default.temporaryDirectory.appendingPathComponent("fastraft-terminal-\(UUID().uuidString)")
+    // macOS limits the path of tmux's socket to 104 bytes, and its temporary directory alone takes half of that.
+    directory = URL(filePath: "/tmp/fastraft-terminal-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
     let configuration =
       "set -g default-terminal \"\(term)\"\nset -g status off\nset -g set-clipboard on\nset -g escape-time 0\nset -g exit-empty on\n"

@@ -1,17 +1,15 @@
-@_spi(Reflection) import Swift
+import FieldReflection
 
 /// Mutates a stored property, even a private one, in order to build an invalid state.
 ///
 /// - Parameter path: The dot-separated names of nested struct fields.
 func tamper<Whole, Field>(_ whole: inout Whole, _ path: String, _ change: (inout Field) throws -> Void) throws {
-  var (offset, type): (Int, Any.Type) = (0, Whole.self)
+  var offset = 0
+  var type: Any.Type = Whole.self
   for name in path.split(separator: ".") {
-    let isMissing = _forEachField(of: type) { fieldName, fieldOffset, fieldType, _ in
-      guard String(cString: fieldName) == name else { return true }
-      (offset, type) = (offset + fieldOffset, fieldType)
-      return false
-    }
-    precondition(!isMissing, "there is no field \(name)")
+    guard let field = FieldLayout.all(of: type).first(where: { $0.name == name }) else { preconditionFailure("there is no field \(name)") }
+    offset += field.offset
+    type = field.type
   }
   precondition(type == Field.self, "\(path) is a \(type)")
   try withUnsafeMutablePointer(to: &whole) {

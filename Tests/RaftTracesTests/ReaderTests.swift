@@ -7,7 +7,6 @@ import Testing
 @Suite("Reading traces")
 struct ReaderTests {
   private static let event = #"{"node": 1, "event": "state", "term": 7}"#
-  private static let example = SourceTree.root.appending(path: "../shared/etcd-raft/traces/example.ndjson").standardized.path
 
   private static let outputs: [[UInt8]] = [
     Array("\u{1B}[32m12:00 x_test.go:4: @raft \(event)\u{1B}[0m\r\n".utf8), Array("\u{FEFF}\(event)\n".utf8),
@@ -75,9 +74,9 @@ struct ReaderTests {
 
   @Test(
     "etcd/raft's example passes, and ambiguous receives are reported",
-    .enabled(if: FileManager.default.fileExists(atPath: example), "no ../shared/etcd-raft"))
+    .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to a checkout of it"))
   func etcd() throws {
-    let text = try String(contentsOfFile: Self.example, encoding: .utf8)
+    let text = try #require(TranscriptData.exampleTrace)
     let run = try #require(try TraceReader.runs(in: text).first)
     let view = run.view(at: run.stepCount, indexes: 129...129)
     #expect(run.findings.isEmpty && run.nodeNames == (1...10).map(String.init) && view.leader == 2 && view.lastIndex == 129)

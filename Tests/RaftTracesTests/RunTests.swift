@@ -9,7 +9,7 @@ struct RunTests {
   private static let second = "start; elect 2 1"
   private static let crashes = "0 crash; 1 crash; 2 crash"
   private static let restarts = "0 restart; 1 restart; 2 restart"
-  private static let cases = SourceTree.root.appending(path: "../shared/trace-cases").standardized.path
+  private static let recordings = SourceTree.root.appending(path: "../shared/trace-cases").standardized.path
 
   private static let outputs: [(Script, Int)] = [
     ("\(first); \(second)", 2), ("\(first); \(crashes); \(second)", 2), ("elect 0 1; elect 1 2; elect 2 1", 2),
@@ -124,12 +124,27 @@ struct RunTests {
     #expect(run.firstViolation.map { run.location(of: $0.step).line } == 3)
   }
 
-  @Test("The shared examples get the expected status and line", .enabled(if: FileManager.default.fileExists(atPath: cases), "no ../shared"))
-  func examples() throws {
-    for row in try String(contentsOfFile: Self.cases + "/expected.tsv", encoding: .utf8).split(separator: "\n").dropFirst() {
+  /// The traces are model-written reductions of real failures, and their verdicts are model-labelled.
+  @Test("The examples get the expected status and line") func examples() throws {
+    try expectVerdicts(in: SourceTree.root.appending(path: "Tests/RaftTracesTests/Cases").path)
+  }
+
+  @Test(
+    "Recorded runs of other people's correct programs are not accused",
+    .enabled(if: FileManager.default.fileExists(atPath: recordings), "the recordings are not distributed with fastraft"))
+  func recordedRuns() throws {
+    try expectVerdicts(in: Self.recordings, prefix: "real-")
+  }
+
+  /// Checks the files that `expected.tsv` lists, if their names start with `prefix`.
+  private func expectVerdicts(in directory: String, prefix: String = "") throws {
+    let table = try String(contentsOfFile: directory + "/expected.tsv", encoding: .utf8)
+    let rows = table.split(separator: "\n").dropFirst().filter { $0.hasPrefix(prefix) }
+    try #require(!rows.isEmpty)
+    for row in rows {
       let columns = row.split(separator: "\t")
       var reader = TraceReader(files: ["f"])
-      try reader.read(Array(try Data(contentsOf: URL(filePath: "\(Self.cases)/\(columns[0])"))))
+      try reader.read(Array(try Data(contentsOf: URL(filePath: "\(directory)/\(columns[0])"))))
       var result: String
       do {
         let runs = try reader.checked(isComplete: true).runs

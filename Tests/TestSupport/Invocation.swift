@@ -41,7 +41,7 @@ package struct Invocation {
     let descriptors = files.map { open($0.path, ($0 == files[0] ? O_RDONLY : O_WRONLY | O_CREAT) | O_CLOEXEC, 0o600) }
     defer { for descriptor in descriptors { close(descriptor) } }
     if descriptors.contains(-1) { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
-    let line = (directory.map { ["/usr/bin/env", "-C", $0.path] } ?? []) + [program] + arguments
+    let line = (directory.map { ["/bin/sh", "-c", #"cd "$0" && exec "$@""#, $0.path] } ?? []) + [program] + arguments
     let exit = try Subprogram(line[0], Array(line.dropFirst()), environment: environment, files: descriptors).waitUntilExit()
     let texts = try files.dropFirst().map { String(decoding: try Data(contentsOf: $0), as: UTF8.self) }
     return Result(status: exit.shellStatus, output: texts[0], errors: texts[1])

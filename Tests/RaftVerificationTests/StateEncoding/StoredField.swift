@@ -1,4 +1,4 @@
-@_spi(Reflection) import Swift
+import FieldReflection
 
 /// A type's name without its module, such as `Replica` or `FastProposer.Pending`.
 func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(/Raft[A-Za-z]*\./, with: "") }
@@ -16,19 +16,13 @@ struct StoredField {
 
   /// Returns the fields of a type, flattening the nested structs for which `isFlattened` returns true.
   static func all(of type: Any.Type, isFlattened: (Any.Type) -> Bool) -> [StoredField] {
-    var fields: [StoredField] = []
-    _ = _forEachField(of: type, options: _EachFieldOptions(rawValue: type is AnyClass ? 1 : 0)) { name, offset, type, kind in
-      let field = StoredField(name: fieldName(String(cString: name)), offset: offset, type: type)
-      if kind == .struct && isFlattened(type) {
-        fields += all(of: type, isFlattened: isFlattened).map {
-          StoredField(name: "\(field.name).\($0.name)", offset: offset + $0.offset, type: $0.type)
-        }
-      } else {
-        fields.append(field)
+    FieldLayout.all(of: type).flatMap { layout -> [StoredField] in
+      let field = StoredField(name: fieldName(layout.name), offset: layout.offset, type: layout.type)
+      guard layout.isStruct && isFlattened(field.type) else { return [field] }
+      return all(of: field.type, isFlattened: isFlattened).map {
+        StoredField(name: "\(field.name).\($0.name)", offset: field.offset + $0.offset, type: $0.type)
       }
-      return true
     }
-    return fields
   }
 
   /// Reads the field from the value at `base`.
