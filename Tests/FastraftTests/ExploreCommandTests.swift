@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft explore")
@@ -14,7 +15,8 @@ struct ExploreCommandTests {
   }
 
   @Test(
-    "The output is the same on one, two and three cores, apart from timings", arguments: [[], ["--break", "M12"], ["--states", "300"]])
+    "The output is the same on one, two and three cores, apart from timings",
+    arguments: Sample.take(1, of: [[], ["--break", "M12"], ["--states", "300"]]))
   func jobs(extra: [String]) throws {
     let alone = try Fastraft.run(["explore", "--jobs", "1"] + Self.small + extra)
     #expect(alone.errors == "")

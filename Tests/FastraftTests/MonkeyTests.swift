@@ -14,7 +14,7 @@ struct MonkeyTests {
   private static let eventsPerSeed = 1300
 
   /// For a long run, set `FASTRAFT_MONKEY=10000000`. `FASTRAFT_MONKEY_FIRST` sets the first seed.
-  private static let eventCount = number("FASTRAFT_MONKEY") ?? 200_000
+  private static let eventCount = number("FASTRAFT_MONKEY") ?? Sample.size(8_000, full: 200_000)
   private static let firstSeed = number("FASTRAFT_MONKEY_FIRST") ?? 1
 
   private static func number(_ name: String) -> Int? { ProcessInfo.processInfo.environment[name].flatMap { Int($0) } }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Simulates a user's first five minutes with the built program in a real terminal.
@@ -6,7 +7,7 @@ import Testing
 struct StoryTests {
   @Test(
     "Steps to a fast commit, crashes the leader, recovers, cuts and heals a link, and quits",
-    arguments: [(200, 60), (120, 36), (80, 24)])
+    arguments: Sample.take(1, of: [(80, 24), (120, 36), (200, 60)]))
   func story(width: Int, height: Int) throws {
     let screen = try LiveScreen(width: width, height: height)
     let terminal = screen.terminal

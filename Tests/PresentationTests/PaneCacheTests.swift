@@ -3,6 +3,7 @@ import Presentation
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("The pane cache never changes what is drawn") struct PaneCacheTests {
@@ -57,7 +58,7 @@ import Testing
     }
   }
 
-  private static let seedCount = ProcessInfo.processInfo.environment["FASTRAFT_SEEDS"].flatMap(UInt64.init) ?? 6
+  private static let seedCount = Seeds.count(usual: 6, sample: 1)
 
   @Test("cached frames equal uncached ones for random keys, clicks, steps and sizes")
   func clusters() throws {

@@ -24,7 +24,7 @@ import Testing
 
   @Test func randomRunsWithFaults() throws {
     var shapes: Set<String> = []
-    for seed in Seeds.range(usual: 200) {
+    for seed in Seeds.range(usual: 200, sample: 12) {
       let run = try randomRun(seed: seed)
       var screen = ClusterScreen(run: run)
       screen.use(.etcd)
@@ -35,7 +35,7 @@ import Testing
       let tall = ScreenReader(screen.frame(size: Size(width: 100, height: 10 + run.cluster.network.messages.count + 14), glyphs: .unicode))
       #expect(checkMessages(tall, run.cluster, seed: seed) == 0, "seed \(seed)")
     }
-    #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"])
+    if Sample.isFull { #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"]) }
   }
 
   /// Checks the drawn messages against those in flight, and returns the number that did not fit on the screen.

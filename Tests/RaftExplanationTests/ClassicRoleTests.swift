@@ -112,7 +112,7 @@ import Testing
 
   @Test("A classic cluster is explained without the terms and rules of the fast track") func classicWords() throws {
     var cited: Set<Rule> = []
-    for seed in 1...Seeds.count(usual: 3) {
+    for seed in 1...Seeds.count(usual: 3, sample: 1) {
       var settings = RandomInputs.settings(seed: seed, fastPath: false)
       (settings.preVote, settings.checkQuorum) = (seed % 3 == 0, seed % 2 == 0)
       var run = Run(settings: settings)

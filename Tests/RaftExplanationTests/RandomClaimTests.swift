@@ -116,7 +116,7 @@ struct RandomRun {
     var kinds: [String: Int] = [:]
     // The extra seeds cover removals that take effect in the middle of an event, merged and duplicated messages, a leader that crashes as
     // it commits, and a voter that changes its pre-vote.
-    for seed in Array(Seeds.range(usual: 6)) + [95, 259, 342, 450, 454, 617, 860, 947] {
+    for seed in Array(Seeds.range(usual: 6, sample: 1)) + [95, 259, 342, 450, 454, 617, 860, 947] {
       var random = RandomRun(kind, seed: seed)
       for _ in 1...120 {
         let before = random.run.cluster
@@ -127,7 +127,7 @@ struct RandomRun {
       }
     }
     // Claims are classified by kind only for seeds up to 20, so skip this check unless the seeds start at 1.
-    if Seeds.range(usual: 6).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
+    if Seeds.range(usual: 6, sample: 1).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
     print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }
 
@@ -138,7 +138,7 @@ struct RandomRun {
     var (answers, remedies) = (0, 0)
     // The extra seeds cover advice that depends on timing, a read through a removed leader, an election that needs two campaigns,
     // and a winner that loses its own entry.
-    for seed in Array(Seeds.range(usual: 8)) + [187, 333, 432, 552] {
+    for seed in Array(Seeds.range(usual: 8, sample: 1)) + [187, 333, 432, 552] {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }
       for claim in random.run.cluster.waitingRequests(countMax: .max).claims.joined() where !claim.holds(in: random.run.cluster) {
@@ -153,7 +153,8 @@ struct RandomRun {
         }
       }
     }
-    #expect(remedies > 0 && witness.counts["claims", default: 0] > answers)
+    if Sample.isFull { #expect(remedies > 0) }
+    #expect(witness.counts["claims", default: 0] > answers)
     print("\(kind): \(answers) answers, \(witness.counts["claims", default: 0]) claims, \(remedies) remedies")
   }
 }

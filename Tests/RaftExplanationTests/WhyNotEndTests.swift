@@ -120,7 +120,7 @@ import Testing
   @Test("Every answer holds in random runs") func random() {
     var witness = AnswerWitness()
     // Seed 196 covers the case in which a voter is about to learn which node is the leader.
-    for seed in [196] + Seeds.range(usual: 4) {
+    for seed in [196] + Seeds.range(usual: 4, sample: 1) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)
       var run = Run(settings: settings)

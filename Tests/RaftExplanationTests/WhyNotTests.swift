@@ -124,7 +124,7 @@ import Testing
     var wayCount = 0
     var kinds: [String: Int] = [:]
     // With seeds 76 and 430, a deposed leader can still commit.
-    for seed in [76, 430] + Seeds.range(usual: 12) {
+    for seed in [76, 430] + Seeds.range(usual: 12, sample: 1) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       for event in 0..<140 {

@@ -74,7 +74,7 @@ struct TraceRoundTripTests {
 
   @Test("Random schedules with slow disks, snapshots and membership changes cause no false positives", arguments: [false, true])
   func random(isFast: Bool) throws {
-    for seed in Seeds.range(usual: 12) {
+    for seed in Seeds.range(usual: 12, sample: 2) {
       var schedule = RandomSchedule(seed: seed, fastPath: isFast)
       var run = Run(settings: schedule.cluster.settings)
       schedule.run(eventCount: 400)

@@ -102,7 +102,7 @@ extension Trait where Self == ConditionTrait {
 
   @Test(
     "The logs stay complete under random faults",
-    arguments: 1...(ProcessInfo.processInfo.environment["FASTRAFT_SEEDS"].flatMap { UInt64($0) } ?? 6))
+    arguments: 1...Seeds.count(usual: 6, sample: 1))
   func wholeLogsUnderFaults(seed: UInt64) throws {
     var schedule = RandomSchedule(seed: seed, fastPath: seed % 4 > 0)
     schedule.run(eventCount: 400)

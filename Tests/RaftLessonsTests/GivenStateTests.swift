@@ -85,7 +85,7 @@ import Testing
 
   @Test("No schedule from an accepted state breaks a safety property") func noFalseAlarms() throws {
     var accepted = 0
-    for seed in 1...Seeds.count(usual: 2000) {
+    for seed in 1...Seeds.count(usual: 2000, sample: 200) {
       var ordinal: UInt64 = 0
       func draw(_ count: Int) -> Int {
         ordinal += 1
@@ -118,6 +118,6 @@ import Testing
       }
       try #require(cluster.violations == [], "\(settings.header)")
     }
-    #expect(accepted > 200)
+    #expect(accepted > Sample.size(10, full: 200))
   }
 }

@@ -77,7 +77,7 @@ private struct Respeller {
   @Test(arguments: BuiltInScenario.all.map(\.name)) func scenarios(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     let clean = try builtIn.scenario()
-    for seed in 1...Seeds.count(usual: 12) {
+    for seed in 1...Seeds.count(usual: 12, sample: 2) {
       var respeller = Respeller(seed: seed)
       let respelt = try Scenario.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)")
       #expect(respelt.text == clean.text && respelt.steps.map(\.line) == clean.steps.map(\.line) && respelt.warnings == [], "seed \(seed)")
@@ -88,10 +88,10 @@ private struct Respeller {
     }
   }
 
-  @Test(arguments: BuiltInLesson.all.map(\.name)) func lessons(name: String) throws {
+  @Test(arguments: Sample.take(4, of: BuiltInLesson.all.map(\.name))) func lessons(name: String) throws {
     let builtIn = try #require(BuiltInLesson.named(name))
     let clean = try LessonPlayback(try builtIn.lesson(), file: name)
-    for seed in 1...Seeds.count(usual: 3) {
+    for seed in 1...Seeds.count(usual: 3, sample: 1) {
       var respeller = Respeller(seed: seed)
       let respelt = try LessonPlayback(try Lesson.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)"), file: name)
       #expect(respelt.run.journalText() == clean.run.journalText() && respelt.claimCount == clean.claimCount, "seed \(seed)")

@@ -1,20 +1,16 @@
 import Foundation
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 /// Reads an override from the environment. `FASTRAFT_SEEDS=1000` runs 1000 seeds instead of 100, and `FASTRAFT_FIRST_SEED=5000` sets the
 /// first seed.
-private func number(_ name: String, default usual: UInt64) -> UInt64 {
-  ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) ?? usual
-}
-
 @Suite("Random schedules") struct RandomScheduleTests {
   @Test("No schedule of loss, duplication, reordering, cuts, partitions and crashes breaks a safety property or stalls the cluster")
   func schedulesAreSafeAndLive() {
-    let first = number("FASTRAFT_FIRST_SEED", default: 1)
     var coverage = Coverage()
-    for seed in first..<first + number("FASTRAFT_SEEDS", default: 100) {
+    for seed in Seeds.range(usual: 100, sample: 8) {
       var schedule = RandomSchedule(seed: seed)
       schedule.run(eventCount: 1000)
       coverage.add(schedule.coverage)
@@ -23,6 +19,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
         Issue.record("seed \(seed), \(schedule.cluster.settings.nodeCount) nodes, event \(schedule.inputs.count): \(failure)\n\(text)")
       }
     }
+    guard Sample.isFull else { return }
     print(coverage)
     // Guard against a vacuous pass. Situations that are too rare to occur in so few seeds are left to `fastraft soak`.
     let rare: Set<Sometimes> = [.leaderRemoved, .snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]

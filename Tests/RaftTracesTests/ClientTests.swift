@@ -19,7 +19,7 @@ struct ClientTests {
   @Test("The linearizability check agrees with brute force, and reports a minimal set of offending reads")
   func random() {
     var violations = 0
-    for seed in Seeds.range(usual: 600) {
+    for seed in Seeds.range(usual: 600, sample: 100) {
       var random = SplitMix(seed)
       var times = Array(0..<12).shuffled(using: &random)[...]
       let operations = (0..<6).map { number -> KeyOperation in
@@ -42,7 +42,7 @@ struct ClientTests {
       #expect(!isLinearizable(culprits), "seed \(seed)")
       for get in culprits where get.kind == .get { #expect(isLinearizable(culprits.filter { $0.number != get.number }), "seed \(seed)") }
     }
-    let percent: Int = violations * 100 / Int(Seeds.count(usual: 600))
+    let percent: Int = violations * 100 / Int(Seeds.count(usual: 600, sample: 100))
     #expect((10...90).contains(percent))
   }
 

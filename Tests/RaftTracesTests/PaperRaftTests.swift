@@ -13,7 +13,7 @@ struct PaperRaftTests {
   @Test("A correct implementation gets no false positives, whatever its logging style", arguments: 0..<4)
   func correct(part: UInt64) throws {
     var (committing, accused) = (0, 0)
-    let seeds = Seeds.range(usual: 1000).filter { $0 / 4 % 4 == part }
+    let seeds = Seeds.range(usual: 1000, sample: 64).filter { $0 / 4 % 4 == part }
     for seed in seeds where accused < 4 {
       let raft = PaperRaft(seed: seed, actionCount: 200)
       let style = seed % 4 == 1 ? PrintStyle() : PrintStyle(seed: seed)
@@ -30,8 +30,9 @@ struct PaperRaftTests {
 
   @Test("The report names the rule and the line of a planted bug", arguments: PaperRaft.Bug.allCases)
   func planted(bug: PaperRaft.Bug) throws {
+    let wanted = Sample.size(3, full: 25)
     var shown = 0
-    for seed: UInt64 in 1...3000 where shown < 25 {
+    for seed: UInt64 in 1...3000 where shown < wanted {
       let raft = PaperRaft(seed: seed, bug: bug, actionCount: 400)
       guard raft.steps.contains(where: \.deviates) else { continue }
       var style = PrintStyle()
@@ -50,7 +51,7 @@ struct PaperRaftTests {
       #expect(rule == Self.rules[bug] && step.deviates, "seed \(seed): \(TraceReport.details(of: finding, in: run).prefix(2))")
       shown += 1
     }
-    #expect(shown == 25)
+    #expect(shown == wanted)
   }
 
   @Test("Damaged lines cause no false positives")

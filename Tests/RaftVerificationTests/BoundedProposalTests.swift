@@ -2,6 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 /// Each story is also run with the four earlier settings alone, to show that it needs `bound-proposals`.
@@ -51,7 +52,10 @@ import Testing
     return (nil, noopCount(cluster))
   }
 
-  @Test("A distant follower of a busy leader waits at most twice as long as in classic Raft") func busyLeader() throws {
+  @Test(
+    "A distant follower of a busy leader waits at most twice as long as in classic Raft",
+    .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func busyLeader() throws
+  {
     let classic = try #require(try waitUnderLoad("classic").milliseconds)
     for settings in ["tuned", "tuned yields"] {
       let tuned = try waitUnderLoad(settings)
@@ -125,7 +129,8 @@ import Testing
     #expect(DifferentialTrial(seed: seed, nodeCount: 3).failure == nil)
   }
 
-  @Test("A search catches a node that overwrites a stale slot") func staleSlotOverwritten() throws {
+  @Test("A search catches a node that overwrites a stale slot", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+  func staleSlotOverwritten() throws {
     let mutant = try #require(Mutant.named("staleSlotOverwritten"))
     #expect(MutantTrial.search(mutant, statesMax: 40_000)?.hasPrefix("leader-completeness") == true)
   }

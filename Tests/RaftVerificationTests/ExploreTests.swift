@@ -1,5 +1,6 @@
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 @Suite("Exploring every schedule on the real core")
@@ -42,7 +43,9 @@ struct ExploreTests {
     #expect(again.states == once.states && again.transitions > once.transitions)
   }
 
-  @Test("With an application that lags while a node joins, an exhaustive search finds no violation")
+  @Test(
+    "With an application that lags while a node joins, an exhaustive search finds no violation",
+    .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
   func slowApplication() {
     var bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, change: .promote)

@@ -2,6 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 @Suite("The optional settings in the simulation") struct FastTrackOptionTests {
@@ -93,8 +94,9 @@ import Testing
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
     bounds.options = options
     var explorer = Explorer(bounds: bounds)
-    explorer.explore(states: 100_000)
-    #expect(explorer.report.isExhausted && explorer.report.counterexample == nil && explorer.report.statesFastAhead > 0)
+    explorer.explore(states: Sample.size(1_000, full: 100_000))
+    #expect(explorer.report.counterexample == nil && explorer.report.statesFastAhead > 0)
+    if Sample.isFull { #expect(explorer.report.isExhausted) }
   }
 
   @Test("A search catches an eager leader that counts votes for other values") func eagerMutant() throws {

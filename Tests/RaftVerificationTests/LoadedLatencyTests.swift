@@ -46,7 +46,7 @@ import Testing
 
   @Test("A tuned proposer waits at most twice as long as in classic Raft") func worstProposer() {
     var worst = 0.0
-    for seed in Seeds.range(usual: 8) {
+    for seed in Seeds.range(usual: 8, sample: 1) {
       let classic = longestWaits(seed: seed, isFast: false)
       for (node, wait) in longestWaits(seed: seed, isFast: true) {
         let ratio = Double(wait) / Double(classic[node] ?? 0)

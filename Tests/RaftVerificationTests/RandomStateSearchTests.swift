@@ -2,6 +2,7 @@ import Foundation
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 /// Combines random and exhaustive testing. A random schedule reaches deep states but follows only one path, while an exhaustive search
@@ -40,9 +41,8 @@ struct RandomStateSearchTests {
 
   @Test("No violation is found")
   func nothingBreaks() throws {
-    let first = number("FASTRAFT_FIRST_SEED", usual: 1)
     var states = 0
-    for seed in first..<first + number("FASTRAFT_SEEDS", usual: 30) {
+    for seed in Seeds.range(usual: 30, sample: 8) {
       let run = try #require(self.run(seed: seed, eventCount: 40 + Int(seed % 16) * 20))
       let report = search(from: run, states: Int(number("FASTRAFT_STATES", usual: 150)))
       states += report.states

@@ -1,5 +1,6 @@
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 @Suite("Exploring on several cores")
@@ -14,7 +15,7 @@ struct SeveralCoresTests {
 
   @Test(
     "One, two and three cores visit the same states and find the same counterexample",
-    arguments: [[], ["M9"], ["M22b-stored"], ["M7"]])
+    arguments: Sample.take(1, of: [[], ["M9"], ["M22b-stored"], ["M7"]]))
   func sameReport(mutants: [String]) {
     let bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: mutants.isEmpty ? 2 : 3, crashesMax: mutants.isEmpty ? 0 : 1, compactionsMax: 0)

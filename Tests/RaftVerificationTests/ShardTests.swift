@@ -2,6 +2,7 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 import Synchronization
+import TestSupport
 import Testing
 
 @Suite("Shards search one space together") struct ShardTests {
@@ -45,7 +46,9 @@ import Testing
     return try shards[0].report()
   }
 
-  @Test("They visit the same states as an in-memory search, however often they are killed", arguments: [(1, Int.max), (3, .max), (2, 17)])
+  @Test(
+    "They visit the same states as an in-memory search, however often they are killed",
+    arguments: Sample.take(1, of: [(2, 17), (1, Int.max), (3, .max)]))
   func sameStates(count: Int, writesPerLife: Int) throws {
     var explorer = Explorer(bounds: bounds)
     let shared = try search(count: count, writesPerLife: writesPerLife, explorer.shard)
@@ -55,7 +58,9 @@ import Testing
     #expect(files.contents.withLock { $0.keys.allSatisfy { $0.hasPrefix("hashes") || $0.hasPrefix("shard") } })
   }
 
-  @Test("They find the same counterexample", arguments: [("M9", Granularity.macroSteps), ("M10", .macroSteps), ("M12", .singleMessages)])
+  @Test(
+    "They find the same counterexample",
+    arguments: Sample.take(1, of: [("M9", Granularity.macroSteps), ("M10", .macroSteps), ("M12", .singleMessages)]))
   func sameCounterexample(name: String, granularity: Granularity) throws {
     var bounds = bounds
     if granularity == .singleMessages { bounds.crashesMax = 0 }

@@ -1,6 +1,7 @@
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 @Suite("Exploring by single messages")
@@ -37,7 +38,7 @@ struct SingleMessageTests {
 
   @Test(
     "A disabled rule yields a scenario with the same violation, which is safe with the rule enabled",
-    arguments: [("M12", 3, 2), ("M2", 3, 2), ("M1", 4, 1)])
+    arguments: Sample.take(1, of: [("M12", 3, 2), ("M2", 3, 2), ("M1", 4, 1)]))
   func mutantIsFound(name: String, nodeCount: Int, values: Int) throws {
     let mutant = try #require(Mutant.named(name))
     let bounds = ExplorationBounds(

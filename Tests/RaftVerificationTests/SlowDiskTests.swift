@@ -1,6 +1,7 @@
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 /// R18: a vote request is only sent once the candidate's term, vote and log are durable. Otherwise a candidate that crashes before its
@@ -28,7 +29,8 @@ struct SlowDiskTests {
     return explorer.report
   }
 
-  @Test("A vote granted before a crash elects a candidate that has since lost a committed value", arguments: [true, false])
+  @Test(
+    "A vote granted before a crash elects a candidate that has since lost a committed value", arguments: Sample.take(1, of: [true, false]))
   func firstForm(classic: Bool) throws {
     let found = try #require(explore(bounds(classic: classic), Self.withoutRule).counterexample)
     #expect(found.violation.property == .leaderCompleteness)
@@ -39,7 +41,9 @@ struct SlowDiskTests {
     try replay(found, bounds(classic: classic), "leader-completeness")
   }
 
-  @Test("In a cluster of three, a leader whose own vote was never durable leads the same term again with a different log")
+  @Test(
+    "In a cluster of three, a leader whose own vote was never durable leads the same term again with a different log",
+    .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
   func secondForm() throws {
     let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
     #expect(twice.violation.description.contains("S2 leads term 2 twice, with ‘3x’ at index 3 before a restart and nothing after it"))
@@ -72,7 +76,7 @@ struct SlowDiskTests {
     #expect(runner.run.cluster.violations.contains { $0.checker == checker })
   }
 
-  @Test("With R18 enabled, the search finds no violation", arguments: [true, false])
+  @Test("With R18 enabled, the search finds no violation", arguments: Sample.take(1, of: [true, false]))
   func safe(classic: Bool) {
     var bounds = bounds(classic: classic)
     bounds.userIndexMax = 2
@@ -92,7 +96,7 @@ struct SlowDiskTests {
     every.delaysEveryWrite = true
     let found = try #require(explore(every, Self.withoutRule, [.leaderCompleteness]).counterexample)
     #expect(found.schedule.count { $0.step.kind != .persist } >= 8)
-    let safe = explore(every, [], statesMax: 6_000)
+    let safe = explore(every, [], statesMax: Sample.size(500, full: 6_000))
     #expect(safe.counterexample == nil)
   }
 

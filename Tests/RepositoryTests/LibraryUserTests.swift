@@ -15,8 +15,8 @@ import Testing
     return text
   }
 
-  /// Commits a copy of the working tree to a new repository. Returns the documented package dependency, pointed at that repository.
-  private func dependency(in directory: URL) throws -> String {
+  /// Commits a copy of the working tree to a new repository. Returns the documented manifest, pointed at that repository.
+  private func manifest(in directory: URL) throws -> String {
     let repository = directory.appending(path: "remote/fastraft")
     try FileManager.default.createDirectory(at: repository, withIntermediateDirectories: true)
     for name in ["Package.swift", "Sources", "Tests", "Tools", "Benchmarks/Sources", "Specification", "themes"] {
@@ -26,36 +26,29 @@ import Testing
     }
     let git = ["git", "-C", repository.path, "-c", "user.name=test", "-c", "user.email=test@invalid", "-c", "commit.gpgsign=false"]
     for command in [["init", "-b", "main"], ["add", "."], ["commit", "-qm", "Test"]] { _ = try run(git + command, in: directory) }
-    let line = try #require(try SourceTree.text("Documentation/Installation.md").split(separator: "\n").first { $0.hasPrefix(".package(") })
-    return line.replacing("…/fastraft", with: "file://\(repository.path)").description
+    let documented = try swiftBlock(in: "Documentation/Installation.md", below: "## As a library")
+    return documented.replacing("…/fastraft", with: "file://\(repository.path)")
   }
 
-  /// The first Swift block in the README's section on the library.
-  private func example() throws -> String {
-    let part = try #require(try SourceTree.text("README.md").components(separatedBy: "### Use the library").last)
+  /// The first Swift block below a heading.
+  private func swiftBlock(in page: String, below heading: String) throws -> String {
+    let part = try #require(try SourceTree.text(page).components(separatedBy: heading).last)
     return try #require(part.components(separatedBy: "```swift\n").dropFirst().first?.components(separatedBy: "```").first)
   }
 
   @Test(
     "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
+    .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
     .enabled(if: swift != nil, "there is no swift command"),
     .timeLimit(.minutes(15)))
   func readme() throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "library-user-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
-    try FileManager.default.createDirectory(at: directory.appending(path: "Sources/user"), withIntermediateDirectories: true)
-    let manifest = """
-      // swift-tools-version: 6.2
-      import PackageDescription
-      let package = Package(
-        name: "user", dependencies: [\(try dependency(in: directory))],
-        targets: [
-          .executableTarget(name: "user", dependencies: [.product(name: "Raft", package: "fastraft")])
-        ])
-      """
-    try manifest.write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
-    try example().write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
-    let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "user"], in: directory)
+    try FileManager.default.createDirectory(at: directory.appending(path: "Sources/hello"), withIntermediateDirectories: true)
+    try manifest(in: directory).write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
+    let example = try swiftBlock(in: "README.md", below: "### Use the library")
+    try example.write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
+    let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "hello"], in: directory)
     #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))
     let checkouts = try? FileManager.default.contentsOfDirectory(atPath: directory.appending(path: ".build/checkouts").path)
     #expect(checkouts == ["fastraft"])
@@ -68,8 +61,8 @@ import Testing
       "Config(id: index)", "Config(id: term)", "Entry(term: index)", "Entry(index: node)", "Peer(id: SoftState().leader)", "noNode",
     ]
     let lines = ["import Raft", "let (node, term, index): (NodeID, Term, LogIndex) = (1, 2, 3)"] + mistakes.map { "_ = \($0)" }
-    try lines.joined(separator: "\n").write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
-    let output = try run(["swift", "build", "--disable-dependency-cache", "--product", "user"], in: directory, status: 1)
+    try lines.joined(separator: "\n").write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
+    let output = try run(["swift", "build", "--disable-dependency-cache", "--product", "hello"], in: directory, status: 1)
     let refused = Set(output.matches(of: #/main\.swift:(\d+):\d+: /#).compactMap { Int($0.1) })
     #expect(refused == Set(3...lines.count), "\(output)")
   }

@@ -2,13 +2,14 @@ import Foundation
 
 /// The seeds for randomized tests. `FASTRAFT_SEEDS=1000` overrides the number of seeds, and `FASTRAFT_FIRST_SEED=5000` sets the first one.
 package enum Seeds {
-  package static func count(usual: Int) -> UInt64 {
-    number("FASTRAFT_SEEDS") ?? UInt64(usual)
+  /// Returns `usual` in a full run, and otherwise `sample` if there is one. See ``Sample``.
+  package static func count(usual: Int, sample: Int? = nil) -> UInt64 {
+    number("FASTRAFT_SEEDS") ?? UInt64(Sample.size(sample ?? usual, full: usual))
   }
 
-  package static func range(usual: Int) -> Range<UInt64> {
+  package static func range(usual: Int, sample: Int? = nil) -> Range<UInt64> {
     let first = number("FASTRAFT_FIRST_SEED") ?? 1
-    return first..<first + count(usual: usual)
+    return first..<first + count(usual: usual, sample: sample)
   }
 
   private static func number(_ name: String) -> UInt64? { ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) }

@@ -6,6 +6,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TestSupport
 import Testing
 
 /// Exports values and titles in which every delimiter is surrounded by awkward Unicode scalars: combining marks, prepended characters,
@@ -81,7 +82,7 @@ import Testing
     #expect(tagCount(pages[0]) == tagCount(pages[1]))
   }
 
-  @Test(arguments: delimiters.indices) func pictures(seed: Int) throws {
+  @Test(arguments: Sample.take(4, of: Array(delimiters.indices))) func pictures(seed: Int) throws {
     let value = text(seed: seed)
     let run = try run(value)
     var screen = ClusterScreen(run: run, scenarioTitle: value)

@@ -24,6 +24,8 @@ struct FoundValues {
   private var wrapped: [ObjectIdentifier: [Any]] = [:]
   /// The fields to skip, by type and field name.
   private let skipped: Set<String>
+  /// A cache, because `typeName` is slow.
+  private var typeNames: [ObjectIdentifier: String] = [:]
 
   init(skipping skipped: some Sequence<String>) { self.skipped = Set(skipped) }
 
@@ -38,7 +40,8 @@ struct FoundValues {
         for other in Self.wrapped(value) { wrapped[ObjectIdentifier(Swift.type(of: other)), default: []].append(other) }
       }
     }
-    let name = typeName(type)
+    let name = typeNames[ObjectIdentifier(type)] ?? typeName(type)
+    typeNames[ObjectIdentifier(type)] = name
     for child in Mirror(reflecting: value).children where !skipped.contains("\(name).\(fieldName(child.label ?? ""))") {
       search(child.value)
     }

@@ -1,5 +1,6 @@
 import Foundation
 import RaftVerification
+import TestSupport
 import Testing
 
 /// The search over `MacroStep`s merges states that differ only in names, flow control, or data that can no longer have an effect. If this
@@ -9,7 +10,7 @@ import Testing
     case fast, classic, slowDisks, swap, laterLeader
   }
 
-  private static let stepsMax = ProcessInfo.processInfo.environment["FASTRAFT_STEPS"].flatMap(Int.init) ?? 4
+  private static let stepsMax = ProcessInfo.processInfo.environment["FASTRAFT_STEPS"].flatMap(Int.init) ?? Sample.size(3, full: 4)
 
   @Test(arguments: Mode.allCases) func sameStates(mode: Mode) throws {
     var bounds = ExplorationBounds(

@@ -1,0 +1,17 @@
+import Foundation
+
+/// Slow tests take a small, fixed sample of their cases, unless `FASTRAFT_FULL=1` is set, as it is in CI.
+package enum Sample {
+  package static let isFull: Bool = ProcessInfo.processInfo.environment["FASTRAFT_FULL"] == "1"
+
+  /// For a slow test that has no smaller form.
+  package static let skipReason: String = "slow; FASTRAFT_FULL=1 runs it"
+
+  package static func size(_ sample: Int, full: Int) -> Int { isFull ? full : sample }
+
+  /// Returns `count` evenly spaced cases, or all of them in a full run.
+  package static func take<Case>(_ count: Int, of cases: [Case]) -> [Case] {
+    guard !isFull, count < cases.count else { return cases }
+    return (0..<count).map { cases[$0 * cases.count / count] }
+  }
+}

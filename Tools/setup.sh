@@ -1,0 +1,39 @@
+# shellcheck shell=bash disable=SC2034
+# Shared by Tools/run, Tools/test and the scripts in .ci. It must work with bash 3.2, which macOS has.
+set -euo pipefail
+
+root=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
+
+fail() {
+  echo "$0: $1" >&2
+  exit 2
+}
+
+has() { command -v "$1" >/dev/null; }
+
+# install_packages PACKAGE...: installs Debian packages. It leaves standard input and output to the program that runs next.
+install_packages() {
+  local as_root=(env DEBIAN_FRONTEND=noninteractive)
+  if [ "$(id -u)" -ne 0 ]; then
+    has sudo || fail "run this as root first: apt-get update && apt-get install $*"
+    as_root=(sudo "${as_root[@]}")
+  fi
+  echo "Installing $*"
+  "${as_root[@]}" apt-get update -qq
+  "${as_root[@]}" apt-get install -qq --no-install-recommends "$@" >/dev/null
+} </dev/null >&2
+
+has swift || fail "swift is not installed; see https://www.swift.org/install"
+
+# Every script passes the same options, because a change of options rebuilds everything.
+build_options=(--configuration debug)
+
+if [ "$(uname)" = Linux ]; then
+  if [ ! -e /usr/include/ncurses.h ]; then
+    has apt-get || fail "ncurses.h is missing; install your system's development package for ncurses"
+    install_packages libncurses-dev
+  fi
+  # These only save time. The index cannot be disabled altogether, because SwiftPM discovers tests with it.
+  build_options+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
+  if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
+fi
