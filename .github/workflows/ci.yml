@@ -54,6 +54,19 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@v4
 
+  upgrades:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/test-upgrades
+
   packages:
     runs-on: ubuntu-24.04
     container: swift:6.3-bookworm
@@ -80,7 +93,13 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+      - name: Get etcd/raft's test data
+        uses: actions/checkout@v4
+        with:
+          repository: etcd-io/raft
+          ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          path: .build/etcd-raft
       - run: brew install tmux
-      - run: FASTRAFT_OPTIMIZED=1 swift test
-      - run: swift test --package-path RealNodes
+      - run: FASTRAFT_FULL=1 FASTRAFT_ETCD_DATA="$PWD/.build/etcd-raft" Tools/test
+      - run: Tools/test --package-path RealNodes
       - run: Packaging/install --prefix "$RUNNER_TEMP/prefix"
