@@ -38,6 +38,13 @@ enum FileCalls {
 
   static func remove(_ path: String) { _ = unlink(path) }
 
+  /// Removes a file's name. Its blocks are freed only when the returned descriptor is closed, or at once if it could not be opened.
+  static func removeKeepingOpen(_ path: String) -> Int32? {
+    let file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
+    remove(path)
+    return file < 0 ? nil : file
+  }
+
   /// Returns a file's size in bytes, or nil if the path doesn't exist or is a directory.
   static func size(of path: String) -> Int? {
     var status = stat()

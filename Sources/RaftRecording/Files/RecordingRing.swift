@@ -1,3 +1,4 @@
+import Dispatch
 import Raft
 
 /// One node's rotating recording files. Their total size is bounded by deleting the oldest.
@@ -10,6 +11,8 @@ struct RecordingRing {
   /// The file extension of recordings.
   static let ending = ".frlog"
 
+  /// Frees the blocks of deleted files. That takes time in proportion to their size, so the node's thread must not do it.
+  let discardQueue = DispatchQueue(label: "raft.recorder.discard")
   private let directory: String
   private let prefix: String
   private let bytesMax: Int
@@ -63,7 +66,7 @@ struct RecordingRing {
     var total = files.reduce(0) { $0 + $1.bytes }
     while total > bytesMax && files.count > 1 {
       let oldest = files.removeFirst()
-      FileCalls.remove(path(of: oldest.number))
+      if let deleted = FileCalls.removeKeepingOpen(path(of: oldest.number)) { discardQueue.async { FileCalls.end(deleted) } }
       total -= oldest.bytes
     }
   }
