@@ -11,14 +11,18 @@ struct CounterIncrement {
     var dimensions: [(String, String)] { label.map { [($0, value)] } ?? [] }
   }
 
-  /// Every counter that a decision can increment.
+  /// The one counter that is fed by a `Ready`, not by a decision.
+  static let handovers = Metric(name: "handovers", label: nil, value: "")
+
+  /// Every counter.
   static var allMetrics: [Metric] {
     let reasons: [ClassicReason] = [
       .off, .gateClosed, .windowFull, .proposalsFull(countMax: 0), .confChange, .noLeader, .contention(quiet: 0, caution: 0),
     ]
     let causes: [DecisionCause] = [.overdue(ticks: 0), .classicFollows, .fastTrackClosed, .askedAlone]
     let kinds: [String] = ["vote", "append", "slot", "conf_change", "transfer", "snapshot", "message"]
-    var metrics: [Metric] = ["elections", "leaderships"].map { Metric(name: $0, label: nil, value: "") }
+    var metrics: [Metric] = ["elections", "leaderships", "eager_appends"].map { Metric(name: $0, label: nil, value: "") }
+    metrics.append(handovers)
     metrics += ["fast", "classic"].map { Metric(name: "commits", label: "track", value: $0) }
     metrics += reasons.map { Metric(name: "classic_proposals", label: "reason", value: caseName($0)) }
     metrics += causes.map { Metric(name: "fall_backs", label: "cause", value: caseName($0)) }
@@ -36,6 +40,7 @@ struct CounterIncrement {
     case .committedFast: self.init("commits", "track", "fast")
     case .committedClassic(let from, let to, _): self.init("commits", "track", "classic", amount: to - from)
     case .classicProposed(_, let reason): self.init("classic_proposals", "reason", Self.caseName(reason))
+    case .decided(_, _, _, _, _, _, let cause) where cause == .eager: self.init("eager_appends")
     case .decided(_, _, _, _, _, _, let cause):
       if case .quorum = cause { return nil }
       self.init("fall_backs", "cause", Self.caseName(cause))

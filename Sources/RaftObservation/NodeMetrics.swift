@@ -5,6 +5,7 @@ import Raft
 ///
 /// ```swift
 /// metrics.count(node.takeDecisions())                       // with `Config.recordsDecisions`
+/// metrics.count(handovers: ready.fastHandovers)
 /// metrics.measure(node.basicStatus, node.fastStatus)
 /// ```
 ///
@@ -14,7 +15,9 @@ import Raft
 /// | `raft_leaderships_total` | Terms in which it was the leader |
 /// | `raft_commits_total`, `track` = `fast` or `classic` | Entries committed as leader; an entry may count on both tracks |
 /// | `raft_classic_proposals_total`, `reason` | Proposals that could not use the fast track |
-/// | `raft_fall_backs_total`, `cause` | Indexes decided without a quorum of votes |
+/// | `raft_fall_backs_total`, `cause` | Indexes decided without a quorum of votes, other than eager appends |
+/// | `raft_eager_appends_total` | Indexes that the leader decided at once; they can still commit on the fast track |
+/// | `raft_handovers_total` | Fast proposals that lost their index and continued on the classic track |
 /// | `raft_refusals_total`, `kind` | Rejected votes, appends, fast proposals and other requests |
 /// | `raft_term`, `raft_commit_index`, `raft_applied_index` | The current term, commit index and applied index |
 /// | `raft_unapplied_entries` | Entries that are committed but not yet applied |
@@ -55,6 +58,11 @@ public struct NodeMetrics: Sendable {
     for decision in decisions {
       if let count = CounterIncrement(decision) { counter(for: count.metric).increment(by: count.amount) }
     }
+  }
+
+  /// Counts the fast proposals that a `Ready` has handed over to the classic track.
+  public mutating func count(handovers: [FastHandover]) {
+    if !handovers.isEmpty { counter(for: CounterIncrement.handovers).increment(by: handovers.count) }
   }
 
   private mutating func counter(for metric: CounterIncrement.Metric) -> Counter {

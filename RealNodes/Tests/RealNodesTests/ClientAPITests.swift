@@ -119,10 +119,35 @@ import Testing
       func names(after prefix: String) -> [Substring] {
         text.split(separator: "\n").filter { $0.hasPrefix(prefix) }.map { $0.split(separator: " ")[2] }
       }
-      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 17)
+      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 19)
       #expect(text.contains("raft_refusals_total{node=\"1\",kind=\"vote\"} 0\n"))
       let count = try #require(text.firstMatch(of: #/raft_sync_duration_seconds_count\{node="1"\} ([1-9]\d*)/#)).1
       #expect(text.contains("raft_sync_duration_seconds_bucket{node=\"1\",le=\"+Inf\"} \(count)\n"))
+    }
+  }
+
+  @Test("Eager appends and handovers have their own counters") func fastTrackMetrics() async throws {
+    try await ServerProcesses.with { servers in
+      func total(_ series: String) async throws -> Int {
+        var lines: [Substring] = []
+        for node in 1...3 { lines += try await servers.retryUntilOK(node, "metrics").split(separator: "\n") }
+        let counts = lines.filter { !$0.hasPrefix("#") && $0.contains(series) }.compactMap { Int($0.split(separator: " ")[1]) }
+        try #require(counts.count == 3, "\(series)")
+        return counts.reduce(0, +)
+      }
+      await servers.use(["--fast"])
+      try await servers.start(1...3)
+      try await eventually("a proposal wins its index, and another loses") {
+        for node in 1...3 {
+          for _ in 1...4 { try await servers.retryUntilOK(node, "keys/key", put: "alone") }
+        }
+        await withTaskGroup(of: Void.self) { group in
+          for node in 1...3 { group.addTask { _ = await servers.ask(node, "keys/key", put: "together") } }
+        }
+        return try await min(total("raft_handovers_total"), total("raft_eager_appends_total")) > 0
+      }
+      let overdue = try await total("overdue")
+      #expect(try await total("raft_eager_appends_total") > overdue)
     }
   }
 

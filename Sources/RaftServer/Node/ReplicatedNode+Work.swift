@@ -83,6 +83,7 @@
       try node.storage.write(ready.storageWrite)
       throttle.spend(ready.entries.reduce(0) { $0 + $1.data.count })
       proposals.update(from: ready)
+      metrics.count(handovers: ready.fastHandovers)
       for message in ready.messages where message.to.isLocalThread {
         if message.kind == .storageAppend {
           deliver(writes.add(ready.storageWrite, mustSync: ready.mustSync, responses: message.responses, at: now))
