@@ -12,11 +12,13 @@
 /// log, so a directory that has `lock` but no `log` has lost its log.
 final class DirectoryLock {
   private let directory: String
+  private let isReadOnly: Bool
   private var descriptors: [Int32] = []
   private var hasFile: Bool = false
 
-  init(_ directory: String) throws {
+  init(_ directory: String, isReadOnly: Bool = false) throws {
     self.directory = directory
+    self.isReadOnly = isReadOnly
     let descriptor: Int32 = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     if descriptor < 0 { throw SystemError("open", directory) }
     descriptors.append(descriptor)
@@ -28,10 +30,13 @@ final class DirectoryLock {
   func lockFile() throws {
     if hasFile { return }
     let path: String = "\(directory)/lock"
-    let descriptor: Int32 = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+    let flags: Int32 = isReadOnly ? O_RDONLY : O_RDWR | O_CREAT
+    let descriptor: Int32 = open(path, flags | O_CLOEXEC, 0o600)
     if descriptor < 0 { throw SystemError("open", path) }
     descriptors.append(descriptor)
-    if flock(descriptor, LOCK_EX | LOCK_NB) != 0 {
+    // NFS grants an exclusive lock only to a writer. A shared one still keeps a node out.
+    let kind: Int32 = isReadOnly ? LOCK_SH : LOCK_EX
+    if flock(descriptor, kind | LOCK_NB) != 0 {
       if errno == EWOULDBLOCK { throw LogFileError.inUse(directory: directory) }
       throw SystemError("lock", path)
     }

@@ -14,6 +14,7 @@ import Raft
 /// All copies of a ``WriteAheadLog`` share one instance, and they never write concurrently.
 final class LogDirectory: @unchecked Sendable {
   let path: String
+  private let isReadOnly: Bool
   private let node: NodeID
   private let calls: DiskCalls
   private let lock: DirectoryLock
@@ -28,11 +29,17 @@ final class LogDirectory: @unchecked Sendable {
   var isBroken: Bool { file.permanentError != nil }
   var filePath: String { "\(path)/log" }
 
-  init(_ path: String, node: NodeID, calls: DiskCalls) throws {
+  init(_ path: String, node: NodeID, calls: DiskCalls, isReadOnly: Bool = false) throws {
     self.path = path
+    self.isReadOnly = isReadOnly
     self.node = node
     self.calls = calls
     previous = PreviousLog(directory: path)
+    if isReadOnly {
+      lock = try DirectoryLock(path, isReadOnly: true)
+      file = try LogFile(reading: "\(path)/log")
+      return
+    }
     try Self.create(path, mode: 0o700)
     lock = try DirectoryLock(path)
     if try !Self.hasLog(path) {
@@ -58,7 +65,7 @@ final class LogDirectory: @unchecked Sendable {
     // A crash while the first log is created leaves `log.new`.
     guard name.hasPrefix("log"), name != "log.new" else { return false }
     let opening: [UInt8] = Array(LogFormat.opening.utf8)
-    return (try? LogFile("\(path)/\(name)", isNew: false, calls: .system).read(at: 0, count: opening.count)) == opening
+    return (try? LogFile(reading: "\(path)/\(name)").read(at: 0, count: opening.count)) == opening
   }
 
   func release() { lock.release() }
@@ -72,6 +79,7 @@ final class LogDirectory: @unchecked Sendable {
 
   /// Removes unfinished replacement files and any torn tail, then syncs the log, since the previous process may have died before syncing.
   func recover(byteCount: Int) throws {
+    if isReadOnly { throw SystemError("write", filePath, number: EROFS) }
     try lock.lockFile()
     unlink("\(path)/log.new")
     unlink("\(path)/log.next")

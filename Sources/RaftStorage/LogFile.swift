@@ -30,10 +30,17 @@ final class LogFile {
   var permanentError: SystemError?
 
   /// Opens a file. With `isNew` it is created, or emptied if it exists.
-  init(_ path: String, isNew: Bool, calls: DiskCalls) throws(SystemError) {
+  convenience init(_ path: String, isNew: Bool, calls: DiskCalls) throws(SystemError) {
+    try self.init(path, flags: isNew ? O_RDWR | O_CREAT | O_TRUNC : O_RDWR, calls: calls)
+  }
+
+  /// Opens a file without asking for permission to write.
+  convenience init(reading path: String) throws(SystemError) { try self.init(path, flags: O_RDONLY, calls: .system) }
+
+  private init(_ path: String, flags: Int32, calls: DiskCalls) throws(SystemError) {
     self.path = path
     self.calls = calls
-    descriptor = open(path, O_RDWR | O_CLOEXEC | (isNew ? O_CREAT | O_TRUNC : 0), 0o600)
+    descriptor = open(path, flags | O_CLOEXEC, 0o600)
     if descriptor < 0 { throw SystemError("open", path) }
     byteCount = Int(lseek(descriptor, 0, SEEK_END))
     syncedByteCount = 0

@@ -33,7 +33,7 @@ struct PreviousLog {
   func records(node: NodeID, byteCount: Int) throws -> [LogRecord] {
     func damage(_ reason: String) -> LogFileError { .damaged(file: path, offset: 0, reason: reason) }
     guard access(path, F_OK) == 0 || errno != ENOENT else { throw damage("the first part of the log is missing") }
-    let file: LogFile = try LogFile(path, isNew: false, calls: .system)
+    let file: LogFile = try LogFile(reading: path)
     guard file.byteCount == byteCount else { throw damage("the file has \(file.byteCount) bytes instead of \(byteCount)") }
     var reader: LogReader = try LogReader(file.read(at: 0, count: byteCount), file: path, node: node)
     let records: [LogRecord] = try reader.remainingRecords()

@@ -38,7 +38,7 @@ package struct SnapshotFile: Hashable, Sendable {
 
   /// Reads up to `count` bytes at `offset`.
   package func read(at offset: Int, count: Int, in directory: String) throws -> [UInt8] {
-    try LogFile("\(directory)/\(name)", isNew: false, calls: .system).read(at: offset, count: min(count, byteCount - offset))
+    try LogFile(reading: "\(directory)/\(name)").read(at: offset, count: min(count, byteCount - offset))
   }
 
   /// Checks the file's size and checksum.
@@ -47,7 +47,7 @@ package struct SnapshotFile: Hashable, Sendable {
   package func verify(in directory: String) throws {
     func damage(_ reason: String) -> LogFileError { .damaged(file: "\(directory)/\(name)", offset: 0, reason: reason) }
     let file: LogFile
-    do throws(SystemError) { file = try LogFile("\(directory)/\(name)", isNew: false, calls: .system) } catch {
+    do throws(SystemError) { file = try LogFile(reading: "\(directory)/\(name)") } catch {
       if error.isMissingFile { throw damage("the snapshot is missing") }
       throw error
     }

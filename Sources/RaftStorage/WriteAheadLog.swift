@@ -48,6 +48,14 @@ public struct WriteAheadLog: DurableStorage {
     try LogDirectory.hasLog(path) ? WriteAheadLog(examining: LogDirectory(path, node: node, calls: .system), node: node) : nil
   }
 
+  /// Like ``examine(directory:node:)``, but also works without permission to write, as on a read-only file system. Every write throws.
+  ///
+  /// - Throws: ``LogFileError`` or ``SystemError``.
+  public static func openReadOnly(directory path: String, node: NodeID) throws -> WriteAheadLog? {
+    guard try LogDirectory.hasLog(path) else { return nil }
+    return try WriteAheadLog(examining: LogDirectory(path, node: node, calls: .system, isReadOnly: true), node: node)
+  }
+
   private init(examining directory: LogDirectory, node: NodeID) throws {
     self.directory = directory
     var reader: LogReader = try LogReader(directory.contents(), file: directory.filePath, node: node)

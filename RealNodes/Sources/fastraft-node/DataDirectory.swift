@@ -17,9 +17,9 @@ struct DataDirectory {
   }
 
   /// Opens the log without changing anything. Returns nil if the directory is fit for a new node.
-  func examine() throws -> WriteAheadLog? {
+  func examine(isReadOnly: Bool = false) throws -> WriteAheadLog? {
     let log: WriteAheadLog?
-    do { log = hasUnfinishedRestore && !hasLogFile ? nil : try WriteAheadLog.examine(directory: path, node: node) } catch {
+    do { log = hasUnfinishedRestore && !hasLogFile ? nil : try openLog(isReadOnly: isReadOnly) } catch {
       // The log's first line has no checksum. If this node has run here, the id in that line is damaged or the log is another node's.
       guard case LogFileError.otherNode = error, recordings.contains(where: { $0.hasPrefix("node-\(node).") }) else { throw error }
       throw NodeError("\(error), although node \(node) has run here; the log is damaged or has been replaced", status: .badData)
@@ -30,6 +30,11 @@ struct DataDirectory {
     }
     if log == nil { try requireNoOtherData() }
     return log
+  }
+
+  private func openLog(isReadOnly: Bool) throws -> WriteAheadLog? {
+    if isReadOnly { return try WriteAheadLog.openReadOnly(directory: path, node: node) }
+    return try WriteAheadLog.examine(directory: path, node: node)
   }
 
   private func requireNoOtherData() throws {

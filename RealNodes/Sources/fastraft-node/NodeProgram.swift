@@ -42,6 +42,8 @@ import RaftServer
   @Option(help: "The log size, in bytes, that triggers a snapshot. (default: 64 MiB)") var logBytes: Int?
   @Option(help: "Refuse writes that would make the stored keys and values exceed this many bytes.") var quotaBytes: Int = 1_000_000_000
   @Option(help: "With --id: write a backup of the stopped node's directory to this new file, and exit.") var backup: String?
+  @Flag(help: "With --backup: leave out self-approved entries, which may be abandoned writes but may also have been acknowledged.")
+  var withoutSelfApproved: Bool = false
   @Option(help: "With --id and --members: restore this backup into an empty directory to seed a new cluster, and exit.") var restore:
     String?
   @Flag(help: "Accept fault injection commands on loopback, at the node's port plus 300. They require the token in --token-file.")
@@ -58,6 +60,7 @@ import RaftServer
     if backup != nil && (id == nil || restore != nil) {
       throw ValidationError("--backup requires --id and cannot be combined with --restore")
     }
+    if withoutSelfApproved && backup == nil { throw ValidationError("--without-self-approved requires --backup") }
     if restore != nil && (id == nil || members == nil) { throw ValidationError("--restore requires --id and --members") }
     if id != nil && backup == nil && (members == nil) == (join == nil) {
       throw ValidationError("--id requires either --members (for a new cluster) or --join (for a running one)")
@@ -121,7 +124,7 @@ import RaftServer
     if let nodes { return try await runCluster(LocalCluster(nodeCount: nodes, port: port ?? 7000, directory: data)) }
     guard let id else { return }
     let directory: DataDirectory = DataDirectory(path: data, node: id)
-    if let backup { return try OfflineBackup(directory: directory).write(to: backup) }
+    if let backup { return try OfflineBackup(directory: directory).write(to: backup, includingSelfApproved: !withoutSelfApproved) }
     if let restore { return try OfflineBackup(directory: directory).restore(from: restore, members: memberList()) }
     try await NodeTask(options: self, directory: directory, members: memberList()).run()
   }

@@ -7,14 +7,16 @@ import RaftStorage
 struct OfflineBackup {
   let directory: DataDirectory
 
-  /// Writes a backup to a new file. The node's directory is not changed.
-  func write(to path: String) throws {
-    guard let log: WriteAheadLog = try directory.examine() else {
+  /// Writes a backup to a new file. The node's directory is not changed, and may be read-only.
+  func write(to path: String, includingSelfApproved: Bool) throws {
+    guard let log: WriteAheadLog = try directory.examine(isReadOnly: true) else {
       throw NodeError("\(directory.path): contains no Raft log to back up", status: .badOption)
     }
     if log.truncatedByteCount > 0 { print("ignored \(log.truncatedByteCount) bytes of an incomplete last record") }
     let bytes: [UInt8]
-    do { bytes = try Backup(salvaging: log, stateMachine: KeyValueMachine()).encoded } catch { throw NodeError(error, otherwise: .badData) }
+    do {
+      bytes = try Backup(salvaging: log, stateMachine: KeyValueMachine(), includingSelfApproved: includingSelfApproved).encoded
+    } catch { throw NodeError(error, otherwise: .badData) }
     let file: Int32 = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     if file < 0 { throw NodeError.system(path) }
     defer { close(file) }
@@ -23,6 +25,25 @@ struct OfflineBackup {
       throw NodeError.system(path)
     }
     print("wrote \(path) from a log that ends at index \(log.lastIndex()) in term \(try log.term(at: log.lastIndex()))")
+    let commit: LogIndex = try log.initialState().hardState.commit
+    if commit < log.lastIndex() { print("included the log's entries after index \(commit), which this node did not know to be committed") }
+    report(try Backup.selfApprovedCommands(in: log), areIncluded: includingSelfApproved)
+  }
+
+  private func report(_ commands: [Backup.SelfApprovedCommand], areIncluded: Bool) {
+    if commands.isEmpty { return }
+    let count: String = commands.count == 1 ? "1 self-approved entry" : "\(commands.count) self-approved entries"
+    print(areIncluded ? "included \(count):" : "left out \(count):")
+    for command in commands { print("  index \(command.index): \(summary(of: command.bytes))") }
+    print("Such an entry is either an acknowledged write, or an abandoned one that can overwrite a newer value.")
+    if areIncluded { print("Check these keys after the restore, or leave the entries out with --without-self-approved.") }
+  }
+
+  /// Names a command's key, but not its value, which may be large or secret.
+  private func summary(of bytes: [UInt8]) -> String {
+    guard let command = KeyValueCommand(decoding: bytes[...]) else { return "a command in an older format" }
+    let method: String = command.value == nil ? "DELETE" : "PUT"
+    return "\(method) \(quotedText(command.key))"
   }
 
   /// Builds the log in a subdirectory, and then moves it into place. That subdirectory is created before the backup is read, so a restore

@@ -12,6 +12,14 @@
       public let description: String
     }
 
+    /// A command that a node has received on the fast track, without learning whether the leader chose it.
+    public struct SelfApprovedCommand: Hashable, Sendable {
+      /// The index that it was proposed for.
+      public let index: LogIndex
+      /// The bytes that were passed to ``ReplicatedNode/propose(_:)``.
+      public let bytes: [UInt8]
+    }
+
     private let version: UInt16
     private let snapshot: [UInt8]
 
@@ -32,13 +40,19 @@
 
     /// Creates a backup from the storage of a stopped node. Use this when the cluster has permanently lost its quorum.
     ///
-    /// The backup includes all of the node's entries, even those not known to be committed, because they may have been acknowledged.
+    /// The backup includes all of the node's entries, even those not known to be committed, because they may have been acknowledged. Show
+    /// the operator ``selfApprovedCommands(in:)``, since those may also have been abandoned.
     ///
     /// - Parameters:
     ///   - storage: the node's log.
     ///   - stateMachine: the initial state, used only if the storage has no snapshot.
     /// - Throws: ``Unusable`` if the storage is empty; any error from the storage or the state machine.
     public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine) throws {
+      try self.init(salvaging: storage, stateMachine: stateMachine, includingSelfApproved: true)
+    }
+
+    /// Like ``init(salvaging:stateMachine:)``, but can leave out the ``selfApprovedCommands(in:)``.
+    public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine, includingSelfApproved: Bool) throws {
       if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
       let latest: Snapshot = try storage.snapshot()
       let files: SnapshotStore = SnapshotStore(directory: (storage as? any ServerStorage)?.snapshotDirectory)
@@ -48,7 +62,7 @@
       if storage.lastIndex() > latest.index {
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
-      for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
+      if includingSelfApproved { entries += try Self.slotsFollowingLog(in: storage) }
       // Track the membership with a temporary Raft node, because an upgrade of the state machine version takes effect only if the
       // membership has not changed since the upgrade was proposed.
       let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
@@ -67,6 +81,26 @@
         }
       }
       self.init(version: state.cluster.stateMachineVersion, snapshot: state.machine.snapshot)
+    }
+
+    /// The self-approved commands that ``init(salvaging:stateMachine:)`` applies after the log, in order.
+    ///
+    /// One node's storage cannot tell their outcome. Each may have been committed on the fast track and acknowledged. Or its client may have
+    /// given up, and applying it may then overwrite a newer write.
+    ///
+    /// - Throws: any error from the storage.
+    public static func selfApprovedCommands(in storage: some Storage) throws -> [SelfApprovedCommand] {
+      let commands: [Entry] = try slotsFollowingLog(in: storage).filter { $0.kind == .normal && $0.data.count >= RequestID.byteCount }
+      return commands.map { SelfApprovedCommand(index: $0.index, bytes: Array($0.data[RequestID.byteCount...])) }
+    }
+
+    /// The self-approved entries that follow the log without a gap.
+    private static func slotsFollowingLog(in storage: some Storage) throws -> [Entry] {
+      var slots: [Entry] = []
+      for slot in try storage.initialState().slots where slot.index == storage.lastIndex() + LogIndex(slots.count) + 1 {
+        slots.append(slot)
+      }
+      return slots
     }
 
     /// The backup as bytes.

@@ -1,0 +1,68 @@
+import Foundation
+import Raft
+import RaftStorage
+import Testing
+
+@testable import RaftServer
+@testable import fastraft_node
+
+@Suite("Backups of a stopped node", .serialized, .timeLimit(.minutes(2))) struct OfflineBackupTests {
+  private func entry(_ command: String, at index: LogIndex) -> Entry {
+    Entry(term: 2, index: index, data: RequestID(session: 1, number: index).bytes + command.utf8)
+  }
+
+  private func value(of key: String, inBackup url: URL) throws -> String? {
+    let snapshot = try Data(contentsOf: url).drop { $0 != UInt8(ascii: "\n") }.dropFirst()
+    return try KeyValueMachine(restoring: Array(snapshot)).lookUp(Array(key.utf8)).map { String(decoding: $0.value, as: UTF8.self) }
+  }
+
+  @Test("A backup names its self-approved entries, and can leave them out") func selfApproved() async throws {
+    try await ServerProcesses.with { servers in
+      var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
+      let entries = [entry("key=acknowledged", at: 1), entry("other=appended", at: 2)]
+      let slots = [entry("key=abandoned", at: 3), entry("-two%0Alines", at: 4), entry("key=after a gap", at: 6)]
+      let write = StorageWrite(hardState: HardState(term: 2, commit: 1), entries: entries, slotWrites: slots.map { .insert($0) })
+      try log.write(write, mustSync: true)
+      log.close()
+      let command = ["--id", "1", "--data", servers.data(of: 1).path, "--backup"]
+      let list = "2 self-approved entries:\n  index 3: PUT \"key\"\n  index 4: DELETE \"two\\nlines\"\n"
+
+      let whole = servers.directory.appending(path: "whole")
+      let output = try await servers.run(command + [whole.path]).output
+      #expect(output.contains("included \(list)") && output.contains("entries after index 1"))
+      #expect(try value(of: "key", inBackup: whole) == "abandoned")
+
+      let partial = servers.directory.appending(path: "partial")
+      #expect(try await servers.run(command + [partial.path, "--without-self-approved"]).output.contains("left out \(list)"))
+      #expect(try value(of: "key", inBackup: partial) == "acknowledged")
+      #expect(try value(of: "other", inBackup: partial) == "appended")
+    }
+  }
+
+  @Test("A read-only directory can be backed up", .enabled(if: getuid() != 0 || Shell.has("setpriv"), "root can write to any file"))
+  func readOnly() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let directory = servers.data(of: 1).path
+      let backup = servers.directory.appending(path: "backup")
+      let restriction = getuid() == 0 ? ["setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"] : []
+      let command = restriction + [ServerProcesses.Program.node.path, "--id", "1", "--data", directory, "--backup", backup.path]
+      await servers.use(["--log-bytes", "1024"])
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "keys/big", put: String(repeating: "v", count: 5000))
+      try await eventually("a snapshot") { servers.log(of: 1).contains("saved a snapshot") }
+      #expect(try await Shell.run(command).status == 1, "the node is still running")
+      try await servers.stop(1)
+
+      try await Shell.run(["chmod", "-R", "a-w", directory])
+      let result = try await Shell.run(command)
+      try await Shell.run(["chmod", "-R", "u+w", directory])
+      try #require(result.status == 0, "\(result.output)")
+      #expect(try value(of: "big", inBackup: backup)?.count == 5000)
+
+      let before = try servers.contents(of: servers.data(of: 1))
+      var log = try #require(try WriteAheadLog.openReadOnly(directory: directory, node: 1))
+      #expect(throws: StorageError.self) { try log.saveMetadata([1], mustSync: true) }
+      #expect(try servers.contents(of: servers.data(of: 1)) == before)
+    }
+  }
+}
