@@ -32,6 +32,8 @@
       static let fastTrack: Flags = Flags(rawValue: 2)
       /// The sender's cluster was restored from a backup, and has chosen its generation. See ``GenerationEntry``.
       static let hasGeneration: Flags = Flags(rawValue: 4)
+      /// The sender knows that it has been removed from its cluster. Release 0.4 neither sets nor reads this flag.
+      static let removed = Flags(rawValue: 8)
     }
 
     /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``. Version 2

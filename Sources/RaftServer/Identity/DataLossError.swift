@@ -13,6 +13,12 @@
           + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory")
     }
 
+    /// The error for a node that several nodes outside its cluster remember with another directory.
+    static func outnumbered(_ node: NodeID, by witnesses: [NodeID]) -> DataLossError {
+      let loss: DataLossError = ownState(of: node, evidence: "nodes \(witnesses) remember this node with a different data directory")
+      return DataLossError(description: "\(loss). If those nodes are left over from an earlier cluster, stop them and restart this node")
+    }
+
     /// The error that a node reports when the leader's log is missing an entry that the node has committed.
     static func clusterState(leader: NodeID, index: LogIndex) -> DataLossError {
       DataLossError(

@@ -19,6 +19,11 @@
       }
 
       func connectionRefused(by peer: NodeID, reason: String) { node?.assumeIsolated { $0.connectionRefused(by: peer, reason: reason) } }
+
+      func foreignPeerRefused(_ peer: NodeID, credentials: String) {
+        guard let credentials = Credentials(credentials) else { return }
+        node?.assumeIsolated { $0.weighForeignPeer(peer, credentials) }
+      }
     }
 
     private func credentials(for peer: NodeID) -> Credentials {
@@ -26,6 +31,7 @@
       if runs.confirmedAt == nil { credentials.flags.insert(.provisionalRun) }
       if config.raft.enableFastPath { credentials.flags.insert(.fastTrack) }
       if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
+      if isRemoved { credentials.flags.insert(.removed) }
       return credentials
     }
 
@@ -46,7 +52,8 @@
       try checkRestore(of: peer, credentials)
       // Check the peer's identity first, so that a peer with the wrong data directory cannot stop this node by reporting a false data loss.
       if let objection: String = identity.objection(to: credentials.sender, of: peer) { throw PeerRejection(objection) }
-      if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.loss(accordingTo: memory, of: peer) {
+      try checkWitness(peer, credentials)
+      if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.rollback(accordingTo: memory, of: peer) {
         throw stop(havingLostState: evidence)
       }
       if credentials.sender.stateMachineVersion < state.cluster.stateMachineVersion {
@@ -69,14 +76,13 @@
     }
 
     /// Until both nodes know their generation, the cluster ID cannot tell two restores of one backup apart. A peer that remembers another
-    /// directory for this node then belongs to the other restore, and is no evidence that this node has lost anything.
+    /// directory for this node then belongs to the other restore.
     private func checkRestore(of peer: NodeID, _ credentials: Credentials) throws {
       guard let generation: UInt64 = state.cluster.generation else { return }
       if credentials.level < 2 { throw PeerRejection("this cluster was restored by a later release; upgrade node \(peer)") }
       if generation > 0 && credentials.flags.contains(.hasGeneration) { return }
-      let storageID: UInt64? = credentials.receiver?.identity.storageID
-      let remembersAnother: Bool = storageID != nil && storageID != identity.credentials(for: peer).sender.storageID
-      if remembersAnother || identity.objection(to: credentials.sender, of: peer) != nil {
+      if identity.isOtherDirectory(rememberedIn: credentials) || identity.objection(to: credentials.sender, of: peer) != nil {
+        weighPeerOfOtherRestore(peer, credentials)
         throw PeerRejection("nodes \(config.raft.id) and \(peer) belong to different restores of the same backup")
       }
     }
@@ -178,7 +184,7 @@
     }
 
     @discardableResult
-    private func stop(havingLostState evidence: String) -> DataLossError {
+    func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
       // Save the evidence of data loss. A failed write can be ignored, because the peers will reject this node after a restart anyway.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }

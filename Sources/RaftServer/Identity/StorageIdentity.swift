@@ -52,10 +52,14 @@
       return "node \(peer) has a different data directory than before; an id cannot be reused, so add it with a new one"
     }
 
-    /// Checks this node's storage against what `peer` remembers about this node. If the storage was replaced or rolled back, returns a
-    /// message that describes the mismatch. Returns nil if no mismatch is found.
-    func loss(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
-      if memory.identity.storageID != storageID { return "node \(peer) remembers this node with a different data directory" }
+    /// Whether the sender of `credentials` remembers this node with another storage ID.
+    func isOtherDirectory(rememberedIn credentials: Credentials) -> Bool {
+      guard let memory: Credentials.Memory = credentials.receiver else { return false }
+      return memory.identity.storageID != storageID
+    }
+
+    /// Checks this storage against what `peer` remembers of it. Returns the evidence if the storage was rolled back, and otherwise nil.
+    func rollback(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
       let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)
       if memory.identity.runNumber < firstRunNumber { return nil }
       guard let position: Int = runs.firstIndex(where: { $0.id == memory.identity.runID }) else {

@@ -27,11 +27,21 @@
 
     /// Throws unless the sender of `handshake` may exchange messages with this node.
     func check(_ handshake: Handshake, on channel: any Channel) throws {
-      if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster)) { throw PeerRejection(mismatch) }
+      if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster)) {
+        reportForeignPeer(handshake, on: channel)
+        throw PeerRejection(mismatch)
+      }
       if handshake.to != node { throw PeerRejection("it is trying to reach node \(handshake.to); this is node \(node)") }
       if handshake.from == node { throw PeerRejection("it claims to be node \(node), which is this node") }
       try checkCertificate(of: handshake.from, on: channel)
       try verifier?.check(handshake.credentials, of: handshake.from)
+    }
+
+    private func reportForeignPeer(_ handshake: Handshake, on channel: any Channel) {
+      let isForThisNode: Bool = ClusterID(handshake.cluster).name == cluster.name && handshake.to == node && handshake.from != node
+      let isAuthentic: Bool = options.security?.permits(.node(handshake.from), on: channel) ?? true
+      guard isForThisNode, isAuthentic, let credentials: String = handshake.credentials else { return }
+      verifier?.foreignPeerRefused(handshake.from, credentials: credentials)
     }
 
     func checkCertificate(of peer: NodeID, on channel: any Channel) throws {

@@ -17,6 +17,8 @@
 
     private static let firstDelay: TimeAmount = .milliseconds(20)
     private static let longestDelay: TimeAmount = .seconds(2)
+    /// Shorter than an election timeout, so that a peer that comes back without its data is reached before it campaigns.
+    private static let longestDelayWhileDown: TimeAmount = .milliseconds(250)
 
     private let peer: NodeID
     private let shared: PeerContext
@@ -114,7 +116,9 @@
         .whenComplete { [bound, address] result in
           switch result {
           case .success(let channel): bound.value.startHandshake(on: channel, to: address, isLegacy: isLegacy)
-          case .failure(let error): bound.value.reconnectLater(because: "\(error)")
+          case .failure(let error):
+            bound.value.delay = min(bound.value.delay, PeerLink.longestDelayWhileDown)
+            bound.value.reconnectLater(because: "\(error)")
           }
         }
     }

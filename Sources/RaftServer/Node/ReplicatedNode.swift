@@ -59,6 +59,8 @@
     var identity: StorageIdentity
     var runs: ProvisionalRuns = ProvisionalRuns()
     var refusals: PeerRefusals
+    /// The peers that remember this node with another directory, but are not voters of its cluster.
+    var outsideWitnesses: Set<NodeID> = []
     /// The index at which this node last learned that it was not a member. See ``isRemoved``.
     var removalIndex: LogIndex?
     /// Initially true, so that the identity is written a second time soon after startup. Otherwise the identity could be the last record in
@@ -238,7 +240,7 @@
       changes.expire(at: now)
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
       refusals.expire(at: now)
-      if diskProblem == nil { node.tick() }
+      if diskProblem == nil && !isAwaitingWitnesses { node.tick() }
       reportHangingDisk()
       announceRun()
       tickTransfers()

@@ -26,6 +26,11 @@
     public var proposalsMax: Int = 4_096
     /// The timeout of proposals, reads and membership changes, in ticks.
     public var requestTimeoutTicks: Int = 100
+    /// How many ticks a node that has just started holds its election timer, so that peers which know that it has lost its data can stop it
+    /// before it acknowledges a write. This should exceed the transport's longest pause between attempts to connect.
+    ///
+    /// A node waits if it is the only voter, or if it is new and has not met all the voters. It stops waiting once it knows a leader.
+    public var startupWaitTicks: Int = 50
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.
     public var stateMachineVersion: UInt16 = 0

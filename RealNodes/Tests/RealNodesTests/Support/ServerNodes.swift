@@ -85,6 +85,7 @@ actor ServerNodes {
     options.frameByteCountMax = Self.frameByteCountMax
     var config = ServerConfig(id: id, members: members.map { Dictionary(uniqueKeysWithValues: $0.map { ($0, address(of: $0)) }) } ?? [:])
     config.tick = .milliseconds(10)
+    config.startupWaitTicks = 0
     configure(&config)
     adjust(&config)
     if isLegacy { config.stateMachineVersion = 0 }

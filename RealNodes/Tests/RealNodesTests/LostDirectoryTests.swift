@@ -1,0 +1,83 @@
+import Foundation
+import Testing
+
+@Suite("Lost directories and leftover nodes", .serialized, .timeLimit(.minutes(2))) struct LostDirectoryTests {
+  private func add(_ nodes: ClosedRange<Int>, _ servers: ServerProcesses) async throws {
+    try await servers.start(nodes)
+    for node in nodes {
+      try await servers.retryUntilOK(1, "members/\(node)", put: servers.address(of: node))
+      try await servers.retryUntilOK(node, "keys/key", put: "old")
+    }
+  }
+
+  private func wipe(_ node: Int, _ servers: ServerProcesses) async throws {
+    await servers.kill(node)
+    try FileManager.default.removeItem(at: servers.data(of: node))
+    try FileManager.default.removeItem(at: servers.directory.appending(path: "\(node).txt"))
+  }
+
+  /// Starts node 1, and sends it writes until it exits.
+  private func expectExitWithoutWrites(_ servers: ServerProcesses) async throws {
+    try await servers.start(1)
+    while await servers.isRunning(1) {
+      try #require(await servers.ask(1, "keys/key", put: "lost") == nil)
+      try await Task.sleep(for: .milliseconds(20))
+    }
+    #expect(try await servers.exitStatus(of: 1) == 65)
+    #expect(try await servers.retryUntilOK(2, "keys/key") == "old")
+  }
+
+  @Test("The founder of a restored cluster exits if it is wiped, and also if it is then restored again") func restored() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let backup = servers.directory.appending(path: "backup").path
+      let node = ["--id", "1", "--data", servers.data(of: 1).path]
+      let restore = node + ["--members", servers.members(1...1), "--restore", backup]
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "keys/key", put: "saved")
+      await servers.kill(1)
+      try #require(try await servers.run(node + ["--backup", backup]).status == 0)
+      try await wipe(1, servers)
+      try #require(try await servers.run(restore).status == 0)
+      try await servers.start(1)
+      try await add(2...3, servers)
+
+      try await wipe(1, servers)
+      try await expectExitWithoutWrites(servers)
+      try await wipe(1, servers)
+      try #require(try await servers.run(restore).status == 0)
+      try await expectExitWithoutWrites(servers)
+    }
+  }
+
+  @Test("The wiped founder of a grown cluster acknowledges no write") func grown() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1)
+      try await add(2...3, servers)
+      try await wipe(1, servers)
+      // Let the peers' pause between attempts to connect grow to its maximum.
+      try await Task.sleep(for: .seconds(2.6))
+      try await expectExitWithoutWrites(servers)
+    }
+  }
+
+  @Test("A removed node cannot stop a recreated cluster", arguments: [false, true]) func removed(knowsOfRemoval: Bool) async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1...3)
+      try await add(4...4, servers)
+      try await eventually("all meet") { (1...3).allSatisfy { servers.log(of: 4).contains("raft.peer=\($0)") } }
+      if !knowsOfRemoval { try await servers.stop(4) }
+      try await eventually("the removal") { try await servers.request("DELETE", 1, "members/4").status == 404 }
+      try await servers.stop(4)
+      for node in 1...3 { try await wipe(node, servers) }
+      try await servers.start(1...3)
+      try await servers.retryUntilOK(1, "keys/key", put: "new")
+
+      try await servers.start(4)
+      try await eventually("the refusals") { (1...3).allSatisfy { servers.log(of: $0).contains("node 4 remembers") } }
+      for node in 1...3 {
+        try #require(servers.log(of: node).contains("left over from an earlier cluster"))
+        #expect(try await servers.retryUntilOK(node, "keys/key") == "new")
+      }
+    }
+  }
+}
