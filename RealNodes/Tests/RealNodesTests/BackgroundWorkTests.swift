@@ -54,7 +54,8 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Readers that stall on a backup do not stop writes") func stalledReaders() async throws {
+  @Test("Readers that stall on a backup do not stop writes", .enabled(if: Shell.has("curl"), "there is no curl"))
+  func stalledReaders() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       await servers.use(["--record", "nothing"])
       try await servers.start(1)
@@ -167,7 +168,8 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Large listings and backups are streamed whole, and restore a cluster") func streams() async throws {
+  @Test("Large listings and backups are streamed whole, and restore a cluster", .enabled(if: Shell.has("curl"), "there is no curl"))
+  func streams() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       try await servers.start(1)
       let pairs = Dictionary(uniqueKeysWithValues: (1...3).map { ("k\($0)", String(repeating: "\($0)\"", count: 200_000)) })

@@ -9,9 +9,9 @@ import Testing
 
   private let files = FileManager.default
 
-  /// Unpacks the data that fastraft 0.3 wrote, and returns the path of its backup.
-  private func releasedBackup(_ servers: ServerProcesses) async throws -> String {
-    let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Tests/Compatibility/cd5349e2/data.tar.gz")
+  /// Unpacks the data that a release wrote, by default 0.3, and returns the path of its backup.
+  private func releasedBackup(_ servers: ServerProcesses, commit: String = "cd5349e2") async throws -> String {
+    let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Tests/Compatibility/\(commit)/data.tar.gz")
     try await Shell.run(["tar", "xzf", archive.standardized.path, "-C", servers.directory.path])
     return servers.directory.appending(path: "backup").path
   }
@@ -84,9 +84,12 @@ import Testing
     }
   }
 
-  @Test("The directories and the backup of 0.3 serve every key with its ETag") func released() async throws {
-    try await ServerProcesses.with(port: PortBlock.compatibilityClusterPort) { servers in
-      let backup = try await releasedBackup(servers)
+  @Test(
+    "The directories and the backup of 0.3 and 0.4 serve every key with its ETag",
+    arguments: [("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort)])
+  func released(commit: String, port: Int) async throws {
+    try await ServerProcesses.with(port: port) { servers in
+      let backup = try await releasedBackup(servers, commit: commit)
       let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
       func expectKeys(at node: Int) async throws {
         let found = try JSONDecoder().decode([String: String].self, from: Data(try await servers.retryUntilOK(node, "keys").utf8))

@@ -83,8 +83,8 @@ import Testing
   }
 
   @Test(
-    "Nodes go from 0.3 to this release and back, one at a time, and send each other snapshots",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3"))
+    "Nodes go from 0.3 or 0.4 to this release and back, one at a time, and send each other snapshots",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or 0.4"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024", "--fast"])

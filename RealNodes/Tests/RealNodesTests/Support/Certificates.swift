@@ -4,11 +4,17 @@ import Testing
 
 /// Test certificates, generated with openssl.
 enum Certificates {
+  /// The path of OpenSSL. The program of that name on macOS is LibreSSL, which lacks some of the options.
   static let openssl = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/openssl" }
-    .first { FileManager.default.isExecutableFile(atPath: $0) }
+    .first { FileManager.default.isExecutableFile(atPath: $0) && isOpenSSL($0) }
+
+  private static func isOpenSSL(_ path: String) -> Bool {
+    (try? Shell.runBlocking([path, "version"]))?.output.hasPrefix("OpenSSL ") == true
+  }
 
   private static func run(_ arguments: String, in directory: URL) throws {
-    let result = try Shell.runBlocking(["env", "-C", directory.path, "openssl"] + arguments.split(separator: " ").map(String.init))
+    let command = ["sh", "-c", #"cd "$0" && exec "$@""#, directory.path, try #require(openssl)]
+    let result = try Shell.runBlocking(command + arguments.split(separator: " ").map(String.init))
     try #require(result.status == 0, "openssl \(arguments): \(result.output)")
   }
 

@@ -5,9 +5,13 @@ import Synchronization
 enum PortBlock {
   /// The first port of the cluster stored in `Tests/Compatibility`. It is fixed because that cluster's logs contain its addresses.
   static let compatibilityClusterPort = 23_000
+  /// The same for the cluster of release 0.4.
+  static let secondCompatibilityClusterPort = 23_400
 
   private static let size = 320
-  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { abs($0 - compatibilityClusterPort) >= size }
+  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter {
+    abs($0 - compatibilityClusterPort) >= size && abs($0 - secondCompatibilityClusterPort) >= size
+  }
   private static let tried = Atomic(0)
   private static let claims = Mutex<[Int: LoopbackSocket]>([:])
 

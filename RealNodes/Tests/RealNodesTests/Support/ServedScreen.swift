@@ -8,7 +8,8 @@ struct ServedScreen {
     var screen: String
   }
 
-  private let directory = FileManager.default.temporaryDirectory.appending(path: "served-\(UUID().uuidString)")
+  /// On macOS, the usual temporary directory makes the path of tmux's socket too long.
+  private let directory = URL(filePath: "/tmp/served-\(UUID().uuidString)")
   private var server: Subprogram?
 
   init() async throws {

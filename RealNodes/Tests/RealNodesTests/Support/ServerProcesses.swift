@@ -13,7 +13,12 @@ actor ServerProcesses {
     /// The executable's path. Set `FASTRAFT_NODE` to run the tests against another build of `fastraft-node`.
     var path: String {
       (self == .node ? ProcessInfo.processInfo.environment["FASTRAFT_NODE"] : nil)
-        ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: rawValue).path
+        ?? Self.buildDirectory.appending(path: rawValue).path
+    }
+
+    private static var buildDirectory: URL {
+      let url = Bundle(for: Counter.self).bundleURL
+      return url.pathExtension == "xctest" ? url.deletingLastPathComponent() : url
     }
   }
 
@@ -68,9 +73,9 @@ actor ServerProcesses {
       + ["--clients", address(of: 100 + node)] + (node > founderCount ? ["--join", address(of: node)] : ["--members", members])
   }
 
-  /// Runs the program until it exits. A program that is still running after 40 seconds is stopped, and has the status 124.
+  /// Runs the program until it exits. A program that is still running after 40 seconds gets SIGTERM, and has the status 124.
   nonisolated func run(_ arguments: [String]) async throws -> (status: Int32, output: String) {
-    try await Shell.run(["timeout", "40", program.path] + arguments)
+    try await Shell.run([program.path] + arguments, timeout: .seconds(40))
   }
 
   /// The value of `--members` for these nodes.
