@@ -13,12 +13,13 @@ import UserFiles
 
 /// A parser of untrusted input. For any bytes, it must either return a value or throw an error.
 enum FuzzTarget: String, CaseIterable {
-  case scenario, lesson, transcript, token, theme, configuration, trace, message, order, events
+  case scenario, lesson, transcript, token, theme, configuration, trace, message, order, events, homework
 
   /// Parses the bytes and uses the result as the program would.
   func take(_ bytes: [UInt8]) {
     if self == .message { return Self.takeMessage(bytes) }
     if self == .events { return Self.takeEvents(bytes) }
+    if self == .homework { return precondition(!HandInFile(name: "input", bytes: bytes).handIns.isEmpty, "a file has no result") }
     // Add a valid checksum. Otherwise almost every input would be rejected before reaching the parser.
     if self == .token { return Self.open(ShareToken.text(of: bytes)) }
     // The program rejects files that aren't valid UTF-8 before parsing them.
@@ -35,7 +36,7 @@ enum FuzzTarget: String, CaseIterable {
     case .trace: Self.takeTrace(text)
     case .order:
       if let order = FaultCommand(text) { precondition(FaultCommand("\(order)") == order, "the fault command does not round-trip") }
-    case .message, .token, .events: break
+    case .message, .token, .events, .homework: break
     }
   }
 

@@ -68,7 +68,7 @@ struct LessonParser {
   /// Whether the previous line was paragraph text, so that another text line continues the same paragraph.
   private var isInParagraph: Bool = false
   /// The line of the `solution` whose `end` has not been read yet.
-  private var openSolutionLine: Int?
+  private(set) var openSolutionLine: Int?
   /// The line being read or checked.
   private(set) var lineNumber: Int = 0
 

@@ -3,67 +3,119 @@ import RaftLessons
 import RaftSession
 import TextFormats
 
-/// `fastraft lesson FILE --grade`: replays attempts at a lesson's exercises.
+/// `fastraft lesson FILE --grade`: replays hand-ins, and prints their marks.
 struct Grading {
-  private let playback: LessonPlayback
-  /// The pages whose exercises count.
-  private let pages: [Int]
+  enum Format {
+    case text, json, csv
+  }
 
-  init(lesson name: String, page: String?) throws {
-    let source = try LessonSource.load(name)
+  private var book: Gradebook
+  /// The tokens and files to grade.
+  private let attempts: [String]
+
+  /// - Parameter arguments: A lesson, any further `.lesson` files, and the attempts.
+  init(arguments: [String], page: String?) throws {
+    let lessons = [arguments[0]] + arguments.dropFirst().prefix { LessonSource.isLesson(file: $0) }
+    attempts = Array(arguments.dropFirst(lessons.count))
+    if attempts.isEmpty { throw Failure.unusable("\(arguments[1]): is a lesson; expected a hand-in after the lessons") }
+    if page != nil && lessons.count > 1 { throw Failure(message: "--page: expected only one lesson", status: 64) }
+    guard let book = Gradebook(tasks: try lessons.flatMap { try Self.tasks(of: $0, page: page) }) else {
+      throw Failure.unusable("\(lessons[0]): the lesson sets no task; expected a page with a goal line")
+    }
+    self.book = book
+  }
+
+  private static func tasks(of lesson: String, page: String?) throws -> [GradedTask] {
+    let source = try LessonSource.load(lesson)
+    let playback: LessonPlayback
     // Status 1 is reserved for the attempts.
     do { playback = try LessonPlayback(source.lesson, file: source.file) } catch { throw Failure.unusable(error.description) }
-    let all: [Int] = playback.exercisePages
-    if all.isEmpty { throw Failure.unusable("\(name): the lesson sets no task; expected a page with a goal line") }
-    guard let page else {
-      pages = all
-      return
-    }
-    let (stops, chosen): ([LessonStop], Int) = (playback.stops, try playback.position(ofPage: page))
+    let all = playback.gradedTasks
+    guard let page, !all.isEmpty else { return all }
+    let position = try playback.position(ofPage: page)
+    let isNumber = Int(page) == position + 1
     // A title names all the stops of its page.
-    pages = all.filter { Int(page) == nil ? stops[$0 - 1].pageNumber == stops[chosen].pageNumber : $0 == chosen + 1 }
-    guard pages.isEmpty else { return }
-    throw Failure(message: "--page: page \(page) sets no task; expected \(all.map { "\($0)" }.joined(separator: " or "))", status: 64)
+    let chosen = all.filter {
+      isNumber ? $0.page == position + 1 : playback.stops[$0.page - 1].pageNumber == playback.stops[position].pageNumber
+    }
+    guard chosen.isEmpty else { return chosen }
+    let choices = all.map { "\($0.page) (\($0.title))" }.joined(separator: " or ")
+    throw Failure(message: "--page: page \(page) sets no task; expected \(choices)", status: 64)
   }
 
-  /// Prints one result for each attempt, and exits with the status of the worst.
-  func report(on attempts: [String], asJSON: Bool) throws {
-    var status: Int32 = 0
-    for (number, attempt) in attempts.enumerated() {
-      let grade: Grade = grade(attempt)
-      status = max(status, grade.result == .solved ? 0 : grade.result == .unusable ? 2 : 1)
-      if asJSON {
-        try Output.document(Self.json(of: grade, attempt: attempt) + "\n")
-      } else {
-        try Output.line("\(Self.isToken(attempt) ? "token \(number + 1)" : attempt): \(grade.text)")
+  /// Prints the results, and exits with the status of the worst.
+  mutating func report(as format: Format) throws {
+    for (position, attempt) in attempts.enumerated() {
+      let tokenName = format == .json ? attempt : "token \(position + 1)"
+      for handIn in Self.handIns(in: attempt, tokenName: tokenName) {
+        let row = book.add(handIn)
+        if format == .text { try printMarks(of: row) }
       }
     }
-    if status != 0 { throw ExitCode(status) }
+    switch format {
+    case .text: printIdenticalHandIns()
+    case .json: for position in book.rows.indices { try Output.document(json(ofRow: position) + "\n") }
+    case .csv: try Output.document(book.csv, isExact: true)
+    }
+    Output.warn(book.rows.flatMap { row in row.warnings.map { "\(row.handIn.source): \($0)" } })
+    let results = book.rows.map(\.overall.grade.result)
+    if results.contains(.unusable) { throw ExitCode(2) }
+    if results.contains(where: { $0 != .solved }) { throw ExitCode(1) }
   }
 
-  private static func isToken(_ attempt: String) -> Bool { !TextFile.exists(attempt) && attempt.contains(/fastraft\d+\./) }
-
-  private func grade(_ attempt: String) -> Grade {
-    do {
-      if Self.isToken(attempt) { return playback.grade(try ShareToken.open(attempt).run, pages: pages) }
-      let text: String = try TextFile.read(attempt, expected: "a share token, a file that holds one, or a scenario file")
-      do throws(ScenarioError) {
-        let scenario: Scenario = try Scenario.parse(text, file: attempt)
-        if !scenario.steps.isEmpty || scenario.settingsLine != nil { return playback.grade(scenario, pages: pages) }
-      } catch {
-        if !text.contains(/fastraft\d+\./) { return Grade(.unusable, "unusable: line \(error.line): \(error.problem)") }
-      }
-      return playback.grade(try ShareToken.open(text).run, pages: pages)
-    } catch {
-      return Grade(.unusable, "unusable: " + "\(error)".droppingPrefix("\(attempt): "))
+  private static func handIns(in attempt: String, tokenName: String) -> [HandIn] {
+    if !TextFile.exists(attempt) && attempt.contains(/fastraft\d+\./) { return [HandIn(file: tokenName, text: attempt)] }
+    do { return HandInFile(name: attempt, bytes: try TextFile.bytes(of: attempt, expected: HandInFile.expected)).handIns } catch {
+      return [HandIn(file: attempt, attempt: .unreadable(String("\(error)".droppingPrefix("\(attempt): "))))]
     }
   }
 
-  private static func json(of grade: Grade, attempt: String) -> String {
-    JSONText.object([
-      ("attempt", JSONText.string(attempt)), ("result", JSONText.string(grade.result.rawValue)), ("solved", "\(grade.result == .solved)"),
-      ("page", grade.page.map { "\($0)" } ?? "null"), ("event", grade.event.map { "\($0)" } ?? "null"),
-      ("text", JSONText.string(grade.text)),
+  private func printMarks(of row: GradedHandIn) throws {
+    let label = [row.handIn.source, row.handIn.student].compactMap { $0 }.joined(separator: ": ")
+    if row.marks.allSatisfy({ $0?.grade.result == .unusable }) { return try Output.line("\(label): \(row.overall.grade.text)") }
+    let isBareAttempt = row.handIn.attempts.count == 1 && label == row.handIn.file
+    if isBareAttempt && row.solvedCount <= 1 { return try Output.line("\(label): \(book.text(of: row.overall, task: row.overall.task))") }
+    for (task, mark) in row.marks.enumerated() { try Output.line("\(label): \(book.text(of: mark, task: task))") }
+  }
+
+  private func printIdenticalHandIns() {
+    for position in book.rows.indices where book.identicalRows(to: position).first == position {
+      let names = book.identicalRows(to: position).map { book.rows[$0].handIn.name }
+      Output.error("fastraft: note: identical, as short solutions often are: \(names.joined(separator: ", "))")
+    }
+  }
+}
+
+extension Grading {
+  private func json(ofRow position: Int) -> String {
+    let row = book.rows[position]
+    let grade = row.overall.grade
+    return JSONText.object([
+      ("attempt", json(row.handIn.file)),
+      ("result", json(grade.result.rawValue)),
+      ("solved", "\(grade.result == .solved)"),
+      ("page", json(grade.page)),
+      ("event", json(grade.event)),
+      ("text", json(grade.text)),
+      ("task", json(grade.page == nil ? nil : book.tasks[row.overall.task].title)),
+      ("student", json(row.handIn.student)),
+      ("line", json(row.handIn.line)),
+      ("identical", json(book.identicalRows(to: position).first.map { $0 + 1 })),
+      ("tasks", JSONText.array(zip(book.tasks, row.marks).map { json(of: $0, grade: $1?.grade) })),
     ])
   }
+
+  private func json(of task: GradedTask, grade: Grade?) -> String {
+    JSONText.object([
+      ("lesson", json(task.lesson)),
+      ("task", json(task.title)),
+      ("page", json(task.page)),
+      ("mark", json(grade?.result.rawValue ?? GradedHandIn.noAttempt)),
+      ("event", json(grade?.event)),
+      ("text", json(grade?.text)),
+    ])
+  }
+
+  private func json(_ text: String?) -> String { text.map(JSONText.string) ?? "null" }
+  private func json(_ number: Int?) -> String { number.map { "\($0)" } ?? "null" }
 }

@@ -18,8 +18,8 @@ struct LessonCommand: ParsableCommand {
       questions, and its inline claims. For example, the inline claim {S1|leader} prints S1 and checks that S1 is the leader. The first \
       false claim is reported with its file and line.
 
-      With --grade, the arguments after the lesson are attempts: share tokens, files that hold one, or scenario files. The exit status \
-      is 0 if all are solved, 1 if one is not, and 2 if one is unusable.
+      With --grade, the arguments after the lesson are hand-ins: share tokens, files that hold some, tables with a row for each student, \
+      or scenario files. The exit status is 0 if every attempted task is solved, 1 if one is not, and 2 if a hand-in is unusable.
       """)
 
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)
@@ -39,14 +39,17 @@ struct LessonCommand: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The page to open or grade: its number, as the lesson pane shows it, or its title.", valueName: "page"))
+    help: ArgumentHelp("The page to open or grade: its number, as the screen and --text show it, or its title.", valueName: "page"))
   var page: String?
 
-  @Flag(name: .long, help: "Replay attempts at the lesson's exercise, and print the result of each.")
+  @Flag(name: .long, help: "Replay hand-ins, and print the result for each of the lesson's tasks.")
   var grade: Bool = false
 
   @Flag(name: .long, help: "With --grade, print each result as a line of JSON.")
   var json: Bool = false
+
+  @Flag(name: .long, help: "With --grade, print a table of students and tasks as CSV.")
+  var csv: Bool = false
 
   @OptionGroup var look: DisplayOptions
 
@@ -55,10 +58,12 @@ struct LessonCommand: ParsableCommand {
   func validate() throws {
     if grade {
       if files.count < 2 { throw ValidationError("lesson: expected a lesson and at least one attempt: lesson FILE --grade ATTEMPT…") }
-      if check || text || html || list || audience.isGiven { throw ValidationError("lesson: --grade takes only --page and --json") }
+      if check || text || html || list || audience.isGiven { throw ValidationError("lesson: --grade takes only --page, --json and --csv") }
+      if json && csv { throw ValidationError("lesson: expected either --json or --csv") }
       return
     }
     if json { throw ValidationError("lesson: --json applies only to --grade") }
+    if csv { throw ValidationError("lesson: --csv applies only to --grade") }
     if page != nil && (check || text || html || list) {
       throw ValidationError("lesson: --page applies to opening a lesson, and to --grade")
     }
@@ -76,7 +81,7 @@ struct LessonCommand: ParsableCommand {
   }
 
   func run() throws {
-    if grade { return try Grading(lesson: files[0], page: page).report(on: Array(files.dropFirst()), asJSON: json) }
+    if grade { return try printGrades() }
     if list { try printList() }
     var hasFailed = false
     let names = files.isEmpty && check ? BuiltInLesson.course.map(\.name) : files
@@ -119,6 +124,12 @@ struct LessonCommand: ParsableCommand {
     try loop.run()
   }
 
+  private func printGrades() throws {
+    var grading = try Grading(arguments: files, page: page)
+    if csv { return try grading.report(as: .csv) }
+    try grading.report(as: json ? .json : .text)
+  }
+
   private func printList() throws {
     var rows: [[String]] = []
     for (position, chapter) in CourseChapter.all.enumerated() {
@@ -137,20 +148,9 @@ struct LessonCommand: ParsableCommand {
 
   private func printText(of playback: LessonPlayback) throws {
     try Output.line(playback.lesson.title)
-    var page = 0
-    for stop in playback.stops {
-      if stop.pageNumber != page {
-        page = stop.pageNumber
-        try Output.line("\n\(page). \(stop.title)")
-      }
-      for command in stop.commands { try Output.line("> \(command)") }
-      for paragraph in stop.paragraphs { try Output.line(paragraph.plainText) }
-      if let task: LessonTask = stop.exercise?.task {
-        for line in task.summary + task.hints.map({ "Hint: \($0)" }) { try Output.line(line) }
-      }
-      guard let question = stop.question else { continue }
-      try Output.line("? \(question.text)")
-      for (letter, option) in zip("abcdefghi", question.options) { try Output.line("  \(letter)  \(option.text)") }
+    for (position, stop) in playback.stops.enumerated() {
+      try Output.line("\n\(position + 1). \(stop.title)")
+      for line in stop.printedLines { try Output.line(line) }
     }
   }
 }

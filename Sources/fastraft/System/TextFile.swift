@@ -11,6 +11,12 @@ enum TextFile {
   ///
   /// - Parameter expected: A description of the expected kind of file, used in error messages.
   static func read(_ name: String, expected: String) throws -> String {
+    let bytes = try bytes(of: name, expected: expected)
+    do { return try InputFile.text(of: bytes, name: name, expected: expected) } catch { throw Failure.unusable(error.description) }
+  }
+
+  /// Reads at most one byte more than the limit for a file.
+  static func bytes(of name: String, expected: String) throws -> [UInt8] {
     let bytesMax: Int = InputLimits.fileBytes
     let path = UserPath.expanded(name, environment: environment)
     guard let isDirectory = SystemFile.isDirectory(path) else {
@@ -20,7 +26,7 @@ enum TextFile {
     guard let bytes = SystemFile.bytes(of: path, countMax: bytesMax + 1) else {
       throw Failure.unusable("\(name): cannot be read; expected \(expected)")
     }
-    do { return try InputFile.text(of: bytes, name: name, expected: expected) } catch { throw Failure.unusable(error.description) }
+    return bytes
   }
 
   /// Whether there is a file, a directory or a device with this name.

@@ -1,6 +1,5 @@
 import RaftSession
 import RaftSimulation
-import TextFormats
 
 /// The result of an attempt at a lesson's exercise.
 public struct Grade: Hashable, Sendable {
@@ -36,32 +35,30 @@ extension LessonPlayback {
   /// Grades a run against the exercises on some pages. It is solved if it solves one of them. Otherwise the result is that for the last
   /// exercise that it leads up to.
   public func grade(_ attempt: Run, pages: [Int]) -> Grade {
-    let grades: [Grade] = pages.compactMap { page in stops[page - 1].exercise?.grade(attempt, page: page) }
-    return grades.last { $0.result == .solved } ?? grades.last { $0.result != .otherStart } ?? grades.first
-      ?? Grade(.unusable, "unusable: the lesson sets no task")
+    let grades = pages.compactMap { page in stops[page - 1].exercise?.grade(attempt, page: page) }
+    return Grade.best(of: grades).map { grades[$0] } ?? Grade(unusable: "the lesson sets no task")
   }
 
   /// Grades a scenario by its events. Its expectations are ignored.
   public func grade(_ attempt: Scenario, pages: [Int]) -> Grade {
-    var run: Run = Run(settings: attempt.settings)
-    for step in attempt.steps where step.command.expectation == nil {
-      do throws(CommandFailure) { try run.perform(step.command) } catch {
-        // A `settle` or `play until` that gives up has still produced its events.
-        guard error.kind == .impossible || error.kind == .syntax else { continue }
-        let grade: Grade = grade(run, pages: pages)
-        let hasDiverged: Bool = grade.result == .otherStart && grade.event ?? 0 <= run.eventCount
-        return hasDiverged || grade.result == .forbidden ? grade : Grade(.unusable, "unusable: line \(step.line): \(error.message)")
-      }
-      if run.cursor > InputLimits.events { return Grade(.unusable, "unusable: line \(step.line): more than \(InputLimits.events) events") }
-    }
-    return grade(run, pages: pages)
+    let replayed = ReplayedAttempt(.scenario(attempt))
+    return replayed.grade { grade($0, pages: pages) }
+  }
+}
+
+extension Grade {
+  init(unusable reason: String) { self.init(.unusable, "unusable: \(reason)") }
+
+  /// Given one attempt's grade for each task, returns the position of the last task that it solves, or else leads up to.
+  static func best(of grades: [Grade]) -> Int? {
+    grades.lastIndex { $0.result == .solved } ?? grades.lastIndex { $0.result != .otherStart } ?? grades.indices.first
   }
 }
 
 extension Exercise {
-  fileprivate func grade(_ attempt: Run, page: Int) -> Grade {
+  func grade(_ attempt: Run, page: Int) -> Grade {
     let other: String = "starts from another state"
-    switch objection(to: attempt) {
+    switch objection(to: attempt, isHandIn: true) {
     case .otherCluster?: return Grade(.otherStart, "\(other): expected \(settings.line)")
     case .otherGivenState?: return Grade(.otherStart, "\(other): its given lines are not the lesson's")
     case .otherOpening(let event)?:

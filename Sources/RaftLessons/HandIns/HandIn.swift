@@ -1,0 +1,102 @@
+import RaftSession
+import TextFormats
+
+/// What one student handed in: a file, or a row of a table.
+package struct HandIn: Sendable {
+  package enum Attempt: Hashable, Sendable {
+    /// A share token, which may be damaged.
+    case token(String)
+    case scenario(Scenario)
+    /// The reason why some or all of the hand-in cannot be read.
+    case unreadable(String)
+  }
+
+  static let signature: String = "fastraft hand-in (format "
+  static let firstLine: String = signature + "1)"
+
+  package let file: String
+  /// The line at which it starts, if the file holds several hand-ins.
+  package var line: Int?
+  package var student: String?
+  /// The student's number or address, if a table has a column for that.
+  package var identifier: String?
+  package var attempts: [Attempt] = []
+  /// The titles of the lessons that a saved hand-in names for each attempt.
+  var lessons: [Attempt: Set<String>] = [:]
+  var warnings: [String] = []
+
+  package var source: String { line.map { "\(file):\($0)" } ?? file }
+  package var name: String { student ?? source }
+
+  package init(file: String, attempt: Attempt) {
+    self.file = file
+    attempts = [attempt]
+  }
+
+  /// Takes every token in a text, and the `Name`, `Tasks` and `Lesson` lines that ``SolvedTasks`` writes.
+  package init(file: String, text: String) {
+    self.file = file
+    var expectedCount = 0
+    var sections: [(lesson: String?, text: String)] = [(nil, "")]
+    for line in SourceText.lines(of: text) {
+      student = student ?? Self.value(of: "name", in: line)
+      if let count = Self.value(of: "tasks", in: line) { expectedCount = Int(count) ?? 0 }
+      if let lesson = Self.value(of: "lesson", in: line) { sections.append((lesson, "")) }
+      sections[sections.count - 1].text += line + "\n"
+    }
+    let isSaved = text.contains(text: Self.signature)
+    for section in sections {
+      for token in TokenSearch.tokens(in: section.text) {
+        attempts.append(.token(token))
+        if isSaved, let lesson = section.lesson { lessons[.token(token), default: []].insert(lesson) }
+      }
+    }
+    if isSaved && attempts.count < expectedCount {
+      attempts.append(.unreadable("the hand-in is incomplete: it has \(attempts.count) of its \(expectedCount) tokens"))
+    }
+    // Opening the whole text reports why it has no token.
+    if attempts.isEmpty { attempts = [.token(text)] }
+    warnings = Self.warnings(aboutLabelsIn: text)
+    var seen: Set<Attempt> = []
+    attempts = attempts.filter { seen.insert($0).inserted }
+  }
+
+  /// The positions of the lines at which another student's hand-in starts, in a file that joins several.
+  static func laterStarts(in lines: [String]) -> [Int] {
+    var starts: [Int] = []
+    var name: String?
+    var hasToken = false
+    for (position, line) in lines.enumerated() {
+      let newName = value(of: "name", in: line)
+      let isOtherStudent = hasToken && name != nil && newName != nil && newName != name
+      let isOtherFile = line.contains(text: signature) && name != nil
+      if isOtherStudent || isOtherFile {
+        starts.append(position)
+        name = nil
+        hasToken = false
+      }
+      name = name ?? newName
+      hasToken = hasToken || TokenSearch.hasToken(line)
+    }
+    return starts
+  }
+
+  /// The words before the tokens may name either tasks or students.
+  private static func warnings(aboutLabelsIn text: String) -> [String] {
+    let labels = SourceText.lines(of: text).compactMap { TokenSearch.label(in: $0) }.filter { label in
+      ColumnKind(heading: label) != .answer && ColumnKind.words(of: label).contains { $0 != "fastraft" }
+    }
+    guard let first = labels.first, let other = labels.first(where: { $0 != first }) else { return [] }
+    let examples = "\(SourceText.excerpt(first)) and \(SourceText.excerpt(other))"
+    return ["\(examples) are graded as one student; for several, use a CSV table with a Name column"]
+  }
+
+  /// The text after `key:`, on a line that an email may have quoted.
+  private static func value(of key: String, in line: String) -> String? {
+    let scalars = line.unicodeScalars.drop { $0 == ">" || SourceText.isSpace($0) }
+    let length = key.utf8.count + 1
+    guard Keyword.folded(String(scalars.prefix(length))) == key + ":", !TokenSearch.hasToken(line) else { return nil }
+    let value = singleLine(String(scalars.dropFirst(length)))
+    return value.isEmpty ? nil : value
+  }
+}

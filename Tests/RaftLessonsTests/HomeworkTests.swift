@@ -1,0 +1,135 @@
+import RaftLessons
+import RaftSession
+import Testing
+import TextFormats
+
+@Suite("Homework") struct HomeworkTests {
+  private static let lesson = """
+    # Week 1
+    teaches x
+    cluster nodes=3 classic
+    page One
+    | Elect S3.
+    goal leader 3
+    Solution:
+    campaign 3 # secret
+    repeat 2
+    settle
+    end
+    END
+    page Two
+    campaign 1
+    settle
+    | Commit ‘x’.
+    goal committed any x
+    """
+
+  private let playback: LessonPlayback
+  private let tokens: [String: String]
+
+  init() throws {
+    playback = try LessonPlayback(Lesson.parse(Self.lesson, file: "l"), file: "l")
+    let settings = playback.lesson.settings
+    let moves = ["$1": "campaign 3,settle", "$2": "campaign 1,settle,propose 1 x,settle", "$W": "campaign 2,settle"]
+    tokens = try moves.mapValues { lines in
+      var run = Run(settings: settings)
+      for line in lines.split(separator: ",") { try run.perform(line: String(line)) }
+      return try ShareToken(run).text
+    }
+  }
+
+  /// `$1` and `$2` stand for the tokens that solve the tasks, and `$W` for a wrong attempt at the first.
+  private func grade(_ text: String, file: String = "f") throws -> Gradebook {
+    let filled = tokens.reduce(text) { $0.replacing(text: $1.key, with: $1.value) }
+    var book = try #require(Gradebook(tasks: playback.gradedTasks))
+    for handIn in HandInFile(name: file, bytes: Array(filled.utf8)).handIns { book.add(handIn) }
+    return book
+  }
+
+  private func marks(_ text: String, file: String = "f") throws -> [String] {
+    try grade(text, file: file).rows.map { row in
+      ([row.handIn.name] + row.marks.map { $0?.grade.result.rawValue ?? "-" }).joined(separator: " ")
+    }
+  }
+
+  @Test(arguments: [
+    "$1\n$2", "$2 $1", "$1$2", "$1,$2", "Task 1, $1\nTask 2, $2", "Hi,\n\nfirst, $1\nand then, $2\nThanks, Ada", "$W\n$1\n$2",
+    "task;token\nTask one;$1\nTask two;$2", "> https://example.org/f.html#$1.\n> fastraft $2, made with fastraft 0.4",
+    String(repeating: "fastraft1.AAAA\n", count: 20) + "$1\n$2",
+  ])
+  func everyTokenOfAStudentCounts(text: String) throws { #expect(try marks(text) == ["f solved solved"]) }
+
+  @Test(arguments: [",", ";", "\t", " | "], ["f", "f.csv"])
+  func aTableHasOneResultPerRow(separator: String, file: String) throws {
+    let table = """
+      Student answers~~~
+
+      Time~Your name~Task 1 (starts with fastraft1.)~Task 2
+      9:00~Dee~~
+      9:01~"Lovelace, ""Ada\"""~$1~$2
+      9:02~"Ben~$W~"see
+      $2"
+      ~~~
+      9:03~~$1~fastraft1.AQMA
+      """
+    let expected = ["Dee unusable unusable", "Lovelace, \"Ada\" solved solved", "\"Ben goal-missed solved", "\(file):9 solved unusable"]
+    #expect(try marks(table.replacing(text: "~", with: separator), file: file) == expected)
+  }
+
+  @Test(arguments: [
+    "Ada L,$1\nBen K,$2", "$1\tAda L\r$2\tBen K", "Surname,First name,Response 1\nL,Ada,$1\nK,Ben,$2",
+    "```csv\nname,token\nAda L\0,$1\nBen K,$2\n```",
+    "name  token\nAda L $1\nBen K $2", "Name: Ada L\n$1\n\nName: Ben K\n$2",
+    "Name;Vorname;Antwort\nL;Ada;$1\nK;Ben;$2", "Course name,Student ID,StudentName,Answer\nCS,1,Ada L,$1\nCS,2,Ben K,$2",
+    "| name | token |\n|---|---|\n| Ada L | $1 |\n| Ben K | $2 |", "Last name,First name,Task name,Token\nL,Ada,One,$1\nK,Ben,Two,$2",
+  ])
+  func namesAreFound(table: String) throws { #expect(try marks(table) == ["Ada L solved -", "Ben K - solved"]) }
+
+  @Test func aStudentIsNotMistakenForAHeadingOrATask() throws {
+    #expect(try marks("Student 1,\nStudent 2,$1", file: "f.csv") == ["Student 1 unusable unusable", "Student 2 solved -"])
+    #expect(try marks("What is your name?,Please paste your token here\nAnna Link,$1") == ["Anna Link solved -"])
+  }
+
+  @Test func aClassThatIsNotATableGetsAWarning() throws {
+    #expect(try grade("Ada wrote $1 and Ben wrote $W").rows[0].warnings.count == 1)
+    #expect(try grade("Ada: $1\nBen: $2").rows[0].warnings.count == 1)
+    #expect(try grade("$1 and $2").rows[0].warnings == [])
+  }
+
+  @Test(arguments: ["$1", "$2", "$W"]) func aSingleTokenKeepsItsGrade(key: String) throws {
+    let run = try ShareToken.open(try #require(tokens[key])).run
+    let rows = try grade("Hi, my name is Ada\nhere it is, \(key)\nBye, Ada").rows
+    #expect(rows.map(\.overall.grade) == [playback.grade(run, pages: [1, 2])])
+  }
+
+  @Test func aSavedHandInNamesItsStudentAndShowsDamage() throws {
+    var solved = SolvedTasks()
+    solved.setStudent(" ../Zoë,\tB\n")
+    solved.add(token: try #require(tokens["$W"]), lesson: "Practice", task: "Elect S2")
+    solved.add(token: try #require(tokens["$2"]), lesson: "Week 1", task: "Two")
+    #expect(SolvedTasks(storedText: "tour 1/2\n" + solved.storedText) == solved)
+    #expect(solved.handInFileName == "hand-in-Zoë-B.txt")
+    #expect(try marks(solved.handInText + solved.handInText) == ["../Zoë, B - solved", "../Zoë, B - solved"])
+    #expect(try marks("Time,Answer\n9:00,\"\(solved.handInText)\"") == ["../Zoë, B - solved"])
+    let cut = solved.handInText.split(separator: "\n").dropLast().joined(separator: "\n")
+    #expect(try marks(cut) == ["../Zoë, B unusable unusable"])
+    let found = playback.gradedTasks.map { solved.token(solving: $0.exercise, lesson: "Week 1", task: "Two") }
+    #expect(found == [nil, tokens["$2"]])
+  }
+
+  @Test func identicalHandInsAreMarked() throws {
+    let book = try grade("Name,Token\nAda,$1 $2\nBen,$1\nCy,$2 $1\nDee,\nEve,")
+    #expect(book.rows.indices.map { book.identicalNames(to: $0) } == ["Cy", "", "Ada", "", ""])
+  }
+
+  @Test(arguments: [("=1+1", "'=1+1"), ("@a", "'@a"), ("007", "'007"), ("1/2", "'1/2"), ("42", "42"), ("a;=b\"", "\"a;'=b\"\"\"")])
+  func aNameStaysTextInASpreadsheet(name: String, cell: String) throws {
+    #expect(try grade("Name: \(name)\n$1").csv.contains(text: "\n\(cell),solved,no-attempt,1,"))
+  }
+
+  @Test func theStudentsCopyLacksOnlyTheSolution() throws {
+    var lines = Self.lesson.split(separator: "\n")
+    lines.removeSubrange(6...11)
+    #expect(try Lesson.removingSolutions(from: Self.lesson, file: "l") == lines.joined(separator: "\n"))
+  }
+}
