@@ -57,6 +57,8 @@ enum ScreenAction: Sendable {
   case forgetUndone
   /// Record that the reader has finished the lesson's current page.
   case saveProgress
+  /// Save a file with the student's name and every solved task.
+  case handIn(student: String)
   /// Perform an action on the main screen, as if the user had pressed the key that is bound to it.
   case main(Action)
   /// Search later events for a string.

@@ -14,7 +14,7 @@ enum Action: String, Hashable, Sendable {
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore, nextNetwork, eagerAppend
-  case nextPage, previousPage, replay, moreActions, hint, startAgain, solution
+  case nextPage, previousPage, replay, moreActions, hint, startAgain, solution, handIn
   case quitAnyway, saveFirst, stay, confirm
 }
 

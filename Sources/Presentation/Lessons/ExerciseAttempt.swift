@@ -27,6 +27,8 @@ struct ExerciseAttempt: Sendable {
   private(set) var hint: Int?
   private(set) var showsSolution: Bool = false
   private(set) var outcome: Outcome?
+  /// The token of an earlier try that solved the exercise, perhaps before the program was last started.
+  var earlierToken: String?
   /// The message that is selected in the picture instead of a node. It may have arrived since.
   var selectedMessage: MessageNumber?
 
@@ -35,6 +37,9 @@ struct ExerciseAttempt: Sendable {
   var task: LessonTask { exercise.task }
   var isSolved: Bool { if case .solved? = outcome { true } else { false } }
   var token: String? { if case .solved(let token, _)? = outcome { token } else { nil } }
+
+  /// The token to copy. Once a new try is under way, the reader shares that instead of the earlier one.
+  func token(at event: Int) -> String? { event == exercise.start && !isSolved ? earlierToken : token }
 
   /// Shows the try that solved the exercise, or else begins a new one.
   mutating func open(in run: inout Run) -> [ScreenAction] {
@@ -45,6 +50,7 @@ struct ExerciseAttempt: Sendable {
 
   /// Moves to an empty branch at the start of the exercise, so that stepping does not replay the rest of the lesson.
   private mutating func begin(in run: inout Run) -> [ScreenAction] {
+    earlierToken = token ?? earlierToken
     outcome = nil
     showsSolution = false
     selectedMessage = nil

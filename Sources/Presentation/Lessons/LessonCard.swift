@@ -4,7 +4,7 @@ import TerminalUI
 package struct LessonCard: Hashable, Sendable {
   package struct Block: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
-      case text, question, verdict, goal, hint, commands, token
+      case text, question, verdict, goal, hint, commands
       /// One row of a diagram, which needs a monospaced font.
       case diagram
     }
@@ -33,7 +33,7 @@ package struct LessonCard: Hashable, Sendable {
 
   /// What a screen reader says.
   var spokenText: String {
-    let text = blocks.filter { $0.kind != .diagram && $0.kind != .token }.map { $0.text.plain }
+    let text = blocks.filter { $0.kind != .diagram }.map { $0.text.plain }
     return (["\(title)."] + text + answers.map { "\($0.name): \($0.label)." }).joined(separator: " ")
   }
 }

@@ -67,9 +67,11 @@ struct LessonCardBuilder {
 
   private var playButton: [Control] { button(.playPause, isPlaying ? "Pause" : "Play") }
 
+  private var handInButton: [Control] { reader.hasSolvedTask ? button(.handIn, "Hand in") : [] }
+
   private var readingButtons: [Control] {
     // Back and Replay are there even when they change nothing, so that Continue stays under the pointer.
-    button(.previousPage, "Back") + button(.replay, "Replay") + button(.choose, onwardLabel)
+    button(.previousPage, "Back") + button(.replay, "Replay") + button(.choose, onwardLabel) + (reader.isLastPage ? handInButton : [])
   }
 
   private var onwardLabel: String {
@@ -123,9 +125,13 @@ extension LessonCardBuilder {
       let hasConclusion = attempt.outcome != nil && !task.conclusion.isEmpty
       return [solution(of: task)] + (hasConclusion ? [Block(.text, StyledText(task.conclusion))] : goals)
     }
-    guard let hint = attempt.hint else { return verdict + paragraphs + goals }
+    guard let hint = attempt.hint else { return verdict + paragraphs + goals + reminder(of: attempt) }
     let label = StyledText("Hint \(hint + 1) of \(task.hints.count): ", .title, .bold)
     return [Block(.hint, label + StyledText(task.hints[hint]))] + goals
+  }
+
+  private func reminder(of attempt: ExerciseAttempt) -> [Block] {
+    attempt.earlierToken == nil ? [] : [Block(.verdict, StyledText("You solved this earlier, and your token is kept.", .success, .bold))]
   }
 
   private func block(of goal: LessonTask.Goal) -> Block {
@@ -142,7 +148,7 @@ extension LessonCardBuilder {
     let task = attempt.task
     if attempt.outcome != nil {
       let token = attempt.token == nil ? [] : button(.share, "Copy the token")
-      return button(.startAgain, "Begin again") + token + button(.choose, onwardLabel)
+      return button(.startAgain, "Begin again") + token + handInButton + button(.choose, onwardLabel)
     }
     var buttons = button(.back, "Back")
     if task.allowed.isEmpty || task.allowedEvents.contains("deliver") { buttons += button(.forward, "Step") }
@@ -150,6 +156,7 @@ extension LessonCardBuilder {
     if !task.hints.isEmpty { buttons += button(.hint, attempt.hint == task.hints.count - 1 ? "Task" : "Hint") }
     let link = attempt.selectedMessage.flatMap { run.cluster.network.message($0)?.link }
     let selection = link.map { "\(nodeName($0.from))→\(nodeName($0.to))" } ?? nodeName(context.ui.selectedNode)
-    return buttons + button(.moreActions, "More") + button(.choose, "Act on \(selection)")
+    buttons += button(.moreActions, "More") + button(.choose, "Act on \(selection)") + handInButton
+    return attempt.token(at: run.cursor) == nil ? buttons : buttons + button(.share, "Copy the token")
   }
 }

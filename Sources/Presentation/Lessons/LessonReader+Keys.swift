@@ -13,11 +13,14 @@ extension LessonReader {
     KeyBinding(onTop: [.left, .pageUp, .backspace], .previousPage, "In a lesson: turn back to the previous page."),
     KeyBinding(onTop: [.character("r")], .replay, "In a lesson: play the page again."),
     KeyBinding(onTop: [.character("a")], .moreActions, "In an exercise: list the actions on the network, and the other choices."),
+    KeyBinding(onTop: [.character("@")], .handIn, "In an exercise: save a hand-in, with your name and every task that you have solved."),
   ]
 
   private static let pageHints: [KeyHintSpec] = [
     KeyHintSpec(.nextPage, label: "next page"), KeyHintSpec(.previousPage, label: "previous page"),
   ]
+
+  private static let handInHint = KeyHintSpec(.handIn, label: "save a hand-in")
 
   static let readingHints: [KeyHintSpec] =
     [KeyHintSpec(.choose, label: "continue", help: "Go on to the next page. While a page plays, skip to the end of its movement.")]
@@ -40,6 +43,7 @@ extension LessonReader {
       KeyHintSpec(.moreActions, label: "list the other actions"), KeyHintSpec(.hint, label: "hint"),
       KeyHintSpec(.startAgain, label: "begin again"), KeyHintSpec(.solution, label: "watch the solution"),
       KeyHintSpec(.drop, label: "drop the selected message"), KeyHintSpec(.share, label: "copy the token").listedInKeyTable,
+      handInHint,
     ] + drivingHints
 
   /// The keys that the stage handles now. If two share a key, the first wins.
@@ -48,6 +52,7 @@ extension LessonReader {
     if phase(at: place) == .away { return Self.experimentHints }
     var keyHints = Self.readingHints
     if isLastPage { keyHints[0].label = nextLesson == nil ? "contents" : "next lesson" }
+    if hasSolvedTask { keyHints.append(Self.handInHint) }
     return keyHints
   }
 
@@ -76,6 +81,7 @@ extension LessonReader {
   /// Returns nil if the key is left to the main screen.
   mutating func handle(_ press: KeyPress, in run: Run, _ context: RenderContext) -> [ScreenAction]? {
     if scroll.handle(press.action, movesByRows: attempt == nil) { return [] }
+    if press.action == .handIn { return [.pause, context.ui.lessonProgress.handInPrompt] }
     if attempt != nil { return handleInExercise(press, in: run, context) }
     if phase(at: run.bookmark) == .away {
       return [.choose, .previousPage, .nextPage].contains(press.action) ? [.read(.page(position))] : nil

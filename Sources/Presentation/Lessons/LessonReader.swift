@@ -128,6 +128,27 @@ struct LessonReader: Sendable {
   }
 }
 
+// Keeping the reader's progress and solved tasks.
+extension LessonReader {
+  var hasSolvedTask: Bool { attempts.values.contains { $0.token != nil || $0.earlierToken != nil } }
+
+  mutating func recall(_ solved: SolvedTasks) {
+    for (position, attempt) in attempts where attempt.earlierToken == nil {
+      attempts[position]?.earlierToken = solved.token(solving: attempt.exercise, lesson: title, task: stops[position].title)
+    }
+  }
+
+  /// Records that the current page is finished, and returns whether that is new. Pages count only in the lessons of the course, but a
+  /// token is kept for any lesson.
+  func record(in progress: inout LessonProgress, origin: RunSource?) -> Bool {
+    var isNew = false
+    if case .lesson(let name)? = origin { isNew = progress.reach(position + 1, of: stops.count, in: name) }
+    guard let token = attempt?.token, attempt?.earlierToken == nil else { return isNew }
+    progress.solved.add(token: token, lesson: title, task: stop.title)
+    return true
+  }
+}
+
 extension LessonStop {
   /// An exercise starts at once, without playing the events that set it up.
   var hasMovement: Bool { firstEvent < event && exercise == nil }

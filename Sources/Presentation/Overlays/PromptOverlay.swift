@@ -16,6 +16,8 @@ struct PromptOverlay: Component {
     case command
     /// A string to search for in the events.
     case search
+    /// The name to put on a hand-in.
+    case studentName
   }
 
   let kind: Kind
@@ -53,6 +55,7 @@ struct PromptOverlay: Component {
     case .read: "read"
     case .command: "run"
     case .search: "search"
+    case .studentName: "save the hand-in"
     }
   }
 
@@ -63,6 +66,7 @@ struct PromptOverlay: Component {
     case .read(let node): "read at S\(node), key: "
     case .command: ":"
     case .search: "/"
+    case .studentName: "Your name: "
     }
   }
 
@@ -100,6 +104,7 @@ struct PromptOverlay: Component {
     switch kind {
     case .propose(let node): return [.apply(.propose(node: node, value: answer))]
     case .read(let node): return [.apply(.read(node: node, key: answer))]
+    case .studentName: return [.handIn(student: answer)]
     case .search: return [.search(answer)]
     case .command: return answer.isEmpty ? [] : [.remember(answer), .line(answer)]
     }

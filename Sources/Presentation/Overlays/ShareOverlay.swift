@@ -15,7 +15,13 @@ struct ShareOverlay: Component {
 
   let line: String
   let isLink: Bool
+  var isSolution: Bool = false
   var scrolling = Scrolling()
+
+  private var explanation: String {
+    if isSolution { return "This token replays your solution, so you can hand it in. It is now on the clipboard, if copying is allowed." }
+    return isLink ? Self.linkHelp : Self.help
+  }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     scrolling.handle(press.action) ? [] : press.closing
@@ -24,7 +30,7 @@ struct ShareOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let (width, bytes) = (max(rect.width, 1), Array(line.utf8))
     let token = stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self)) }
-    let lines = StyledText(isLink ? Self.linkHelp : Self.help, .explanation).wrapped(toColumns: width) + [StyledText()] + token
+    let lines = StyledText(explanation, .explanation).wrapped(toColumns: width) + [StyledText()] + token
     let inside = canvas.box("Share", keyHints, width: rect.width, height: min(lines.count + 2, rect.height - 2))
     let room = Rect(x: rect.x, y: inside.y, width: rect.width, height: inside.height)
     canvas.buffer.fill(room)

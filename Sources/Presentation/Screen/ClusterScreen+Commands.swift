@@ -68,7 +68,7 @@ extension ClusterScreen {
 
   mutating func share() {
     if let link = HostedScreen(self).linkToLessonPage { return perform([.ask(.copy(link)), .inform("Copied the link to this page.")]) }
-    inSimulation { [pageAddress, token = lesson?.attempt?.token] in $0.share(solvedToken: token, address: pageAddress) }
+    inSimulation { [pageAddress, token = lesson?.attempt?.token(at: cursor)] in $0.share(solvedToken: token, address: pageAddress) }
   }
 
   /// Goes to the first event that violated an invariant and explains it.

@@ -112,7 +112,8 @@ extension ClusterScreen {
       panes.messages.select(number)
       focus.pane = .messages
     case .focus(let pane): focus.pane = pane
-    case .saveProgress: saveProgress()
+    case .saveProgress: if lesson?.record(in: &progress, origin: origin) == true { hasNewProgress = true }
+    case .handIn(let student): perform(progress.handIn(as: student))
     case .read(let step): read(step)
     case .pause: playback.pause()
     case .rest: playback.rest()

@@ -30,11 +30,8 @@ extension ClusterScreen {
   }
 
   /// Merges in lesson progress from this session or an earlier one.
-  public mutating func remember(_ progress: LessonProgress) { self.progress.add(progress) }
-
-  /// Records the user's progress in a lesson. Progress is tracked only for the lessons of the course.
-  mutating func saveProgress() {
-    guard case .lesson(let name)? = origin, let lesson else { return }
-    if progress.reach(lesson.position + 1, of: lesson.stops.count, in: name) { hasNewProgress = true }
+  public mutating func remember(_ progress: LessonProgress) {
+    self.progress.add(progress)
+    lesson?.recall(self.progress.solved)
   }
 }

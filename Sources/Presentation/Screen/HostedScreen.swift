@@ -21,7 +21,7 @@ package struct HostedScreen {
   /// The link to the lesson's page. Nil in a terminal, and if the reader has reached a state that the link would not show.
   var linkToLessonPage: String? {
     guard let address = screen.pageAddress, let lesson = screen.lesson, case .lesson(let name)? = screen.origin else { return nil }
-    let hasAttempted: Bool = lesson.attempt.map { $0.isSolved || screen.cursor != lesson.stop.event } ?? false
+    let hasAttempted: Bool = lesson.attempt.map { $0.isSolved || $0.earlierToken != nil || screen.cursor != lesson.stop.event } ?? false
     if hasAttempted || lesson.phase(at: screen.bookmark) == .away { return nil }
     return "\(address)#lesson/\(name)" + (lesson.position > 0 ? "/\(lesson.position + 1)" : "")
   }

@@ -31,6 +31,9 @@ extension ScreenVerb {
       return true
     }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
     numbered("goto EVENT", help: "Go to an event.") { $0.seek(to: $1) },
+    performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
+      $0.perform([$0.progress.handInPrompt])
+    },
     performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
     performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
     naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.replaceRun(from: .lesson($1)) }

@@ -14,9 +14,9 @@ public struct Course: Sendable {
     /// The name to use in errors.
     public let file: String
     public let text: String
-    let title: String
+    package let title: String
     /// Whether it is a lesson that sets a task.
-    let isExercise: Bool
+    package let isExercise: Bool
     /// A one-line description.
     public let summary: String
     /// A lesson's reading time, or a built-in exercise's difficulty.

@@ -1,4 +1,6 @@
-/// The user's progress in each lesson, stored as lines such as `leader-election 4/9`.
+import RaftLessons
+
+/// The user's progress in each lesson, stored as lines such as `leader-election 4/9`, and the tasks that they have solved.
 public struct LessonProgress: Hashable, Sendable {
   /// The furthest page that was read, and the total number of pages.
   struct Position: Hashable, Sendable {
@@ -13,13 +15,15 @@ public struct LessonProgress: Hashable, Sendable {
   }
 
   private var marks: [String: Position] = [:]
+  var solved = SolvedTasks()
 
   /// Creates a record with no lessons started.
   public init() {}
 
   /// Parses the progress file, skipping malformed lines.
   public init(text: String) {
-    for line in text.split(separator: "\n") {
+    solved = SolvedTasks(storedText: text)
+    for line in text.split(separator: "\n") where !line.utf8.contains(UInt8(ascii: "\t")) {
       let words = line.split(separator: " ")
       let numbers = words.last?.split(separator: "/").compactMap { Int($0) } ?? []
       if words.count == 2, numbers.count == 2, numbers.allSatisfy({ $0 > 0 }) {
@@ -29,13 +33,16 @@ public struct LessonProgress: Hashable, Sendable {
   }
 
   /// The contents of the progress file.
-  public var text: String { marks.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.stop)/\($0.value.count)\n" }.joined() }
+  public var text: String {
+    marks.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.stop)/\($0.value.count)\n" }.joined() + solved.storedText
+  }
 
   /// The progress in a lesson, or nil if it was never opened.
   subscript(name: String) -> Position? { marks[name] }
 
   /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
+    solved.add(other.solved)
     for (title, mark) in other.marks {
       if let own = marks[title], !mark.isFurther(than: own) { continue }
       marks[title] = mark

@@ -40,7 +40,7 @@ extension Simulation {
     do {
       let token: String = if let solvedToken { solvedToken } else { try ShareToken(run).text }
       let line = (address.map { $0 + "#" } ?? "fastraft ") + token
-      return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil))]
+      return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil, isSolution: solvedToken != nil))]
     } catch {
       return [.problem("\(error)")]
     }
