@@ -25,6 +25,7 @@ const parts = {
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
   module: gzipSync(readFileSync(modulePath), { level: 9 }).toString("base64"),
+  example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [
     "default-src 'none'", `script-src ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`, "worker-src blob:", "img-src data:",

@@ -13,6 +13,11 @@ enum PageEffect {
   case saveTheme(name: String, text: String)
   /// A lesson or scenario has joined the course.
   case added(kind: String, name: String, file: String, summary: String, text: String)
+  /// Show the grades for a lesson, and add the files that were just opened, except for those with these names. `exercises` is a JSON
+  /// list of the lessons to choose from.
+  case grade(exercises: String, lesson: String, except: [String])
+  /// The answer to a `homework` request.
+  case answer(json: String)
   /// A trace is now on the screen. It was read from the files with these names.
   case openedTrace(files: [String])
   /// Start a new ``WorkLog`` with this text.
@@ -31,6 +36,8 @@ enum PageEffect {
       case .saveProgress(let text): ["saveProgress", text]
       case .saveTheme(let name, let text): ["saveTheme", name, text]
       case .added(let kind, let name, let file, let summary, let text): ["added", kind, name, file, summary, text]
+      case .grade(let exercises, let lesson, let files): ["grade", exercises, lesson] + files
+      case .answer(let json): ["answer", json]
       case .openedTrace(let files): ["openedTrace"] + files
       case .newWork(let text): ["newWork", text]
       case .moreWork(let text): ["moreWork", text]

@@ -40,6 +40,8 @@ struct Request {
     case add
     /// The names and contents of lessons and scenarios that were checked earlier. They replace the course.
     case course
+    /// One of the verbs in WebScreen+Homework.swift, and its arguments.
+    case homework
     /// The text of a ``WorkLog``, followed by the fields of a ``Place``.
     case restore
   }
@@ -72,11 +74,19 @@ struct Request {
   /// An argument as text. A missing argument is empty.
   func text(_ position: Int) -> String { position < arguments.count ? String(decoding: arguments[position], as: UTF8.self) : "" }
 
+  var argumentCount: Int { arguments.count }
+
+  func bytes(_ position: Int) -> [UInt8] { position < arguments.count ? arguments[position] : [] }
+
   /// An argument as a number, clamped to `range`.
   func number(_ position: Int, in range: ClosedRange<Int>) -> Int {
     min(max(Int(clamping: Int64(text(position)) ?? 0), range.lowerBound), range.upperBound)
   }
 
   /// The arguments as pairs of a name and contents.
-  var files: [UserUpload] { (0..<arguments.count / 2).map { UserUpload(name: text($0 * 2), bytes: arguments[$0 * 2 + 1]) } }
+  var files: [UserUpload] { files(from: 0) }
+
+  func files(from first: Int) -> [UserUpload] {
+    stride(from: first, to: arguments.count - 1, by: 2).map { UserUpload(name: text($0), bytes: arguments[$0 + 1]) }
+  }
 }

@@ -41,7 +41,7 @@ extension WebScreen {
   }
 
   /// Opens something, after asking the user if that would lose unsaved changes.
-  private mutating func offer(_ opening: Opening, named name: String) {
+  mutating func offer(_ opening: Opening, named name: String) {
     pending = (name, opening)
     screen.askBeforeLeaving(for: .open(path: name))
   }
@@ -99,6 +99,7 @@ extension WebScreen {
   /// Adds the lessons and scenarios to the course, applies a theme, and opens the first lesson or scenario. Trace files are read together
   /// as one trace, which is opened instead.
   mutating func open(_ files: [UserUpload]) throws(PageProblem) {
+    if files.contains(where: { $0.isHandIn }) { return openGrades(with: files) }
     var traces: [UserUpload] = []
     var first: UserUpload.Contents?
     for file in files {

@@ -12,6 +12,7 @@ public struct WebScreen {
   var encoder: FrameEncoder = FrameEncoder()
   var size: Size?
   var effects: [PageEffect] = []
+  var grading: PageGrading?
   var isMouseOn: Bool = true
   /// What to open once the user has agreed to leave their unsaved changes.
   var pending: (name: String, opening: Opening)?
@@ -65,6 +66,7 @@ public struct WebScreen {
     case .cluster: offerCluster(nodeCount: request.number(0, in: 1...9), isFast: request.text(1) == "fast")
     case .open: try open(request.files)
     case .add: add(request.files)
+    case .homework: try performHomework(request)
     case .course: replaceCourse(with: request.files)
     case .restore: try restore(Place(request), work: request.text(0))
     }

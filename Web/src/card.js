@@ -3,7 +3,7 @@ import { keepFocusOut, showButtons } from "./buttons.js";
 import { create, cssColor, element, setText } from "./dom.js";
 
 /** The kinds of block that are code or drawings, which must be neither translated nor reordered. */
-const LITERAL_KINDS = ["diagram", "commands", "token"];
+const LITERAL_KINDS = ["diagram", "commands"];
 
 function createSpan([text, color, background, isBold]) {
   if (color === null && background === null && !isBold) return text;

@@ -1,4 +1,5 @@
 import { linkTo } from "./address.js";
+import { Checker } from "./checker.js";
 import { create, element } from "./dom.js";
 import { chooseFiles, download } from "./files.js";
 import { tabStorage } from "./storage.js";
@@ -8,6 +9,12 @@ const original = document.documentElement.cloneNode(true);
 
 const isSame = (one, other) => one.kind === other.kind && one.name === other.name;
 const isFile = (value) => Boolean(value) && ["kind", "name", "file", "summary", "text"].every((name) => typeof value[name] === "string");
+
+function withoutSolutions(files) {
+  const checker = new Checker();
+  const studentCopy = async (item) => ({ ...item, text: await checker.ask("homework", "studentCopy", item.file, item.text) });
+  return Promise.all(files.map((item) => (item.kind === "lesson" ? studentCopy(item) : item))).finally(() => checker.stop());
+}
 
 /** The user's own lessons and scenarios, and the dialog that bundles them into a copy of the page. */
 export class Course {
@@ -23,12 +30,14 @@ export class Course {
     element("course-title").value = this.bundled.title;
     Object.assign(element("course-name"), { textContent: this.bundled.title, hidden: this.bundled.title === "" });
     element("course-add").onclick = chooseFiles;
-    element("course-download").onclick = () => download("fastraft-course.html", this.page(element("course-title").value.trim()));
-    element("make-course").addEventListener("click", () => {
-      this.showProblems([]);
-      this.showList();
-      this.dialog.showModal();
-    });
+    element("course-download").onclick = () => this.downloadPage();
+    element("make-course").addEventListener("click", () => this.open());
+  }
+
+  open() {
+    this.showProblems([]);
+    this.showList();
+    this.dialog.showModal();
   }
 
   /** The request that gives the module all the files. */
@@ -75,10 +84,19 @@ export class Course {
     element("course-problems").hidden = problems.length === 0;
   }
 
-  page(title) {
+  async downloadPage() {
+    try {
+      const files = element("course-solutions").checked ? this.files : await withoutSolutions(this.files);
+      download("fastraft-course.html", this.page(element("course-title").value.trim(), files));
+    } catch (error) {
+      this.showProblems([error.message]);
+    }
+  }
+
+  page(title, files) {
     const copy = original.cloneNode(true);
     // Escape every <, so that no text can end the script element.
-    copy.querySelector("#course").textContent = JSON.stringify({ title, files: this.files }).replace(/</g, "\\u003c");
+    copy.querySelector("#course").textContent = JSON.stringify({ title, files }).replace(/</g, "\\u003c");
     copy.querySelector("title").textContent = title || "fastraft";
     return `<!DOCTYPE html>\n${copy.outerHTML}\n`;
   }

@@ -4,29 +4,37 @@ import { showMessage, showProblem } from "./messages.js";
 
 /** One byte more than the largest input, so that the module can report a file as too large without receiving all of it. */
 const BYTES_MAX = (32 << 20) + 1;
+/** Files up to this size are read even after that many bytes, so that one student's video does not hide the other hand-ins. */
+const SMALL_BYTES_MAX = 1 << 20;
+
+/** Returns a file's name and bytes, with a problem if it cannot be read. */
+export async function readFile(file) {
+  try {
+    return { name: file.name, bytes: new Uint8Array(await file.slice(0, BYTES_MAX).arrayBuffer()) };
+  } catch (error) {
+    return { name: file.name, bytes: new Uint8Array(), problem: "cannot be read; if it is a folder, choose the files in it" };
+  }
+}
 
 /** Returns the names and contents of the files, alternately. */
 async function readFiles(files) {
   const fields = [];
   let total = 0;
   for (const file of files) {
-    if (total >= BYTES_MAX) break;
-    try {
-      const bytes = new Uint8Array(await file.slice(0, BYTES_MAX).arrayBuffer());
-      fields.push(file.name, bytes);
-      total += bytes.length;
-    } catch (error) {
-      showProblem(`${file.name}: cannot be read; if it is a folder, choose the files in it`);
-    }
+    if (total >= BYTES_MAX && file.size > SMALL_BYTES_MAX) continue;
+    const { name, bytes, problem } = await readFile(file);
+    if (problem) showProblem(`${name}: ${problem}`);
+    else fields.push(name, bytes);
+    total += bytes.length;
   }
   return fields;
 }
 
-/** Calls `receive` with the names and contents of the files that the user chooses or drops. */
+/** Calls `receive` with the names and contents of the files that the user chooses or drops, and with the files themselves. */
 export function receiveFiles(receive) {
   const take = async (files) => {
     const fields = await readFiles(files.sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true })));
-    if (fields.length > 0) receive(fields);
+    if (fields.length > 0) receive(fields, files);
   };
   const chooser = element("chooser");
   chooser.addEventListener("change", () => {

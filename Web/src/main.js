@@ -6,8 +6,10 @@ import { ControlBar } from "./control-bar.js";
 import { Course } from "./course.js";
 import { Display } from "./display.js";
 import { element, focusScreen } from "./dom.js";
+import { Editor } from "./editor.js";
 import { Engine } from "./engine.js";
 import { chooseFiles, copy, download, receiveFiles } from "./files.js";
+import { Grades } from "./grades.js";
 import { Keyboard } from "./keyboard.js";
 import { removeMessage, removePassingMessages, showMessage, showProblem } from "./messages.js";
 import { Pointer } from "./pointer.js";
@@ -25,6 +27,8 @@ const card = new Card(send);
 const announcer = new Announcer();
 const session = new Session();
 const course = new Course(send);
+const editor = new Editor(course, send);
+const grades = new Grades(course, send);
 const address = new Address(course.bundled.title, send);
 const isLight = matchMedia("(prefers-color-scheme: light)");
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
@@ -70,6 +74,7 @@ const effects = {
   saveProgress: (text) => keep("progress", text),
   saveTheme: (name, text) => keep("theme", [name, text]),
   added: (kind, name, file, summary, text) => course.add({ kind, name, file, summary, text }),
+  grade: (exercises, lesson, ...lessonFiles) => grades.open(JSON.parse(exercises), lesson, lessonFiles),
   openedTrace: (...names) => session.keepTrace(lastFiles.filter((_, index) => names.includes(lastFiles[index - index % 2]))),
   newWork: (text) => (session.work = text),
   moreWork: (text) => (session.work += text),
@@ -83,6 +88,7 @@ function onResponse(response) {
     else effects[name](...values);
   }
   if (course.dialog.open && problems.length > 0) course.showProblems(problems);
+  else if (grades.dialog.open && problems.length > 0) grades.showProblems(problems);
   else problems.forEach(showProblem);
   if (response.rows) showFrame(response);
 }
@@ -154,7 +160,10 @@ function greet() {
 }
 
 connectButtons();
-receiveFiles((fields) => {
+receiveFiles((fields, files) => {
+  if (editor.dialog.open) return editor.receive(...fields);
+  grades.offered = files;
+  if (grades.dialog.open) return send("homework", "open", ...fields);
   if (course.dialog.open) course.showProblems([]);
   else lastFiles = fields;
   send(course.dialog.open ? "add" : "open", ...fields);

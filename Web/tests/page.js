@@ -12,6 +12,7 @@ import * as chapter from "./cases/chapter.js";
 import * as display from "./cases/display.js";
 import * as failures from "./cases/failures.js";
 import * as files from "./cases/files.js";
+import * as homework from "./cases/homework.js";
 import * as input from "./cases/input.js";
 import * as links from "./cases/links.js";
 import * as mouse from "./cases/mouse.js";
@@ -23,7 +24,8 @@ import { PAGE, Tab } from "./tab.js";
 assert.ok(existsSync(PAGE), `${PAGE} is missing; build it with Packaging/make-web`);
 const screenshots = process.env.FASTRAFT_SCREENSHOTS;
 if (screenshots) mkdirSync(screenshots, { recursive: true });
-const cases = [display, stage, input, mouse, touch, chapter, links, files, failures].flatMap((group) => Object.entries(group.cases))
+const cases = [display, stage, input, mouse, touch, chapter, links, files, homework, failures]
+  .flatMap((group) => Object.entries(group.cases))
   .filter(([name]) => new RegExp(process.argv[2]).test(name));
 assert.ok(cases.length > 0, "no test has such a name");
 
