@@ -92,19 +92,30 @@ import Testing
     #expect(replayed.takeDecisions().isEmpty)
   }
 
+  @Test("A missing directory is created, with its parents", arguments: ["new", "a/b//c/"])
+  func missingDirectory(name: String) throws {
+    let directory = try TemporaryDirectory()
+    let recorder = FlightRecorder(directory: "\(directory.path)/\(name)")
+    var node = try node()
+    node.record(to: recorder)
+    #expect(recorder.problem == nil)
+    #expect(try FileManager.default.contentsOfDirectory(atPath: "\(directory.path)/\(name)") == ["node-1.000001.frlog"])
+  }
+
   @Test("A write failure is reported without stopping the node, and recording resumes")
   func writeFailure() throws {
     let directory = try TemporaryDirectory()
     let path = "\(directory.path)/later"
+    try "in the way".write(toFile: path, atomically: false, encoding: .utf8)
     let reports = Mutex<[String]>([])
     var options = RecorderOptions()
     options.report = { report in reports.withLock { $0.append(report) } }
     let recorder = FlightRecorder(directory: path, options: options)
     var node = try node()
     node.record(to: recorder)
-    #expect(recorder.problem?.contains("No such file") == true)
+    #expect(recorder.problem?.contains("Not a directory") == true)
     try work(&node, "a")
-    try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
+    try FileManager.default.removeItem(atPath: path)
     for number in 0..<2000 { try work(&node, "\(number)") }
     #expect(recorder.problem == nil)
     #expect(reports.withLock { $0.count } == 2)

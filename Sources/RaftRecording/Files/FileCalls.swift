@@ -20,6 +20,14 @@ enum FileCalls {
     return file
   }
 
+  /// Creates a directory and its missing parents. Does nothing if the path exists.
+  static func createDirectory(_ path: String) throws(Failure) {
+    if mkdir(path, 0o777) == 0 || errno == EEXIST { return }
+    guard errno == ENOENT, let slash = path.utf8.dropLast().lastIndex(of: UInt8(ascii: "/")) else { throw failure }
+    try createDirectory(String(decoding: path.utf8[..<slash], as: UTF8.self))
+    if mkdir(path, 0o777) != 0 && errno != EEXIST { throw failure }
+  }
+
   /// Appends all of `bytes`, retrying short and interrupted writes.
   static func append(_ bytes: [UInt8], to file: Int32) throws(Failure) {
     var done = 0

@@ -29,6 +29,7 @@ struct RecordingRing {
     self.directory = directory
     self.bytesMax = bytesMax
     prefix = "node-\(node)."
+    try FileCalls.createDirectory(directory)
     for name in try FileCalls.names(in: directory) {
       guard name.hasPrefix(prefix), name.hasSuffix(Self.ending),
         let number = Int(name.dropFirst(prefix.count).dropLast(Self.ending.count))
@@ -47,6 +48,8 @@ struct RecordingRing {
   mutating func begin(with bytes: [UInt8]) throws(FileCalls.Failure) {
     close()
     let number = (files.last?.number ?? 0) + 1
+    // The directory may have been deleted since the last file.
+    try FileCalls.createDirectory(directory)
     file = try FileCalls.create(path(of: number))
     files.append((number, 0))
     try append(bytes)

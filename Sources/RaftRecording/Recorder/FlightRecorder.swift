@@ -17,7 +17,7 @@ public final class FlightRecorder: Sendable {
   /// Creates a recorder for one node. Several nodes can share a directory.
   ///
   /// - Parameters:
-  ///   - directory: The directory for the recording files. It must already exist.
+  ///   - directory: The directory for the recording files. It is created, with its parents, if it is missing.
   ///   - options: The recorder's settings.
   public init(directory: String, options: RecorderOptions = RecorderOptions()) {
     encoder = Mutex(RecordEncoder(directory: directory, options: options))
