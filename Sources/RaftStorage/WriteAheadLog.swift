@@ -145,6 +145,8 @@ public struct WriteAheadLog: DurableStorage {
 
   /// Saves a snapshot and compacts the log, retaining `leadingEntries` entries before the snapshot for followers that lag slightly.
   ///
+  /// A restarted `RawNode` delivers the retained entries again, unless `Config.applied` is at least the snapshot's index. `Node` skips them.
+  ///
   /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
     try prepareToWrite()
@@ -211,6 +213,18 @@ public struct WriteAheadLog: DurableStorage {
 
   /// Returns the state that a node loads at startup.
   public func initialState() throws(StorageError) -> InitialState { memory.initialState() }
+
+  /// Which membership ``initialState()`` returns.
+  public var membershipSource: MembershipSource { memory.membershipSource }
+
+  /// The membership as of `Config.applied`, or nil to let the node derive it from the snapshot and the log. It is not written to disk.
+  ///
+  /// A durable state machine that cancels committed membership changes must set this before each restart, because the log does not show
+  /// which changes were cancelled.
+  public var appliedConfState: ConfState? {
+    get { memory.appliedConfState }
+    set { memory.appliedConfState = newValue }
+  }
 
   /// The entries from `first` up to, not including, `end`, within `sizeInBytesMax` bytes.
   public func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

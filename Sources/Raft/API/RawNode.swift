@@ -8,6 +8,7 @@
 ///   let ready = node.ready()
 ///   try node.storage.write(ready.storageWrite)
 ///   send(ready.messages)
+///   if let snapshot = ready.snapshot, snapshot.index > appliedIndex { restore(snapshot) }
 ///   apply(ready.committedEntries)
 ///   node.advance()
 /// }
@@ -25,6 +26,8 @@ public struct RawNode<Store: Storage>: Sendable {
     /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
     /// (``HardState/incarnation``).
     ///
+    /// - Warning: As in etcd/raft, the node delivers every committed entry in the log after ``Config/applied``, even one that the latest
+    ///   snapshot covers. If you restore the state machine from a snapshot, set ``Config/applied`` to the snapshot's index.
     /// - Throws: ``ConfigError`` if `config` is invalid, or ``RaftError`` if `storage` is unreadable or is inconsistent with `config`.
     public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
       do { try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: []) } catch {
@@ -51,9 +54,10 @@ public struct RawNode<Store: Storage>: Sendable {
   ) throws(StartError) {
     var config: Config = config
     do { config = try config.validated() } catch { throw .config(error) }
-    let initial: InitialState
+    var initial: InitialState
     do { initial = try storage.initialState() } catch { throw .raft(.storage(error)) }
     do {
+      initial.confState = try storage.membership(asOf: config.applied, stored: initial.confState)
       replica = try Replica(
         config: config, storage: StorageBox(storage), initial: initial, logger: logger, traceLogger: traceLogger, broken: broken)
     } catch { throw .raft(error) }
@@ -304,6 +308,8 @@ extension RawNode {
   /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
   /// message or a leader change, so retry after an election timeout.
   ///
+  /// Never reuse a context for another read, even after a restart: a delayed reply to the first read would answer the second.
+  ///
   /// - Returns: The reason the request was rejected locally, or nil.
   @discardableResult
   public mutating func readIndex(context: [UInt8]) -> ReadRefusal? {
@@ -363,6 +369,12 @@ extension RawNode {
       noteInput(.suspendFastProposals(newValue))
     }
   }
+
+  /// Whether the application has been given a configuration change that it has not finished applying.
+  ///
+  /// While this is true, hold back or drop messages of kind ``MessageKind/snapshot``. A snapshot replaces the membership at once, so the
+  /// older change would be applied on top of it. This matters only if you step messages while entries are being applied.
+  public var isApplyingConfChange: Bool { replica.hasUnappliedConfChanges(through: replica.log.applying) }
 
   /// The reason the node halted, or nil if it is running.
   public var haltReason: String? { replica.haltReason }

@@ -21,7 +21,9 @@ extension Node {
   ///
   /// - Throws: ``RaftError`` if the message is rejected, which leaves the node usable, or ``RaftError/stopped``.
   public func step(_ message: Message) throws(RaftError) {
-    try attempt { node throws(RaftError) in try node.step(message) }
+    if let end { throw end }
+    defer { resumeWaiters() }
+    try stepOrHold(message)
   }
 
   /// Processes several messages in order with a single actor hop.
@@ -31,8 +33,28 @@ extension Node {
   @discardableResult
   public func step(batch messages: [Message]) throws(RaftError) -> [(position: Int, error: RaftError)] {
     var refused: [(position: Int, error: RaftError)] = []
-    try attempt { node throws(RaftError) in refused = node.step(batch: messages) }
+    if let end { throw end }
+    defer { resumeWaiters() }
+    for position in messages.indices {
+      do throws(RaftError) { try stepOrHold(messages[position]) } catch { refused.append((position, error)) }
+    }
     return refused
+  }
+
+  /// Steps a message, unless it is a snapshot that would overtake a configuration change (``RawNode/isApplyingConfChange``).
+  private func stepOrHold(_ message: Message) throws(RaftError) {
+    if message.kind == .snapshot && raw.isApplyingConfChange {
+      heldSnapshot = message
+    } else {
+      try raw.step(message)
+    }
+  }
+
+  func releaseHeldSnapshot() {
+    guard let message: Message = heldSnapshot, !isStopped, !raw.isApplyingConfChange else { return }
+    heldSnapshot = nil
+    // A rejected message counts as lost, and the leader sends another.
+    try? raw.step(message)
   }
 
   /// Reports that a message could not be delivered to a peer.
@@ -56,6 +78,8 @@ extension Node {
 
   /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
   /// message or a leader change. Use ``readIndex()`` to retry automatically.
+  ///
+  /// Never reuse a context for another read, even after a restart: a delayed reply to the first read would answer the second.
   ///
   /// - Throws: ``RaftError/readRefused(_:)``, ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func readIndex(context: [UInt8]) throws(RaftError) {

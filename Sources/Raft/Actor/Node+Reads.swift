@@ -54,10 +54,9 @@ extension Node {
   }
 
   /// Returns the context for a read request. The context must be unique across nodes and restarts. Otherwise a response to an older request
-  /// could cause a stale read. The context therefore includes the node ID, the seed and the incarnation (the node's start count). The seed
-  /// changes on each restart. The incarnation also changes if the fast track is enabled.
+  /// could cause a stale read.
   private func context(of number: UInt64) -> [UInt8] {
-    [config.id.value, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
+    [config.id.value, readNonce, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }
     }
   }

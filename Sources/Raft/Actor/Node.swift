@@ -3,15 +3,7 @@
 /// One task processes ``readies``; any task may propose, step and tick. The node owns its storage, which is accessed through
 /// ``withStorage(_:)``.
 ///
-/// ```swift
-/// let node = try Node.start(config: config, storage: MemoryStorage(), peers: [Peer(id: 1), Peer(id: 2), Peer(id: 3)])
-/// for try await ready in node.readies {
-///   try await node.persist(ready)
-///   send(ready.messages)
-///   for entry in ready.committedEntries { try await apply(entry) }
-///   await node.advance()
-/// }
-/// ```
+/// <doc:BuildingAnApplication> has the complete loop, with snapshots, restarts and reads.
 ///
 /// Storage writes block the actor. If they are slow, enable ``Config/asyncStorageWrites`` and handle the messages for the local threads in
 /// separate tasks.
@@ -34,6 +26,10 @@ public actor Node<Store: Storage> {
   var waitingOutcomes: [UInt64: WaitingOutcome] = [:]
   /// Tasks waiting for a read index, keyed by the number in the request context.
   var waitingReads: [UInt64: WaitingRead] = [:]
+  /// Tells this node's reads from those of its earlier runs. It is not derived from ``Config/seed``, which may be the same in every run.
+  let readNonce: UInt64 = .random(in: 0 ... .max)
+  /// A snapshot message that waits until the application has applied an older configuration change.
+  var heldSnapshot: Message?
   private var waiterCount: UInt64 = 0
 
   package var waitingProposalCount: Int { waitingProposals.count }
@@ -80,8 +76,9 @@ public actor Node<Store: Storage> {
 
   /// Restarts a node from its storage (etcd/raft's `RestartNode`).
   ///
-  /// If the application persists its own state, set ``Config/applied`` to the last applied index. Otherwise all committed entries after the
-  /// latest snapshot are delivered again.
+  /// First restore the state machine from the storage's latest snapshot, unless its own state is newer. The node delivers the committed
+  /// entries after ``Config/applied`` or, if that is 0, after the snapshot. A node that joins a running cluster also starts this way, with
+  /// empty storage.
   ///
   /// The node runs on `executor`, or by default on its own executor.
   ///
@@ -90,8 +87,10 @@ public actor Node<Store: Storage> {
     config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil
   ) throws -> Node {
-    Node(
-      raw: try RawNode(config: config, storage: storage, logger: logger, traceLogger: traceLogger), config: config, executor: executor)
+    var config: Config = config
+    config.applied = try storage.restartIndex(applied: config.applied)
+    let raw = try RawNode(config: config, storage: storage, logger: logger, traceLogger: traceLogger)
+    return Node(raw: raw, config: config, executor: executor)
   }
 
   /// Stops the node: ``readies`` finishes, waiting calls fail, and later inputs are rejected or ignored. This method is idempotent.
@@ -114,6 +113,7 @@ public actor Node<Store: Storage> {
 
   /// Resumes every waiter that can now make progress. Must be called after every change to the node.
   func resumeWaiters() {
+    releaseHeldSnapshot()
     resumeProposals()
     resumeConsumers()
     if !waitingOutcomes.isEmpty || !waitingReads.isEmpty, let end { failWaiters(end) }

@@ -8,7 +8,9 @@ public struct Config: Hashable, Sendable {
   /// The number of ticks between heartbeats. Must be less than ``electionTicks``.
   public var heartbeatTicks: Int
   /// The last index that the application has applied. Set this when restarting a node. It may exceed the stored commit index, because a
-  /// crash can roll back the commit index. It must not exceed the last index of the stored log. See <doc:StorageAndAtomicWrites>.
+  /// crash can roll back the commit index. It must not exceed the last index of the stored log.
+  ///
+  /// The node starts with the membership as of this index (``Storage/membershipSource``). See <doc:StorageAndAtomicWrites>.
   public var applied: LogIndex = 0
   /// Whether storage work is delivered as messages to local threads instead of being acknowledged with ``RawNode/advance()``.
   public var asyncStorageWrites = false
@@ -108,7 +110,7 @@ public struct Config: Hashable, Sendable {
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
   public var fastProposalsMax: Int = 256
-  /// The random seed for election timeouts and backoff. Use a different seed for each node and each restart.
+  /// The random seed for election timeouts and backoff. The node mixes in its ID, and safety never depends on the seed.
   public var seed: UInt64 = 0
   /// Whether the node records each protocol decision for ``RawNode/takeDecisions()``.
   public var recordsDecisions = false

@@ -2,7 +2,7 @@
 public struct InitialState: Hashable, Sendable {
   /// The stored hard state.
   public var hardState: HardState
-  /// The membership configuration of the latest snapshot.
+  /// The membership configuration of the latest snapshot, or of the last applied entry; see ``Storage/membershipSource``.
   public var confState: ConfState
   /// The stored self-approved entries, in index order (rule R11).
   public var slots: [Entry]

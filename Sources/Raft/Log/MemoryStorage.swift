@@ -4,9 +4,8 @@ public struct MemoryStorage: Storage, Hashable {
   public private(set) var hardState = HardState()
   /// The stored self-approved entries, in index order.
   public var slots: [Entry] { held.elements }
-  /// The configuration as of the applied index, for applications that persist their own state. A node restarted with that index as
-  /// `Config.applied` starts from this configuration, because earlier configuration changes are not delivered again. If this is nil, the
-  /// node starts from the snapshot's configuration.
+  /// The configuration as of ``Config/applied``, for applications that persist their own state. If this is nil, a restarted node derives it
+  /// from the snapshot and the log. An application that cancels committed changes must set it, because the log does not show that.
   public var appliedConfState: ConfState?
   /// Whether compaction beyond the classic commit index is allowed, in violation of rule R12. Only a mutant sets this.
   package var compactsBeyondCommit = false
@@ -29,6 +28,9 @@ public struct MemoryStorage: Storage, Hashable {
   public func initialState() -> InitialState {
     InitialState(hardState: hardState, confState: appliedConfState ?? latest.confState, slots: slots)
   }
+
+  /// Which membership ``initialState()`` returns.
+  public var membershipSource: MembershipSource { appliedConfState == nil ? .snapshot : .applied }
 
   /// Returns the index of the first entry that has not been compacted.
   public func firstIndex() -> LogIndex { log[0].index + 1 }

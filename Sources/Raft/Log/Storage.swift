@@ -20,4 +20,11 @@ public protocol Storage: Sendable {
   ///
   /// - Throws: ``StorageError/snapshotTemporarilyUnavailable``.
   func snapshot() throws(StorageError) -> Snapshot
+  /// Which membership ``initialState()`` returns.
+  var membershipSource: MembershipSource { get }
+}
+
+extension Storage {
+  /// By default, the node infers the source by comparing the membership with the latest snapshot's.
+  public var membershipSource: MembershipSource { .unspecified }
 }

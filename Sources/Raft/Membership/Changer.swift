@@ -73,6 +73,13 @@ public struct Changer: Sendable {
 }
 
 extension Changer {
+  /// Performs the operation that `change` asks for.
+  func applying(_ change: ConfChangeV2) throws(RaftError) -> ProgressTracker {
+    if change.leavesJoint { return try leaveJoint() }
+    if change.entersJoint.useJoint { return try enterJoint(autoLeave: change.entersJoint.autoLeave, changes: change.changes) }
+    return try simple(changes: change.changes)
+  }
+
   /// Applies the changes to the incoming voters and the learners. The outgoing voters of a joint configuration are not changed.
   private func apply(_ changes: [ConfChangeSingle], to result: inout ProgressTracker) throws(RaftError) {
     // Applications cancel a change by setting its node ID to 0.

@@ -16,7 +16,8 @@ extension Replica {
       note(.warning, "\(name) is unpromotable and can not campaign")
       return
     }
-    if hasUnappliedConfChanges && !broken.contains(.campaignWithUnappliedConfChange) {
+    // Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change.
+    if hasUnappliedConfChanges(through: log.knownCommit) && !broken.contains(.campaignWithUnappliedConfChange) {
       note(.warning, "\(name) cannot campaign at term \(term) since there are still pending configuration changes to apply")
       return
     }
@@ -24,10 +25,10 @@ extension Replica {
     campaign(kind)
   }
 
-  /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart with the fast track
-  /// enabled, `applied` may exceed the highest index known to be committed. In that case, there are no entries to check.
-  private var hasUnappliedConfChanges: Bool {
-    let last = min(log.knownCommit, log.lastIndex)
+  /// Whether there is a configuration change after the applied index, up to `index`. After a restart with the fast track enabled, `applied`
+  /// may exceed the highest index known to be committed. In that case, there are no entries to check.
+  func hasUnappliedConfChanges(through index: LogIndex) -> Bool {
+    let last = min(index, log.lastIndex)
     var first = log.applied + 1
     while first <= last {
       // Scan in pages to avoid loading a long tail into memory at once.

@@ -12,15 +12,7 @@ extension Replica {
     if let haltReason { throw .halted(haltReason) }
     var changer = Changer(tracker: tracker, lastIndex: log.lastIndex)
     changer.allowsSeveralAtOnce = broken.contains(.severalVotersAtOnce)
-    let changed: ProgressTracker
-    if change.leavesJoint {
-      changed = try changer.leaveJoint()
-    } else if change.entersJoint.useJoint {
-      changed = try changer.enterJoint(autoLeave: change.entersJoint.autoLeave, changes: change.changes)
-    } else {
-      changed = try changer.simple(changes: change.changes)
-    }
-    let confState = switchTo(changed)
+    let confState = switchTo(try changer.applying(change))
     trace(.applyConfChange, in: .full)
     withLeadership { $0.handleConfigChangeAsLeader(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
     return confState

@@ -64,6 +64,8 @@ struct RecordStorage: DurableStorage {
     InitialState(hardState: state, confState: latest.confState, slots: slots.values.sorted { $0.index < $1.index })
   }
 
+  var membershipSource: MembershipSource { .snapshot }
+
   func firstIndex() -> LogIndex { latest.index + 1 }
 
   func lastIndex() -> LogIndex { latest.index + LogIndex(log.count) }

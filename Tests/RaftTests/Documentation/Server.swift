@@ -18,6 +18,9 @@ struct Server {
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
     if !latest.isEmpty { application = Notebook(restoring: latest) }
+    // Without this, the node would also deliver any entries before the snapshot that the log still holds.
+    var config = config
+    config.applied = latest.index
     node = try RawNode(config: config, storage: storage)
   }
 
@@ -71,7 +74,8 @@ struct Notebook {
   mutating func apply(_ entry: Entry, by node: inout RawNode<RecordStorage>) throws {
     appliedIndex = entry.index
     if let change = try entry.confChange() {
-      members = try node.applyConfChange(change)
+      // Every node skips an invalid change, such as removing the last voter.
+      do { members = try node.applyConfChange(change) } catch RaftError.invalidConfChange {}
     } else if !entry.data.isEmpty {
       lines.append(String(decoding: entry.data, as: UTF8.self))
     }

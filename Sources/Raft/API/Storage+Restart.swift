@@ -1,0 +1,71 @@
+/// Reconciles a storage with the index that the application has already applied.
+extension Storage {
+  /// Returns the membership as of the entry at `applied`. `stored` is the membership from ``initialState()``.
+  func membership(asOf applied: LogIndex, stored: ConfState) throws(RaftError) -> ConfState {
+    if membershipSource == .applied { return stored }
+    // Look at the log first, because a storage may create its snapshot on demand.
+    let changes: [Entry] = try confChanges(after: 0, through: applied)
+    guard !changes.isEmpty, let snapshot: Snapshot = try availableSnapshot() else { return stored }
+    let mayBeCurrent: Bool = membershipSource == .unspecified && !stored.voters.isEmpty
+    if mayBeCurrent && stored != snapshot.confState { return stored }
+
+    let empty = ProgressTracker(inflightMessagesMax: 1, inflightBytesMax: .max)
+    var changer = Changer(tracker: empty, lastIndex: lastIndex())
+    changer.tracker = try changer.restore(stored)
+    let before: ConfState = changer.tracker.confState
+    for entry in changes where entry.index > snapshot.index {
+      // An invalid change had no effect the first time either.
+      guard let change = try? entry.confChange(), let changed = try? changer.applying(change.asV2) else { continue }
+      changer.tracker = changed
+    }
+    if changer.tracker.confState == before { return stored }
+    if mayBeCurrent {
+      throw .halted(
+        "the log changes the membership between the snapshot at \(snapshot.index) and applied \(applied), but the storage returns the "
+          + "snapshot's membership; implement Storage.membershipSource, and return .snapshot to have those changes applied, or .applied if "
+          + "the application cancelled them")
+    }
+    return changer.tracker.confState
+  }
+
+  /// Returns the index after which a restarted `Node` delivers entries. An `applied` of 0 stands for the latest snapshot.
+  ///
+  /// - Throws: ``RaftError/halted(_:)`` if the log cannot bring a state machine at `applied` up to date.
+  func restartIndex(applied: LogIndex) throws(RaftError) -> LogIndex {
+    let snapshotIndex: LogIndex = try availableSnapshot()?.index ?? 0
+    if applied == 0 { return snapshotIndex }
+    let lacksEntries: Bool = applied < firstIndex() - 1
+    let coveredChanges: [Entry] = try confChanges(after: applied, through: snapshotIndex)
+    let wouldRepeatChanges: Bool = membershipSource != .applied && !coveredChanges.isEmpty
+    if lacksEntries || wouldRepeatChanges {
+      throw .halted(
+        "applied \(applied) is behind the snapshot at \(snapshotIndex); restore the state machine from Storage.snapshot(), and set "
+          + "Config.applied to the snapshot's index")
+    }
+    return applied
+  }
+
+  /// Returns the latest snapshot, or nil if a storage that creates snapshots on demand has none ready.
+  private func availableSnapshot() throws(RaftError) -> Snapshot? {
+    do { return try snapshot() } catch {
+      if error == .snapshotTemporarilyUnavailable && membershipSource != .snapshot { return nil }
+      throw .storage(error)
+    }
+  }
+
+  /// Returns the configuration changes that the log still holds in a range of indexes.
+  private func confChanges(after start: LogIndex, through end: LogIndex) throws(RaftError) -> [Entry] {
+    let pageBytesMax: UInt64 = 1 << 20
+    let last: LogIndex = min(end, lastIndex())
+    var scanned: LogIndex = max(start, firstIndex() - 1)
+    var changes: [Entry] = []
+    while scanned < last {
+      let page: [Entry]
+      do { page = try entries(from: scanned + 1, to: last + 1, sizeInBytesMax: pageBytesMax) } catch { throw .storage(error) }
+      if page.isEmpty { throw .storage(.unavailable) }
+      changes += page.filter { $0.kind.isConfChange }
+      scanned += LogIndex(page.count)
+    }
+    return changes
+  }
+}
