@@ -21,15 +21,16 @@ struct RandomRun {
     switch kind {
     case .classic: break
     case .fast:
-      (settings.yieldsUnderContention, settings.appendsEagerly, settings.avoidsStalls) = (seed % 8 == 1, seed % 8 > 5, seed % 8 == 7)
+      settings.yieldsUnderContention = seed % 8 == 1
+      settings.options[.eager] = seed % 8 > 5
+      settings.options[.avoidStalls] = seed % 8 == 7
       if seed % 4 == 2 { settings.options = .tuned }
     case .options, .removals:
       // Multiplying by an odd number visits every combination of the settings within 64 seeds.
       let isOn = (0..<6).map { (seed &* 37 &+ 26) >> $0 & 1 == 1 }
       settings.dropsWhenDown = isOn[5]
       guard settings.fastPath else { break }
-      settings.options = FastTrackOptions(
-        appendsEagerly: isOn[0], avoidsStalls: isOn[1], votesByContentID: isOn[2], mergesMessages: isOn[3], boundsProposals: isOn[4])
+      for (setting, value) in zip(OptionalSettings.tuned.enabled, isOn) { settings.options[setting] = value }
     case .given: settings = Self.settingsWithGivenState(seed: seed)
     case .limits:
       let optional = [

@@ -4,13 +4,13 @@ import RaftSimulation
 import Testing
 
 @Suite("Protocol settings in recordings") struct RecordedSettingsTests {
-  static let optionSets: [(FastTrackOptions, Bool)] = [
-    (FastTrackOptions(), false), (FastTrackOptions(appendsEagerly: true), false), (FastTrackOptions(avoidsStalls: true), false),
-    (FastTrackOptions(votesByContentID: true), true), (FastTrackOptions(boundsProposals: true), false), (.tuned, false), (.tuned, true),
+  static let optionSets: [(OptionalSettings, Bool)] = [
+    (OptionalSettings([]), false), (OptionalSettings([.eager]), false), (OptionalSettings([.avoidStalls]), false),
+    (OptionalSettings([.votesByID]), true), (OptionalSettings([.boundProposals]), false), (.tuned, false), (.tuned, true),
   ]
 
   @Test("A recording carries the fast track's options, and replays with them", arguments: optionSets)
-  func fastTrackOptions(options: FastTrackOptions, isHashed: Bool) throws {
+  func fastTrackOptions(options: OptionalSettings, isHashed: Bool) throws {
     var comparedCount = 0
     for seed in UInt64(1)...5 {
       var schedule = RandomSchedule(seed: seed, options: options)
@@ -22,9 +22,7 @@ import Testing
       for file in try run.files {
         let recording = try Recording(path: file)
         let config = recording.header.config
-        #expect(config.appendsEagerly == options.appendsEagerly && config.avoidsStalls == options.avoidsStalls)
-        #expect(config.votesByContentID == options.votesByContentID && config.mergesMessages == options.mergesMessages)
-        #expect(config.boundsProposals == options.boundsProposals)
+        #expect(OptionalSettings(of: config) == options)
         let replayed = try Replayed([recording])
         #expect(replayed.difference == nil, "seed \(seed), \(file)")
         comparedCount += replayed.comparedCount

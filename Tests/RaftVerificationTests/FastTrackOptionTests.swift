@@ -14,7 +14,7 @@ import Testing
   }
 
   /// The settings of the server in release 0.3.
-  static let unbounded = FastTrackOptions(appendsEagerly: true, avoidsStalls: true, votesByContentID: true, mergesMessages: true)
+  static let unbounded = OptionalSettings([.eager, .avoidStalls, .votesByID, .mergeMessages])
 
   static let stalls = [
     Stall(testDescription: "removed", lines: "remove 3; settle; propose 3 x"),
@@ -47,9 +47,9 @@ import Testing
 
   @Test("The settings round-trip through a scenario's cluster line") func clusterLine() throws {
     for (words, options) in [
-      ("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)),
+      ("", OptionalSettings([])), (" eager", OptionalSettings([.eager])),
       (" eager avoid-stalls votes-by-id merge-messages", Self.unbounded), (" tuned", .tuned),
-      (" bound-proposals", FastTrackOptions(boundsProposals: true)),
+      (" bound-proposals", OptionalSettings([.boundProposals])),
     ] {
       let line = "cluster nodes=3 seed=1 fast" + words
       let settings = try ScenarioSettings.parse(line)
@@ -60,15 +60,15 @@ import Testing
   @Test(
     "Random schedules stay safe and live",
     arguments: [
-      FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), FastTrackOptions(votesByContentID: true),
-      FastTrackOptions(boundsProposals: true), unbounded, .tuned,
+      OptionalSettings([.eager]), OptionalSettings([.avoidStalls]), OptionalSettings([.votesByID]),
+      OptionalSettings([.boundProposals]), unbounded, .tuned,
     ])
-  func soak(options: FastTrackOptions) {
+  func soak(options: OptionalSettings) {
     var fastCommits = 0
     for seed in UInt64(1)...12 {
       let result = SoakSeed(seed: seed, eventCount: 600, options: options)
       #expect(result.failure == nil, "seed \(seed)")
-      #expect((result.differential != nil) == (options.appendsEagerly && options.avoidsStalls))
+      #expect((result.differential != nil) == (options[.eager] && options[.avoidStalls]))
       fastCommits += result.coverage[.fastCommit]
     }
     #expect(fastCommits > 0)
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test("Without stall avoidance the differential check fails, and the scenario that it saves replays") func differentialFails() throws {
-    let trials = (UInt64(1)...60).lazy.map { DifferentialTrial(seed: $0, nodeCount: 3, options: FastTrackOptions(appendsEagerly: true)) }
+    let trials = (UInt64(1)...60).lazy.map { DifferentialTrial(seed: $0, nodeCount: 3, options: OptionalSettings([.eager])) }
     let failed = try #require(trials.first { if case .stalled = $0.failure { true } else { false } })
     var runner = ScenarioRunner(scenario: try Scenario.parse(failed.scenarioText(title: "Stalled"), file: "stalled"), file: "stalled")
     guard case .passed = runner.runToEnd() else {
@@ -90,7 +90,7 @@ import Testing
     }
   }
 
-  @Test("A bounded search finds no violation", arguments: [unbounded, .tuned]) func search(options: FastTrackOptions) {
+  @Test("A bounded search finds no violation", arguments: [unbounded, .tuned]) func search(options: OptionalSettings) {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
     bounds.options = options
     var explorer = Explorer(bounds: bounds)
@@ -108,7 +108,7 @@ import Testing
     let mutant = try #require(Mutant.named("decidesWithoutPayload"))
     #expect(MutantTrial.search(mutant, statesMax: 20_000) != nil)
     let seed = try #require((UInt64(1)...20).first { SoakSeed(seed: $0, eventCount: 300, mutants: [mutant]).failure != nil })
-    #expect(SoakSeed(seed: seed, eventCount: 300, options: FastTrackOptions(votesByContentID: true)).failure == nil)
+    #expect(SoakSeed(seed: seed, eventCount: 300, options: OptionalSettings([.votesByID])).failure == nil)
   }
 
   @Test(

@@ -21,7 +21,7 @@ struct RecoveryReporter {
         return RecoveryReport.Refusal(voter: voter, message: answer?.message, event: answer?.event ?? election.event)
       },
       quorum: election.quorum, isJoint: isJoint(election), majority: QuorumSize.reports(grants: counted), slots: slots,
-      lateReports: lateReports(of: election), endIndex: found.1, needsMajority: cluster.settings.boundsProposals,
+      lateReports: lateReports(of: election), endIndex: found.1, needsMajority: cluster.settings.options[.boundProposals],
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
 

@@ -29,7 +29,7 @@ public struct Race: Sendable {
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
-    settings.appendsEagerly = false
+    settings.options[.eager] = false
     settings.mutants = []
     classicLane = RaceLane(settings: settings, lossPermille: lossPermille)
   }

@@ -9,11 +9,11 @@ public struct RaceOptions: Hashable, Sendable {
   /// Whether the leader of the fast-track cluster appends a proposal as soon as it arrives, without waiting for votes.
   public var appendsEagerly: Bool
 
-  public init(for settings: ClusterSettings) { appendsEagerly = settings.appendsEagerly }
+  public init(for settings: ClusterSettings) { appendsEagerly = settings.options[.eager] }
 
   func applied(to settings: ClusterSettings) -> ClusterSettings {
     var settings: ClusterSettings = settings
-    settings.appendsEagerly = appendsEagerly
+    settings.options[.eager] = appendsEagerly
     guard let network else { return settings }
     // Place the last node at the network plan's last location, which is the remote one. The other nodes share the remaining locations.
     let last: Int = network.microseconds.count - 1

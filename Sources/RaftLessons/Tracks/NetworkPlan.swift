@@ -56,7 +56,8 @@ public struct NetworkPlan: Hashable, Sendable {
   /// Returns the settings of a cluster on this network.
   func settings(seed: UInt64, mode: TrackMode) -> ClusterSettings {
     var settings = ClusterSettings(nodeCount: microseconds.count, seed: seed, fastPath: mode != .classic)
-    settings.options = mode == .tuned ? .tuned : FastTrackOptions(appendsEagerly: mode == .eager)
+    settings.options = mode == .tuned ? .tuned : []
+    if mode == .eager { settings.options[.eager] = true }
     settings.latencyMatrix = microseconds
     settings.jitterMicroseconds = jitterMicroseconds
     settings.tickMicroseconds = tickMicroseconds

@@ -48,11 +48,7 @@ struct RecordedNodeTraits: Sendable {
     settings.hasSlowDisks = config.asyncStorageWrites
     settings.leadsWhenRemoved = !config.stepDownOnRemoval
     settings.yieldsUnderContention = config.yieldsUnderContention
-    settings.appendsEagerly = config.appendsEagerly
-    settings.avoidsStalls = config.avoidsStalls
-    settings.votesByContentID = config.votesByContentID
-    settings.mergesMessages = config.mergesMessages
-    settings.boundsProposals = config.boundsProposals
+    settings.options = OptionalSettings(of: config)
     settings.messageBytesMax = config.sizePerMessageMax
     return settings
   }

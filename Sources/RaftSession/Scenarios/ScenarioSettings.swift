@@ -5,7 +5,9 @@ import TextFormats
 /// Parses and formats the settings line at the top of a scenario or lesson, such as `cluster nodes=5 seed=7 fast prevote`.
 package enum ScenarioSettings {
   /// All settings, in the order in which they are written to the settings line. The parser, the writer and the manual all use this table.
-  package static let all: [ClusterOption] = [
+  package static let all: [ClusterOption] = basics + OptionalSetting.allCases.map { ClusterOption.flag(for: $0) } + details
+
+  private static let basics: [ClusterOption] = [
     .number(
       "nodes", 1...ClusterSettings.nodeCountMax, { $0.nodeCount }, { $0.nodeCount = $1 }, isAlwaysWritten: true, "The number of voters."),
     .seed,
@@ -23,21 +25,10 @@ package enum ScenarioSettings {
     .flag(
       "yields", { $0.yieldsUnderContention }, { $0.yieldsUnderContention = $1 },
       "Proposers switch to the classic track while their proposals collide."),
-    .flag(
-      "tuned", { $0.options == .tuned }, { $0.options = $1 ? .tuned : FastTrackOptions() },
-      "The next five settings together, as on real nodes."),
-    .partOfTuned(
-      "eager", { $0.appendsEagerly }, { $0.appendsEagerly = $1 }, "The leader appends a fast proposal at once, without waiting for votes."),
-    .partOfTuned(
-      "avoid-stalls", { $0.avoidsStalls }, { $0.avoidsStalls = $1 }, "A proposer that lags or was removed uses the classic track."),
-    .partOfTuned(
-      "votes-by-id", { $0.votesByContentID }, { $0.votesByContentID = $1 }, "Fast votes carry a content ID instead of the value."),
-    .partOfTuned(
-      "merge-messages", { $0.mergesMessages }, { $0.mergesMessages = $1 },
-      "A node merges messages of the same kind that it sends to the same peer at once."),
-    .partOfTuned(
-      "bound-proposals", { $0.boundsProposals }, { $0.boundsProposals = $1 },
-      "A fast proposal that loses its index continues on the classic track, and an unanswered one expires."),
+    .flag("tuned", { $0.options.isTuned }, { $0.options.isTuned = $1 }, "The next five settings together, as on real nodes."),
+  ]
+
+  private static let details: [ClusterOption] = [
     .flag(
       "drop-when-down", { $0.dropsWhenDown }, { $0.dropsWhenDown = $1 },
       "Whatever is sent to a node while it is down is lost, even if the node restarts at once."),
@@ -181,11 +172,9 @@ extension ClusterOption {
       text: { get($0) == value ? name : nil })
   }
 
-  /// One of the flags that `tuned` stands for. It is not written if `tuned` is.
-  fileprivate static func partOfTuned(_ name: String, _ get: @escaping Getter<Bool>, _ set: @escaping Setter<Bool>, _ help: String)
-    -> ClusterOption
-  {
-    flag(name, { get($0) && $0.options != .tuned }, set, help)
+  /// The flag of an optional setting. It is not written if `tuned` stands for it.
+  fileprivate static func flag(for setting: OptionalSetting) -> ClusterOption {
+    flag(setting.declaration.name, { $0.options.namedSeparately.contains(setting) }, { $0.options[setting] = $1 }, setting.declaration.help)
   }
 
   fileprivate static func number<Number: FixedWidthInteger & Sendable>(

@@ -85,7 +85,7 @@ extension Mutant {
       "a proposal stays pending forever if its messages are lost"),
   ]
 
-  /// Mutants of the optional fast track extensions. Each has an effect only if its option in ``FastTrackOptions`` is enabled.
+  /// Mutants of the optional fast track extensions. Each has an effect only if its option in ``OptionalSettings`` is enabled.
   static let extensionGuards: [Mutant] = [
     Mutant(
       rule: "R5", .eagerLeaderCountsAnyVote, nodes: 3,

@@ -34,7 +34,7 @@ public struct RandomSchedule: Sendable {
   ///   - ignoredCheckers: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   public init(
-    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(), mutants: [Mutant] = [],
+    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [], mutants: [Mutant] = [],
     bootstrap: Bool = false,
     ignoredCheckers: [String] = []
   ) {
@@ -73,7 +73,7 @@ public struct RandomSchedule: Sendable {
     justCommittedFast = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
-    if cluster.settings.avoidsStalls || cluster.settings.boundsProposals, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) {
+    if cluster.settings.options[.avoidStalls] || cluster.settings.options[.boundProposals], let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) {
       failure = wrong
     }
     if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }

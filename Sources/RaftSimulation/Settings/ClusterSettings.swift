@@ -61,16 +61,8 @@ public struct ClusterSettings: Hashable, Sendable {
   /// proposal. The side-by-side comparison of classic Raft and Fast Raft sets this to avoid making warm-up proposals. Scenario files do not
   /// store this setting.
   package var startsUncontended: Bool = false
-  /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
-  public var appendsEagerly = false
-  /// Whether nodes work around faults that would delay a fast proposal but not a classic one (`Config.avoidsStalls`, rule E3).
-  public var avoidsStalls = false
-  /// Whether fast votes omit payloads (`Config.votesByContentID`, rule E2).
-  public var votesByContentID: Bool = false
-  /// Whether nodes merge the messages of one `Ready` (`Config.mergesMessages`).
-  public var mergesMessages: Bool = false
-  /// Whether a fast proposal targets only one index, and expires (`Config.boundsProposals`, rules E4 and E5).
-  public var boundsProposals: Bool = false
+  /// The optional protocol settings that are on.
+  public var options: OptionalSettings = []
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.

@@ -32,7 +32,7 @@ public struct DifferentialTrial: Sendable {
   /// Runs the trial for a seed.
   ///
   /// - Precondition: `nodeCount` is at least 2.
-  public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .tuned, mutants: [Mutant] = []) {
+  public init(seed: UInt64, nodeCount: Int, options: OptionalSettings = .tuned, mutants: [Mutant] = []) {
     randomness = Randomness(seed: seed)
     var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
     // Without pre-vote and CheckQuorum, a partitioned node would depose the leader, and most trials could not be compared.
@@ -57,7 +57,7 @@ public struct DifferentialTrial: Sendable {
     if failure == nil && fast.noopCount > 2 * valueCount { failure = .flooded(count: fast.noopCount) }
   }
 
-  private var isBounded: Bool { fast.cluster.settings.boundsProposals }
+  private var isBounded: Bool { fast.cluster.settings.options[.boundProposals] }
 
   /// The election timeout in microseconds.
   private var timeout: UInt64 { UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds }

@@ -24,7 +24,7 @@ public struct SoakSeed: Sendable {
 
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   public init(
-    seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(),
+    seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [],
     mutants: [Mutant] = [], ignoredCheckers: [String] = []
   ) {
     self.seed = seed
@@ -36,8 +36,8 @@ public struct SoakSeed: Sendable {
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
     coverage = schedule.coverage
-    let enabled: FastTrackOptions = schedule.cluster.settings.options
-    let compares: Bool = schedule.failure == nil && enabled.appendsEagerly && enabled.avoidsStalls && count > 1
+    let enabled: OptionalSettings = schedule.cluster.settings.options
+    let compares: Bool = schedule.failure == nil && enabled[.eager] && enabled[.avoidStalls] && count > 1
     differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, options: enabled, mutants: mutants) : nil
     failure = schedule.failure ?? differential?.failure
   }

@@ -24,8 +24,8 @@ public struct FullStateTrace: Hashable, Sendable {
     for input in inputs { cluster.apply(input) }
     let heading = StateTraceValue([
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
-      "voters": StateTraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
-      "bounded": settings.boundsProposals ? .truth(true) : nil,
+      "voters": StateTraceValue(cluster.storedConfState.voters), "merges": settings.options[.mergeMessages] ? .truth(true) : nil,
+      "bounded": settings.options[.boundProposals] ? .truth(true) : nil,
     ])
     lines = [heading] + buffer.take().map { $0.value }
   }

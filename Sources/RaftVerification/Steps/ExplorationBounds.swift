@@ -29,7 +29,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   /// Whether the fast track is disabled.
   public var isClassic = false
   /// The optional fast-track extensions. Clients are not modeled, so the search only covers how the extensions affect leaders.
-  public var options = FastTrackOptions()
+  public var options: OptionalSettings = []
   /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
   public var hasSlowDisks = false
   /// Whether one node's application lags: its committed entries stay queued until a separate `apply` step.

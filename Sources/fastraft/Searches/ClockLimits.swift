@@ -33,7 +33,7 @@ struct ClockLimits: ParsableArguments {
   /// Returns the run that the search starts from, in which S1 leads term 1.
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
-    settings.options = limits.fastTrack.options
+    settings.options = limits.optional.options
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
     var run = Run(settings: settings)

@@ -124,9 +124,9 @@ struct Explore: ParsableCommand {
     if fine && (from != nil || eachMutant) {
       throw ValidationError("--fine: cannot be used with \(from != nil ? "--from" : "--each-mutant"), which uses macro steps")
     }
-    try limits.fastTrack.reject(if: limits.classic, with: "--classic")
-    try limits.fastTrack.reject(if: from != nil, with: "--from; use fastraft onward")
-    try limits.fastTrack.reject(if: eachMutant, with: "--each-mutant")
+    try limits.optional.reject(if: limits.classic, with: "--classic")
+    try limits.optional.reject(if: from != nil, with: "--from; use fastraft onward")
+    try limits.optional.reject(if: eachMutant, with: "--each-mutant")
     if from != nil && (limits.classic || limits.slowDisks) {
       throw ValidationError(
         "--from: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), which cannot start from a scenario")

@@ -56,7 +56,7 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @OptionGroup var fastTrack: FastTrackFlags
+  @OptionGroup var optional: OptionalSettingFlags
 
   @Flag(
     name: .long,
@@ -87,7 +87,7 @@ struct ExploreLimits: ParsableArguments {
       nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes &+ terms &- 1, termMax: terms, valuesPerIndex: values,
       crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, change: change ?? (joining ? .promote : nil))
     bounds.isClassic = classic
-    bounds.options = fastTrack.options
+    bounds.options = optional.options
     bounds.hasReads = reads
     bounds.hasSlowDisks = slowDisks
     bounds.hasSlowApplication = slowApplication

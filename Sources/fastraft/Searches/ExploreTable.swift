@@ -57,12 +57,10 @@ extension ExplorationBounds {
 
   /// The non-default modes, such as `, classic, slow disks`.
   var modeText: String {
-    let parts: FastTrackOptions = options == .tuned ? FastTrackOptions() : options
-    let modes: [(isOn: Bool, name: String)] = [
-      (isClassic, "classic"), (options == .tuned, "tuned"), (parts.appendsEagerly, "eager"), (parts.avoidsStalls, "avoiding stalls"),
-      (parts.votesByContentID, "votes by ID"), (parts.mergesMessages, "merged messages"), (parts.boundsProposals, "bounded proposals"),
-      (hasReads, "reads"),
-      (hasSlowDisks, "slow disks"), (hasSlowApplication, "slow application"), (repeatsRequests, "repeated requests"),
+    var modes: [(isOn: Bool, name: String)] = [(isClassic, "classic"), (options.isTuned, "tuned")]
+    modes += options.namedSeparately.map { (true, $0.declaration.label) }
+    modes += [
+      (hasReads, "reads"), (hasSlowDisks, "slow disks"), (hasSlowApplication, "slow application"), (repeatsRequests, "repeated requests"),
     ]
     return modes.filter(\.isOn).map { ", \($0.name)" }.joined()
   }

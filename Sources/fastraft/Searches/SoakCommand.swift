@@ -45,7 +45,7 @@ struct Soak: ParsableCommand {
   @Flag(name: .long, help: "Use Fast Raft. This is the default.")
   var fast = false
 
-  @OptionGroup var fastTrack: FastTrackFlags
+  @OptionGroup var optional: OptionalSettingFlags
 
   @Option(name: .long, help: ArgumentHelp("The number of seeds to run in parallel. (default: one per core)", valueName: "count"))
   var jobs: Int?
@@ -81,7 +81,7 @@ struct Soak: ParsableCommand {
 
   mutating func validate() throws {
     if fast && classic { throw ValidationError("--fast cannot be used with --classic") }
-    try fastTrack.reject(if: classic, with: "--classic")
+    try optional.reject(if: classic, with: "--classic")
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
     if events < 1 { throw ValidationError("--events \(events): expected a number of at least 1") }
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
@@ -100,7 +100,7 @@ struct Soak: ParsableCommand {
     let mutants = `break`.compactMap(Mutant.named)
     let (first, events, nodes, fastPath) = (from, events, nodes, !classic)
     let ignoredCheckers = passOver
-    let options: FastTrackOptions = fastTrack.options
+    let options: OptionalSettings = optional.options
     DispatchQueue.concurrentPerform(iterations: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, count)) { _ in
       while let position = state.takeNext() {
         let seed = shard.seed(at: position, first: first)

@@ -36,7 +36,7 @@ struct ValidateCommand: ParsableCommand {
   @Flag(name: .long, help: "Use classic Raft in the random schedules.")
   var classic = false
 
-  @OptionGroup var fastTrack: FastTrackFlags
+  @OptionGroup var optional: OptionalSettingFlags
 
   @Option(
     name: .long,
@@ -53,8 +53,8 @@ struct ValidateCommand: ParsableCommand {
     }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
     if seeds == 0 && (classic || `break` != nil) { throw ValidationError("validate: --classic and --break require --seeds") }
-    try fastTrack.reject(if: classic, with: "--classic")
-    try fastTrack.reject(if: seeds == 0, with: "files, which have their own settings")
+    try optional.reject(if: classic, with: "--classic")
+    try optional.reject(if: seeds == 0, with: "files, which have their own settings")
     if let name = `break` { try Mutant.requireKnown([name], option: "--break") }
   }
 
@@ -78,7 +78,7 @@ struct ValidateCommand: ParsableCommand {
 
   private func trace(of seed: UInt64) -> (name: String, trace: FullStateTrace) {
     let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
-    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, options: fastTrack.options, mutants: mutants).schedule
+    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, options: optional.options, mutants: mutants).schedule
     return ("seed \(seed)", FullStateTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
   }
 }

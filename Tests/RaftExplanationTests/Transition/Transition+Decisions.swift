@@ -116,13 +116,13 @@ extension Transition {
       }
       let isMinority: Bool = reports.allSatisfy { content in 2 * reports.count { $0 == content } <= grants.count }
       let isReported: Bool = answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) }
-      return (after.settings.boundsProposals ? isMinority : !isReported) && now(id) { $0.leadership?.fast.noop == index }
+      return (after.settings.options[.boundProposals] ? isMinority : !isReported) && now(id) { $0.leadership?.fast.noop == index }
     case .fastTrackOpened(let commit, let barrier): return barrier <= commit && now(id) { $0.log.committed >= commit }
     case .fastTrackClosed: return ever(id) { $0.fastTrackClosedReason != nil } || after.commits.lastIndex > before.commits.lastIndex
     case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
     case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
     case .proposalSettled(.unknown(let content, let index)):
-      guard after.settings.boundsProposals && record.facts.hasTick else { return after.nodes.contains { $0.firstLogIndex > index } }
+      guard after.settings.options[.boundProposals] && record.facts.hasTick else { return after.nodes.contains { $0.firstLogIndex > index } }
       var tickCount: Int = 1
       for case .clockRan(id, let ticks) in record.facts { tickCount = ticks }
       return was(id) { node in

@@ -129,7 +129,7 @@ extension EventWording {
       return committedFast(node, index, content, holders, votes: votes, quorum: quorum, voters: voters)
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return recovered(node, index, content, reports, grants, byMajority)
-    case .recoveryEnded(let index, _) where settings.boundsProposals:
+    case .recoveryEnded(let index, _) where settings.options[.boundProposals]:
       return line(node, "ends recovery at index \(index): no value has a majority of the reports, so it appends its no-op", .recovery, .e5)
         .inGeneral("A majority of the nodes that elected \(name) would have reported any value that was committed at index \(index).")
     case .recoveryEnded(let index, _):

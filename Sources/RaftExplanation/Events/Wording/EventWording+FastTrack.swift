@@ -31,7 +31,7 @@ extension EventWording {
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
       .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
-    case .unknown(let content, let index) where settings.boundsProposals && facts.hasTick:
+    case .unknown(let content, let index) where settings.options[.boundProposals] && facts.hasTick:
       line(node, "gives up on its proposal \(explainer.quoted(content)) for index \(index) after two election timeouts", .refused, .e4)
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
@@ -103,7 +103,7 @@ extension EventWording {
       + "\(counted(toCommit, "matching vote")) for a fast commit."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var rule: Rule? = .r4
-    if settings.appendsEagerly { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
+    if settings.options[.eager] { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
     var progress: String = share > toCommit ? " (\(share) votes, \(toCommit) needed)" : " (\(share) of the \(toCommit) needed)"
     // The leader counts for whichever value it chooses, even if it voted for another.
     if share + voters - votes + 1 < toCommit { progress = ", but too many have voted otherwise for it to commit on the fast track" }
@@ -148,12 +148,12 @@ extension EventWording {
       case .eager where votes == 0 && ownSlot.isNone: (" immediately, to fill the gap below a later proposal", .l3, noGaps)
       case .eager:
         (
-          " without waiting for a quorum of votes", settings.appendsEagerly && !ownSlot.isNone ? .e1 : nil,
+          " without waiting for a quorum of votes", settings.options[.eager] && !ownSlot.isNone ? .e1 : nil,
           "A leader may choose any value for an undecided index."
         )
       case .overdue(let ticks):
         // With these settings, the leader may have been waiting for the proposal itself.
-        (" after waiting \(counted(ticks, "tick"))\(settings.appendsEagerly || settings.votesByContentID ? "" : " for a quorum")", .l3, "")
+        (" after waiting \(counted(ticks, "tick"))\(settings.options[.eager] || settings.options[.votesByID] ? "" : " for a quorum")", .l3, "")
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, noGaps)
       case .askedAlone: (" immediately, because a retry was sent to it alone", nil, "No other votes will come for that retry.")
       case .fastTrackClosed: (" immediately, because the fast track is closed", nil, "Fast votes cannot commit anything now.")

@@ -68,7 +68,7 @@ extension EventWording {
       case .readIndex, .readIndexResponse: "The client retries a read that has had no reply."
       case .fastProposal:
         "Unless it crashes, a proposer resends its value until it knows what is committed at that index"
-          + (settings.boundsProposals ? ", for at most two election timeouts." : ".")
+          + (settings.options[.boundProposals] ? ", for at most two election timeouts." : ".")
       default: ""
       }
     return line(nil, text, .fault).about(.messageFault).because(report).inGeneral(remedy)

@@ -53,7 +53,7 @@ struct TallyViewBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: count.marks(at: commit.committedBy))]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
-      if !cluster.settings.appendsEagerly {
+      if !cluster.settings.options[.eager] {
         tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
       }
       tally.thresholds += count.thresholds("equal vote", "equal votes", to: "commit fast")

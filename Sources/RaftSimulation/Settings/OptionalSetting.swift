@@ -1,0 +1,55 @@
+import Raft
+
+/// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
+/// know about it from its ``declaration``.
+public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
+  case eager, avoidStalls, votesByID, mergeMessages, boundProposals
+
+  package struct Declaration: Sendable {
+    /// The word in a cluster line, and the name of the command-line flag.
+    package let name: String
+    /// The setting in the heading of a search.
+    package let label: String
+    package let help: String
+    let isOn: @Sendable (Config) -> Bool
+    let turnOn: @Sendable (inout Config) -> Void
+    /// The guards that only this setting reaches. Disabling one of them in a search turns the setting on.
+    var guards: BrokenRules = []
+    /// The other settings that a search needs to expose a missing guard.
+    var guardsNeed: OptionalSettings = []
+  }
+
+  package var declaration: Declaration {
+    switch self {
+    case .eager:
+      Declaration(
+        name: "eager", label: "eager", help: "The leader appends a fast proposal at once, without waiting for votes.",
+        isOn: { $0.appendsEagerly }, turnOn: { $0.appendsEagerly = true }, guards: [.eagerLeaderCountsAnyVote])
+    case .avoidStalls:
+      Declaration(
+        name: "avoid-stalls", label: "avoiding stalls", help: "A proposer that lags or was removed uses the classic track.",
+        isOn: { $0.avoidsStalls }, turnOn: { $0.avoidsStalls = true },
+        guards: [.rejectionOverstatesCommit, .compactedRejectionMovesProposal])
+    case .votesByID:
+      Declaration(
+        name: "votes-by-id", label: "votes by ID", help: "Fast votes carry a content ID instead of the value.",
+        isOn: { $0.votesByContentID }, turnOn: { $0.votesByContentID = true }, guards: [.decidesWithoutPayload])
+    case .mergeMessages:
+      Declaration(
+        name: "merge-messages", label: "merged messages",
+        help: "A node merges messages of the same kind that it sends to the same peer at once.",
+        isOn: { $0.mergesMessages }, turnOn: { $0.mergesMessages = true }, guards: [.mergesAcrossTerms])
+    case .boundProposals:
+      Declaration(
+        name: "bound-proposals", label: "bounded proposals",
+        help: "A fast proposal that loses its index continues on the classic track, and an unanswered one expires.",
+        isOn: { $0.boundsProposals }, turnOn: { $0.boundsProposals = true },
+        guards: [
+          .loserAimsAgain, .proposalsNeverExpire, .expiredProposalHandedOver, .staleSlotsCountAsFresh, .staleSlotOverwritten,
+          .minorityRecovered,
+        ],
+        // The comparison with classic Raft catches most of these.
+        guardsNeed: .tuned)
+    }
+  }
+}

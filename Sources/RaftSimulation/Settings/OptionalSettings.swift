@@ -1,0 +1,54 @@
+import Raft
+
+/// A set of optional settings. The empty set gives the published protocol.
+public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
+  /// The settings that `Config.tune()` enables. Stored runs refer to this set by name, so it must never change.
+  public static let tuned: OptionalSettings = [.eager, .avoidStalls, .votesByID, .mergeMessages, .boundProposals]
+
+  private var bits: UInt64 = 0
+
+  public init(_ settings: [OptionalSetting]) {
+    for setting in settings { self[setting] = true }
+  }
+
+  public init(arrayLiteral settings: OptionalSetting...) { self.init(settings) }
+
+  /// The settings that are on in a node's configuration.
+  package init(of config: Config) { self.init(OptionalSetting.allCases.filter { $0.declaration.isOn(config) }) }
+
+  /// Whether a setting is on.
+  public subscript(setting: OptionalSetting) -> Bool {
+    get { bits & Self.bit(of: setting) != 0 }
+    set { bits = newValue ? bits | Self.bit(of: setting) : bits & ~Self.bit(of: setting) }
+  }
+
+  private static func bit(of setting: OptionalSetting) -> UInt64 { 1 << UInt64(setting.rawValue) }
+
+  /// The settings that are on, in the order of their declaration.
+  package var enabled: [OptionalSetting] { OptionalSetting.allCases.filter { self[$0] } }
+
+  /// Whether all of ``tuned`` is on.
+  package var isTuned: Bool {
+    get { bits & Self.tuned.bits == Self.tuned.bits }
+    set { bits = newValue ? bits | Self.tuned.bits : bits & ~Self.tuned.bits }
+  }
+
+  /// The settings that are on, and that the word `tuned` does not already stand for.
+  package var namedSeparately: [OptionalSetting] { isTuned ? enabled.filter { !Self.tuned[$0] } : enabled }
+
+  /// Adds the settings without which the rules in `broken` would have no effect.
+  package func including(_ broken: BrokenRules) -> OptionalSettings {
+    if broken.isSound { return self }
+    var result: OptionalSettings = self
+    for setting in OptionalSetting.allCases where !broken.isDisjoint(with: setting.declaration.guards) {
+      result[setting] = true
+      result.bits |= setting.declaration.guardsNeed.bits
+    }
+    return result
+  }
+
+  /// Turns the settings on in a node's configuration.
+  package func apply(to config: inout Config) {
+    for setting in enabled { setting.declaration.turnOn(&config) }
+  }
+}
