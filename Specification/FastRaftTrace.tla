@@ -328,11 +328,13 @@ FastCommit ==
      /\ Only([me EXCEPT !.fast = k, !.votes = {v \in @ : v[2] > k}])
 
 ReadsNeedNoQuorum == me.conf = <<{n}, {}>> \/ Traces[trace][1].leases
+\* A leader whose timed lease has ended asks a quorum instead. When a lease ends is not checked here.
+IsAnsweredAtOnce == ReadsNeedNoQuorum /\ at < Len(Traces[trace]) /\ Traces[trace][at + 1].name = "AnswerRead"
 
 Read ==
   /\ Demand(IsNoopCommitted, "R16: reads wait until the no-op is committed")
   /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
-  /\ Only(IF ReadsNeedNoQuorum THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
+  /\ Only(IF IsAnsweredAtOnce THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
 
 \* Raft thesis, section 6.4. Reads are answered in the order in which they arrived.
 AnswerRead ==

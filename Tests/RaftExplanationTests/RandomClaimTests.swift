@@ -8,7 +8,7 @@ import Testing
 
 /// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {
-  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals, given, limits }
+  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals, given, limits, timedLeases }
 
   let kind: Kind
   private(set) var run: Run
@@ -40,6 +40,9 @@ struct RandomRun {
       settings = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(optional[Int(seed) % optional.count])") ?? settings
     case .joint: settings.learnerCount = 1
     case .slowDisks: settings.hasSlowDisks = true
+    case .timedLeases:
+      settings.checkQuorum = true
+      settings.options = [.timedLeases]
     case .reads: settings.readsByLease = settings.checkQuorum
     }
     (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
@@ -84,7 +87,7 @@ struct RandomRun {
     case .removals where event % 50 == 31, .limits where event % 50 == 31:
       return .member(MemberChange(kind: .remove, node: NodeID(2 + seed % 2)))
     case .removals where event % 10 == 5: return .propose(node: NodeID(2 + seed % 2), value: "r\(event)")
-    case .reads where event % 7 == 3, .limits where event % 14 == 3:
+    case .reads where event % 7 == 3, .timedLeases where event % 7 == 3, .limits where event % 14 == 3:
       return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
     case _ where event % 23 == 9: break
     case .joint, .slowDisks, .removals, .given, .limits: return event % 2 == 0 ? run.nextStepInput() : nil

@@ -7,6 +7,7 @@ import Testing
   static let optionSets: [(OptionalSettings, Bool)] = [
     (OptionalSettings([]), false), (OptionalSettings([.eager]), false), (OptionalSettings([.avoidStalls]), false),
     (OptionalSettings([.votesByID]), true), (OptionalSettings([.boundProposals]), false), (.tuned, false), (.tuned, true),
+    ([.timedLeases], false),
   ]
 
   @Test("A recording carries the fast track's options, and replays with them", arguments: optionSets)
@@ -33,6 +34,34 @@ import Testing
       }
     }
     #expect(comparedCount > 1000)
+  }
+
+  @Test("Each optional setting has its own flag in an archived Config", arguments: OptionalSetting.allCases)
+  func archived(setting: OptionalSetting) {
+    var config = Config(id: 1)
+    OptionalSettings([setting]).apply(to: &config)
+    var writer = NumberArchive(isReading: false)
+    writer.serialize(&config)
+    var restored = Config(id: 1)
+    var reader = NumberArchive(isReading: true, numbers: writer.numbers)
+    reader.serialize(&restored)
+    #expect(OptionalSettings(of: restored) == [setting])
+  }
+
+  @Test("A recording that begins during a timed lease restores it") func lease() throws {
+    var settings = ClusterSettings(nodeCount: 3)
+    settings.checkQuorum = true
+    settings.options = [.timedLeases]
+    var cluster = Cluster(settings: settings)
+    cluster.apply(.campaign(1))
+    for _ in 0..<60 { cluster.apply(cluster.nextStepInput) }
+    #expect(cluster.running(2)?.replica.promiseTicks ?? 0 > 0)
+    let directory = try TemporaryDirectory()
+    for id in [1, 2] as [NodeID] {
+      var node = try #require(cluster.running(id)).raw
+      node.record(to: FlightRecorder(directory: directory.path))
+      #expect(try Replayed([Recording(path: "\(directory.path)/node-\(id).000001.frlog")]).replay.isSame(as: node))
+    }
   }
 
   @Test("A setting from a newer version is refused, not ignored") func unknownSetting() throws {

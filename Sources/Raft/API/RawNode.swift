@@ -136,11 +136,12 @@ extension RawNode {
   /// sending no heartbeats.
   public mutating func tickQuiesced() {
     replica.electionElapsed += 1
+    replica.tickLease()
     replica.checkInvariantsIfEnabled()
     noteInput(.tickQuiesced)
   }
 
-  /// Starts an election.
+  /// Starts an election. With ``Config/usesTimedLeases``, it does nothing while a leader's lease may depend on this node.
   ///
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func campaign() throws(RaftError) {
@@ -294,7 +295,8 @@ extension RawNode {
     if let refusal: TransferRefusal = transferLeader(to: id) { throw .transferRefused(refusal) }
   }
 
-  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
+  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires. It does nothing if
+  /// reads use leases.
   ///
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func forgetLeader() throws(RaftError) {

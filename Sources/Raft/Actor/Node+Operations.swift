@@ -9,7 +9,7 @@ extension Node {
   /// sending no heartbeats.
   public func tickQuiesced() { change { $0.tickQuiesced() } }
 
-  /// Starts an election.
+  /// Starts an election. With ``Config/usesTimedLeases``, it does nothing while a leader's lease may depend on this node.
   ///
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func campaign() throws(RaftError) { try attempt { node throws(RaftError) in try node.campaign() } }
@@ -71,7 +71,8 @@ extension Node {
     try attempt { node throws(RaftError) in try node.requestLeaderTransfer(to: id) }
   }
 
-  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
+  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires. It does nothing if
+  /// reads use leases.
   ///
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func forgetLeader() throws(RaftError) { try attempt { node throws(RaftError) in try node.forgetLeader() } }

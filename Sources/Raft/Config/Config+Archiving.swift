@@ -47,6 +47,7 @@ extension Config: StateArchivable {
     visit(&mergesMessages)
     visit(&hasRedactedPayloads)
     visit(&boundsProposals)
+    visit(&usesTimedLeases)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -37,6 +37,12 @@ public struct Config: Hashable, Sendable {
   public var preVote = false
   /// How linearizable reads are confirmed.
   public var readOnlyOption = ReadOnlyOption.safe
+  /// Whether the leader answers reads without a round trip while it holds a timed lease, and confirms them with a quorum otherwise. This
+  /// overrides ``readOnlyOption``, and requires ``checkQuorum``.
+  ///
+  /// Reads are linearizable as long as no node ticks more than 10% faster than the leader. **A paused leader breaks that bound.** See
+  /// <doc:ReadsAndLeases>.
+  public var usesTimedLeases: Bool = false
   /// Whether followers drop proposals instead of forwarding them to the leader.
   public var disableProposalForwarding = false
   /// Whether the leader accepts configuration changes that appear incompatible with the current configuration. This setting cannot be
@@ -140,6 +146,14 @@ public struct Config: Hashable, Sendable {
 }
 
 extension Config {
+  /// How many ticks a timed lease lasts after the leader sent its heartbeat: 8 with the default ``electionTicks`` of 10.
+  ///
+  /// The margin before the shortest election timeout is one tick, because a follower's first tick can come at once, plus 10% for drift.
+  public var leaseTicks: Int {
+    let driftPercentMax: Int64 = 10
+    return Int(Int64(electionTicks - 1) * 100 / (100 + driftPercentMax))
+  }
+
   /// The upper limit of ``fastWindow``. The limit is needed because a single vote at the end of the window makes the leader append an entry
   /// at every index before it.
   static let fastWindowMax: UInt64 = 1 << 16
@@ -157,6 +171,7 @@ extension Config {
     try require(
       inflightBytesMax == 0 || inflightBytesMax >= sizePerMessageMax, "inflightBytesMax", "must be 0 or at least sizePerMessageMax")
     try require(readOnlyOption != .leaseBased || checkQuorum, "readOnlyOption", "leaseBased requires checkQuorum")
+    try require(!usesTimedLeases || checkQuorum, "usesTimedLeases", "requires checkQuorum")
     try require(!(enableFastPath && disableConfChangeValidation), "disableConfChangeValidation", "must be off with enableFastPath (R14)")
     try require(
       !(enableFastPath && sendsVoteRequestsBeforeDurable), "sendsVoteRequestsBeforeDurable", "must be off with enableFastPath (R18)")

@@ -21,6 +21,7 @@ public struct Message: Hashable, Sendable {
   /// The term of the entry at ``index`` or, in a rejection, at ``rejectHint``.
   public var logTerm: Term
   /// Depending on the kind: the index preceding the entries, the last acknowledged index, or the target index of a fast proposal.
+  /// With ``Config/usesTimedLeases``, a heartbeat carries the leader's tick count here, and its response the tick at which the lease ends.
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex

@@ -10,6 +10,8 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
+  /// Unused without ``Config/usesTimedLeases``.
+  var lease = TimedLease()
   /// The index of the outdated snapshot that the leader has asked the application to replace, or 0 if no such request is pending. The
   /// snapshot is outdated because a member joined after it was taken.
   var snapshotOutgrown: LogIndex = 0
@@ -38,6 +40,7 @@ extension Leadership: StateEncodable {
     encoder.encode(heartbeatElapsed)
     encoder.encode(readOnly)
     encoder.encode(fast)
+    if lease != TimedLease() { encoder.encode(lease) }
     if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
   }
 }

@@ -21,6 +21,11 @@ extension Replica {
       note(.warning, "\(name) cannot campaign at term \(term) since there are still pending configuration changes to apply")
       return
     }
+    // Rule T1: a candidate votes for itself, which would break its promise.
+    if promiseTicks > 0 && kind != .transfer && !broken.contains(.campaignDespitePromise) {
+      note(.warning, "\(name) cannot campaign at term \(term) since a lease may not have expired (remaining ticks: \(promiseTicks))")
+      return
+    }
     note(.info, "\(name) is starting a new election at term \(term)")
     campaign(kind)
   }

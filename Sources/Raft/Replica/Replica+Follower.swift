@@ -58,7 +58,7 @@ extension Replica {
   }
 
   private mutating func forgetLeader() {
-    if config.readOnlyOption == .leaseBased {
+    if config.readOnlyOption == .leaseBased || config.usesTimedLeases {
       note(.error, "ignoring MsgForgetLeader due to ReadOnlyLeaseBased")
       return
     }
@@ -81,6 +81,7 @@ extension Replica {
     learnCommitIndexes(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
     if !message.context.isEmpty { response.context = message.context }
+    response.index = makePromise(for: message)
     send(response)
     voteForHeldSlots()
   }

@@ -2,7 +2,7 @@ extension Replica {
   /// Handles a current-term message as the leader.
   mutating func stepLeader(_ message: Message, _ leadership: inout Leadership) throws(RaftError) {
     switch message.kind {
-    case .beat: broadcastHeartbeat(leadership.readOnly.context)
+    case .beat: broadcastHeartbeat(leadership)
     case .checkQuorum: checkQuorumIsActive()
     case .propose: try handleProposal(message.entries, &leadership)
     case .readIndex: handleReadRequest(message, &leadership)

@@ -29,12 +29,13 @@ extension Replica {
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
     let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
     trace(.read, in: .full, .index(index))
-    if isOnlyVoter || config.readOnlyOption == .leaseBased || broken.contains(.readsUnconfirmed) {
+    let hasLease: Bool = config.usesTimedLeases ? holdsLease(leadership.lease) : config.readOnlyOption == .leaseBased
+    if isOnlyVoter || hasLease || broken.contains(.readsUnconfirmed) {
       respond(to: message, index: index)
       return
     }
     leadership.readOnly.add(message, index: index)
-    broadcastHeartbeat(leadership.readOnly.context)
+    broadcastHeartbeat(leadership)
   }
 
   /// Serves the reads that were postponed until the leader's first commit in its term, including reads received in an earlier term. The
@@ -48,9 +49,8 @@ extension Replica {
 
   /// Counts a heartbeat response toward the pending reads, and answers those that a quorum has confirmed.
   mutating func confirmReads(_ message: Message, _ leadership: inout Leadership) {
-    guard config.readOnlyOption == .safe, !message.context.isEmpty, var number = ReadOnlyRequests.number(in: message.context) else {
-      return
-    }
+    guard config.readOnlyOption == .safe || config.usesTimedLeases else { return }
+    guard var number = ReadOnlyRequests.number(in: message.context) else { return }
     if broken.contains(.olderRoundsConfirmReads) { number = leadership.readOnly.pending.last?.number ?? number }
     leadership.readOnly.acknowledge(message.from, number: number)
     let readOnly = leadership.readOnly

@@ -53,12 +53,15 @@ extension Replica {
     return true
   }
 
-  /// Sends a heartbeat to every peer. `context` identifies the newest pending read (``ReadOnlyRequests/context``).
-  mutating func broadcastHeartbeat(_ context: [UInt8]) {
-    for position in tracker.progress.indices where tracker.progress.ids[position] != id { sendHeartbeat(position, context: context) }
+  /// Sends a heartbeat to every peer. It identifies the newest pending read (``ReadOnlyRequests/context``).
+  mutating func broadcastHeartbeat(_ leadership: Leadership) {
+    let context: [UInt8] = leadership.readOnly.context
+    for position in tracker.progress.indices where tracker.progress.ids[position] != id {
+      sendHeartbeat(position, context: context, tick: leadership.lease.now)
+    }
   }
 
-  private mutating func sendHeartbeat(_ position: Int, context: [UInt8]) {
+  private mutating func sendHeartbeat(_ position: Int, context: [UInt8], tick: UInt64) {
     // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
@@ -66,6 +69,8 @@ extension Replica {
       broken.contains(.heartbeatFastUnclamped) ? log.knownCommit : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
     var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: commit, fastCommit: fast)
     if !context.isEmpty { message.context = context }
+    // Rule T3: only a follower that has stored this term and an entry keeps its promise after a restart.
+    if config.usesTimedLeases && match > 0 { message.index = tick }
     send(message)
     tracker.progress[at: position].sentCommit(commit)
     tracker.progress[at: position].sentFast(fast)
@@ -97,7 +102,7 @@ extension Replica {
     while maybeSendAppend(position, evenIfEmpty: false, &leadership) {}
     if message.from == leadership.transferee && isTransferTargetCaughtUp(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
-      send(Message(kind: .timeoutNow, to: message.from))
+      sendTimeoutNow(to: message.from, &leadership)
     }
   }
 
@@ -175,6 +180,7 @@ extension Replica {
     if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe {
       sendAppend(position, &leadership)
     }
+    countPromise(in: message, &leadership)
     confirmReads(message, &leadership)
   }
 

@@ -35,6 +35,8 @@ extension Replica {
     precondition(role != .leader, "a leader does not campaign")
     reset(term: term + 1, state: .candidate(Candidacy(after: state, broken: broken)))
     vote = id
+    // A node with a promise gets here only in a transfer, for which the leader has given up its lease (rule T4).
+    promiseTicks = 0
     note(.info, "\(name) became candidate at term \(term)")
     trace(.becomeCandidate)
     record(.roleChanged(role: .candidate, term: term, leader: nil))

@@ -17,7 +17,10 @@ extension Replica {
     case .hup: hup(config.preVote ? .preElection : .election)
     case .storageAppendResponse: handleStorageAppendResponse(message)
     case .storageApplyResponse: handleStorageApplyResponse(message)
-    case .vote, .preVote: handleVoteRequest(message)
+    case .vote, .preVote:
+      // Rule T1: a promise still holds if another message has already brought this node into the candidate's term.
+      if promiseTicks > 0 && refusesDuringLease(message) { return }
+      handleVoteRequest(message)
     case .fastProposal: handleFastProposal(message)
     case .fastVote: handleFastVote(message)
     default:
@@ -36,11 +39,10 @@ extension Replica {
   private mutating func refusesDuringLease(_ message: Message) -> Bool {
     guard message.kind == .vote || message.kind == .preVote else { return false }
     let isForced = message.context == CampaignKind.transferContext
-    let isInLease =
-      config.checkQuorum && leader != noNode && electionElapsed < config.electionTicks && !broken.contains(.leaseNotHonoured)
+    let remaining: Int = voteBlockingTicks
+    let isInLease = remaining > 0 && !broken.contains(.leaseNotHonoured)
     guard isInLease && !isForced else { return false }
     let last = log.lastPosition
-    let remaining = config.electionTicks - electionElapsed
     note(
       .info,
       "\(name) [logterm: \(last.term), index: \(last.index), vote: \(vote.hexadecimalName)] ignored \(message.kind) from "
@@ -175,6 +177,7 @@ extension Replica {
   /// Advances the logical clock by one tick.
   mutating func tick() {
     if haltReason != nil { return }
+    tickLease()
     if log.readPause.tick() { resumeReading() }
     if role == .leader { withLeadership { $0.tickLeader(&$1) } } else { tickElection() }
     if fastPath { tickProposals() }
@@ -200,7 +203,7 @@ extension Replica {
     }
     if leadership.heartbeatElapsed >= config.heartbeatTicks {
       leadership.heartbeatElapsed = 0
-      broadcastHeartbeat(leadership.readOnly.context)
+      broadcastHeartbeat(leadership)
     }
     if fastPath { tickUndecided(&leadership) }
   }

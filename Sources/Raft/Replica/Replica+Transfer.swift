@@ -40,11 +40,17 @@ extension Replica {
     electionElapsed = 0
     leadership.transferee = successor
     if isTransferTargetCaughtUp(position) {
-      send(Message(kind: .timeoutNow, to: successor))
+      sendTimeoutNow(to: successor, &leadership)
       note(.info, "\(name) sends MsgTimeoutNow to \(successorName) immediately as \(successorName) already has up-to-date log")
     } else {
       sendAppend(position, &leadership)
     }
+  }
+
+  /// Tells the successor to campaign at once.
+  mutating func sendTimeoutNow(to successor: NodeID, _ leadership: inout Leadership) {
+    revokeLease(&leadership)
+    send(Message(kind: .timeoutNow, to: successor))
   }
 
   /// Whether the member has the leader's entire log and can therefore be told to campaign (Raft thesis, section 3.10).

@@ -56,6 +56,8 @@ package struct Replica: Sendable {
   package var electionElapsed = 0
   /// The election timeout in ticks, randomized again in each term.
   package var randomizedElectionTimeout = 0
+  /// The ticks left of the node's promise to elect no other leader (rule T1). Unlike `electionElapsed`, it survives a change of term.
+  package internal(set) var promiseTicks: Int = 0
   private var draws: UInt64 = 0
 
   /// Safety rules that are deliberately disabled. Empty in a correct node.
@@ -107,6 +109,7 @@ package struct Replica: Sendable {
     try loadApplied()
     slots.removeCovered(through: log.lastIndex)
     becomeFollower(term: term, leader: noNode)
+    assumePromiseAfterRestart()
     let last = log.lastPosition
     let peers = tracker.voterNodes.map { $0.hexadecimalName }.joined(separator: ",")
     note(
@@ -321,6 +324,7 @@ extension Replica: StateEncodable {
     // `electionElapsed` can matter even when timers are omitted. With CheckQuorum it determines the leader's lease, which affects
     // elections. With `avoidsStalls` it determines which track a new proposal takes.
     if !encoder.omits(.clocks) || config.checkQuorum || config.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
+    if promiseTicks > 0 { encoder.encode(promiseTicks) }
     if !encoder.omits(.clocks) {
       encoder.encode(randomizedElectionTimeout)
       encoder.encode(draws)
@@ -352,6 +356,7 @@ extension Replica: StateArchivable {
     archive.serialize(&haltReason, blank: "") { $0.serialize(&$1) }
     if config.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
     if config.boundsProposals { serializeLifetimes(through: &archive) }
+    if config.usesTimedLeases { serializeLease(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -20,6 +20,7 @@ extension Mutant {
     case .timeoutsNotRandom: .electionTimeout
     case .preVoteTakesVote, .preVoteRaisesTerm, .olderPreVotesHeard: .preVote
     case .leaseNotHonoured: .leaderLease
+    case .campaignDespitePromise, .leaseStartsAtResponse, .restartForgetsPromise, .transferKeepsLease: .timedLease
     case .lostQuorumIgnored: .checkQuorum
     case .proposalsDuringTransfer, .transferBeforeLogComplete, .transferToLearner: .leadershipTransfer
     case .previousEntryUnchecked, .matchingTailCut, .acknowledgesBeyondMatch, .refusedAppendCounts: .logMatching

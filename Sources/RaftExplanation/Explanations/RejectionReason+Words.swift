@@ -44,9 +44,13 @@ extension RejectionReason {
       return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "")
     case .cannotForgetSelf(let term): return ("has no leader to forget: it is the leader of term \(term) itself", nil, "")
     case .noLeaderToForget: return ("has no leader to forget", nil, "")
-    case .leaseHolds:
+    case .leaseHolds(let isTimed):
       let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
-      return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)
+      let rule: Rule = isTimed ? .timedLease : .leaseReads
+      return ("refuses to forget its leader, because lease reads depend on followers remembering it", rule, principle)
+    case .leasePromised(let ticks):
+      let principle: String = "A node waits for an election timeout after its last heartbeat, and after a restart."
+      return ("cannot campaign: a leader's lease may depend on it for \(counted(ticks, "more tick"))", .timedLease, principle)
     case .snapshotCurrent(let index): return ("already has a snapshot at index \(index) and has applied nothing since", nil, "")
     case .noVoterLeft(let index):
       let principle: String = "Without voters the cluster could never elect a leader or commit again. To shut it down, stop its nodes."

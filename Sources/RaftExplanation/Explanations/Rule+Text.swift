@@ -221,6 +221,11 @@ extension Rule {
         "lease reads", "Raft thesis §6.4.1",
         "the leader answers reads from its lease alone; clock drift, delays or restarted voters can make them stale.",
         "Raft thesis 6.4.1; etcd/raft raft.go, ReadOnlyLeaseBased")
+    case .timedLease:
+      Text(
+        "timed lease", "Raft thesis §6.4.1",
+        "nodes that answer a heartbeat elect no one for an election timeout; the leader reads alone for a little less than that.",
+        "Raft thesis 6.4.1; etcd/raft does not time its leases")
     }
   }
 }

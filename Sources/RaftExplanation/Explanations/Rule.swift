@@ -13,7 +13,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case throughLeader, leaderAppendOnly, logMatching, commitRule, commitIndex, noop, durability, snapshots, flowControl
   /// Raft's rules for membership and reads.
   // swift-format-ignore
-  case jointQuorums, oneChange, learners, readIndex, leaseReads
+  case jointQuorums, oneChange, learners, readIndex, leaseReads, timedLease
 
   /// The number, such as `R2` or `L3`, or the name, such as `election restriction`.
   public var name: String { text.name }

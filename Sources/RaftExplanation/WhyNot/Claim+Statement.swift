@@ -34,6 +34,7 @@ extension Claim {
     case .votedFor(let node, let candidate, let term):
       Statement("votedFor", ["node": .node(node), "candidate": .node(candidate), "term": .term(term)])
     case .newerLog(let node, _, let candidate, _): Statement("newerLog", ["node": .node(node), "candidate": .node(candidate)])
+    case .lease(let node, noNode, let ticks): Statement("lease", ["node": .node(node), "ticks": .count(ticks)])
     case .lease(let node, let leader, let ticks):
       Statement("lease", ["node": .node(node), "leader": .node(leader), "ticks": .count(ticks)])
     case .transferring(let leader, let to): Statement("transferring", ["leader": .node(leader), "to": .node(to)])

@@ -20,7 +20,8 @@ package enum ScenarioSettings {
       "After a crash the application restarts from the latest snapshot."),
     .flag("bootstrap", { $0.bootstrap }, { $0.bootstrap = $1 }, "The initial members are added by log entries."),
     .flag("slow-disks", { $0.hasSlowDisks }, { $0.hasSlowDisks = $1 }, "Writes are asynchronous: each completes in an event of its own."),
-    .flag("lease-reads", { $0.readsByLease }, { $0.readsByLease = $1 }, "Leaders serve reads under a lease. Needs `checkquorum`."),
+    .flag(
+      "lease-reads", { $0.readsByLease }, { $0.readsByLease = $1 }, "Leaders serve reads at once, possibly stale. Needs `checkquorum`."),
     .flag("leads-when-removed", { $0.leadsWhenRemoved }, { $0.leadsWhenRemoved = $1 }, "A removed leader does not step down."),
     .flag(
       "yields", { $0.yieldsUnderContention }, { $0.yieldsUnderContention = $1 },
@@ -107,6 +108,12 @@ package enum ScenarioSettings {
       try option.read(&reader, &settings)
     }
     if seen.isSuperset(of: ["fast", "classic"]) { throw CommandSyntaxError("fast and classic on one line", expected: "one of them") }
+    if let setting: OptionalSetting = settings.options.needingCheckQuorum, !settings.checkQuorum {
+      if seen.contains("checkquorum") {
+        throw CommandSyntaxError("\(setting.declaration.name) with checkquorum off", expected: "checkquorum, which that setting depends on")
+      }
+      settings.checkQuorum = true
+    }
     try validate(settings)
     return settings
   }

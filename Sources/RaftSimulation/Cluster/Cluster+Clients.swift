@@ -62,23 +62,17 @@ extension Cluster {
       guard let which = nodes[position].reads.firstIndex(where: { $0.context == state.requestContext }) else { continue }
       if nodes[position].reads[which].index == nil {
         nodes[position].reads[which].index = state.index
-        if isDeposed(at: position) { nodes[position].reads[which].isBeyondLease = true }
+        if isBeyondLease(at: position) { nodes[position].reads[which].isBeyondLease = true }
       }
     }
   }
 
   /// If a read index response comes from a leader that has been superseded, sets `isBeyondLease` on the pending read that it answers.
   mutating func noteLease(_ answer: Message, at position: Int) {
-    guard isDeposed(at: position), let reader = self.position(of: answer.to) else { return }
+    guard isBeyondLease(at: position), let reader = self.position(of: answer.to) else { return }
     for which in nodes[reader].reads.indices where nodes[reader].reads[which].context == answer.entries.first?.data {
       nodes[reader].reads[which].isBeyondLease = true
     }
-  }
-
-  /// Returns whether the node still serves lease reads as leader although a leader with a higher term has been elected.
-  private func isDeposed(at position: Int) -> Bool {
-    guard settings.readsByLease, let status = nodes[position].raft?.basicStatus else { return false }
-    return status.softState.role == .leader && status.hardState.term < leaderTermLast
   }
 
   /// Answers the reads whose read index has been applied.

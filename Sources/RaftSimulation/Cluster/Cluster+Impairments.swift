@@ -46,7 +46,7 @@ extension Cluster {
 
   /// Returns why the setting is invalid for this cluster, or nil if it is valid.
   package func validationError(to setting: NodeSetting) -> String? {
-    if setting.name == .checkQuorum, setting.value == 0, settings.readsByLease {
+    if setting.name == .checkQuorum, setting.value == 0, settings.readMethod != .quorum {
       return "this cluster uses lease reads, which require checkquorum"
     }
     if setting.name == .inflightBytes, setting.value != 0, UInt64(setting.value) < settings.messageBytesMax {

@@ -81,6 +81,7 @@ extension Cluster {
     retryReads(at: position)
     let transferee = successor(at: position)
     attempt(at: position) { node throws(RaftError) in node.tick() }
+    if settings.readMethod == .timedLease { recentTicks.add(nodes[position].id, electionTicks: settings.electionTicks) }
     if let transferee, inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true {
       draft.add(.transferGivenUp(nodes[position].id, to: transferee, ticks: settings.electionTicks))
     }

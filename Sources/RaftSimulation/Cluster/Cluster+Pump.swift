@@ -104,7 +104,7 @@ extension Cluster {
   mutating func send(_ messages: [Message], from position: Int) {
     for message in messages {
       checkOutgoing(message, at: position)
-      if settings.readsByLease && message.kind == .readIndexResponse { noteLease(message, at: position) }
+      if message.kind == .readIndexResponse { noteLease(message, at: position) }
       // A recorded message may name nodes that are not in the cluster.
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }
       network.send(

@@ -31,6 +31,8 @@ public struct Cluster: Sendable {
   /// The stale lease reads so far, in order. They are kept apart from `violations` because the protocol does not promise to prevent them.
   public internal(set) var unpromised: [Violation] = []
   public internal(set) var elections = ElectionHistory()
+  /// Kept only with timed leases.
+  var recentTicks = RecentTicks()
   package private(set) var activity = RecentActivity()
   /// The reads and writes as observed by clients, for linearizability checking.
   @Boxed package internal(set) var clientHistory = ClientHistory()

@@ -20,6 +20,8 @@ public struct LeaseOverrun: Hashable, Sendable {
     /// The nodes that elected the new leader considered the lease expired, either because of clock skew or because too much time had passed
     /// since they last heard from the old leader.
     case time
+    /// The old leader's clock fell further behind than a timed lease allows.
+    case drift
   }
 
   /// A write that a read should have seen.

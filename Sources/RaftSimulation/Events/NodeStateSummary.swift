@@ -16,8 +16,8 @@ public struct NodeStateSummary: Hashable, Sendable {
   public var last: LogIndex = 0
   /// The last applied index.
   public var applied: LogIndex = 0
-  /// The number of ticks that were left on the leader's lease. The node ignores vote requests until the lease expires. Nil if the node had
-  /// no leader, the lease had expired, or CheckQuorum was off.
+  /// The number of ticks that were left on the leader's lease. The node ignores vote requests until the lease expires. Nil if no lease
+  /// applied. A timed lease can apply to a node that knows no leader.
   public var leaseTicks: Int?
 
   public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
@@ -37,9 +37,7 @@ extension NodeStateSummary {
       isVoter: replica.tracker.config.voters.contains(replica.id),
       isJoint: replica.tracker.config.voters.isJoint)
     (last, applied) = (replica.log.lastIndex, replica.log.applied)
-    if replica.config.checkQuorum, leader != noNode, replica.electionElapsed < replica.config.electionTicks {
-      leaseTicks = replica.config.electionTicks - replica.electionElapsed
-    }
+    if replica.voteBlockingTicks > 0 { leaseTicks = replica.voteBlockingTicks }
   }
 
   /// Updates this summary if the decision changes the node's role or membership configuration.

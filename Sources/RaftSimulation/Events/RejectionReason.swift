@@ -34,7 +34,9 @@ public enum RejectionReason: Hashable, Sendable {
   /// The node has no known leader to forget.
   case noLeaderToForget
   /// The node may not forget its leader, because lease-based reads are safe only if followers remember the leader.
-  case leaseHolds
+  case leaseHolds(isTimed: Bool)
+  /// The node may not campaign for this many ticks, because a leader's timed lease may depend on it.
+  case leasePromised(ticks: Int)
   /// No new snapshot is needed, because nothing has been applied since the node's latest snapshot.
   case snapshotCurrent(LogIndex)
   /// A committed configuration change has no effect because it would remove all voters.
@@ -74,7 +76,9 @@ extension Replica {
     if log.hasNextOrInProgressSnapshot { return .installing }
     let last = min(log.knownCommit, log.lastIndex)
     let isChangeUnapplied = log.applied < last && (log.applied + 1...last).contains { log.entry(at: $0)?.kind.isConfChange == true }
-    return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : role == .follower ? nil : .alreadyCampaigning
+    if isChangeUnapplied { return .unappliedChange(applied: log.applied, commit: log.committed) }
+    if promiseTicks > 0 { return .leasePromised(ticks: promiseTicks) }
+    return role == .follower ? nil : .alreadyCampaigning
   }
 
   /// Explains why the node did not start a leadership transfer.
@@ -88,6 +92,6 @@ extension Replica {
   /// Explains why the node did not forget its leader.
   func forgetLeaderRejectionReason() -> RejectionReason {
     if role == .leader { return .cannotForgetSelf(term: term) }
-    return leader == noNode ? .noLeaderToForget : .leaseHolds
+    return leader == noNode ? .noLeaderToForget : .leaseHolds(isTimed: config.usesTimedLeases)
   }
 }

@@ -63,7 +63,7 @@ extension Coverage {
       case .refused(let node, _), .denied(let node, _): countDrop(record.input, at: node, in: cluster)
       case .compacted: count(.compaction)
       case .handedOver: count(.reproposal)
-      case .readAnswered: count(cluster.settings.readsByLease ? .leaseRead : .read)
+      case .readAnswered: count(cluster.settings.readMethod == .quorum ? .read : .leaseRead)
       case .applied(_, _, .duplicate): count(.duplicateRequest)
       default: break
       }

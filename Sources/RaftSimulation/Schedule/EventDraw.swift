@@ -83,4 +83,11 @@ enum EventDraw: UInt64 {
   case isRivalLeastUpToDate = 70
   case anyRival = 71
   case isFirstProposalPut = 72
+
+  // Choices for electing a new leader while the old one may still hold a timed lease.
+  case isLeaseChallenged = 80
+  case leaseRival = 81
+  case leaseChallenge = 82
+  case leaseResponseDelay = 83
+  case isLeaseClockAhead = 84
 }

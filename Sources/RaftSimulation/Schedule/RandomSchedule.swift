@@ -29,7 +29,7 @@ public struct RandomSchedule: Sendable {
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
   ///
   /// - Parameters:
-  ///   - options: The extensions of the fast track to enable.
+  ///   - options: The optional settings to enable.
   ///   - mutants: The rules to disable.
   ///   - ignoredCheckers: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
@@ -44,7 +44,8 @@ public struct RandomSchedule: Sendable {
     let count = nodeCount ?? 3 + Int(randomness.draw(.settings, ordinal: SettingDraw.nodeCount.rawValue, below: 3))
     var settings = ClusterSettings(drawnFrom: randomness, nodeCount: count, fastPath: fastPath, bootstrap: bootstrap)
     settings.mutants = mutants
-    if fastPath { settings.options = options.including(mutants.broken) }
+    settings.options = options.including(mutants.broken).filter { fastPath || !$0.needsFastTrack }
+    if settings.options.needingCheckQuorum != nil { settings.checkQuorum = true }
     cluster = Cluster(settings: settings)
     deadlineChecker = SlotDeadlineChecker(ticksMax: settings.limits.fastDecisionTicks)
   }
@@ -73,7 +74,9 @@ public struct RandomSchedule: Sendable {
     justCommittedFast = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
-    if cluster.settings.options[.avoidStalls] || cluster.settings.options[.boundProposals], let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) {
+    if cluster.settings.options[.avoidStalls] || cluster.settings.options[.boundProposals],
+      let wrong: ScheduleFailure = cluster.wrongOutcome(in: record)
+    {
       failure = wrong
     }
     if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }

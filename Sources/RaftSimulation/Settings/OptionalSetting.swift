@@ -3,7 +3,7 @@ import Raft
 /// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
 public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
-  case eager, avoidStalls, votesByID, mergeMessages, boundProposals
+  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -17,6 +17,10 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     var guards: BrokenRules = []
     /// The other settings that a search needs to expose a missing guard.
     var guardsNeed: OptionalSettings = []
+    /// Whether searches use the setting only with the fast track.
+    package var needsFastTrack: Bool = true
+    /// Whether the setting depends on election timeouts. It then turns check-quorum on, and `fastraft explore` cannot use it.
+    package var needsTimeouts: Bool = false
   }
 
   package var declaration: Declaration {
@@ -50,6 +54,13 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         ],
         // The comparison with classic Raft catches most of these.
         guardsNeed: .tuned)
+    case .timedLeases:
+      Declaration(
+        name: "timed-leases", label: "timed leases",
+        help: "Leaders serve reads under a lease that ends before a successor can be elected. Turns check-quorum on.",
+        isOn: { $0.usesTimedLeases }, turnOn: { $0.usesTimedLeases = true },
+        guards: [.campaignDespitePromise, .leaseStartsAtResponse, .restartForgetsPromise, .transferKeepsLease], needsFastTrack: false,
+        needsTimeouts: true)
     }
   }
 }

@@ -36,6 +36,13 @@ public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
   /// The settings that are on, and that the word `tuned` does not already stand for.
   package var namedSeparately: [OptionalSetting] { isTuned ? enabled.filter { !Self.tuned[$0] } : enabled }
 
+  /// A setting that is on and requires check-quorum, if there is one.
+  package var needingCheckQuorum: OptionalSetting? { enabled.first { $0.declaration.needsTimeouts } }
+
+  package func filter(_ isIncluded: (OptionalSetting.Declaration) -> Bool) -> OptionalSettings {
+    OptionalSettings(enabled.filter { isIncluded($0.declaration) })
+  }
+
   /// Adds the settings without which the rules in `broken` would have no effect.
   package func including(_ broken: BrokenRules) -> OptionalSettings {
     if broken.isSound { return self }

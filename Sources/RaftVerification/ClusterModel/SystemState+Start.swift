@@ -35,7 +35,7 @@ extension SystemState {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(
       voters: Array(ids.prefix(model.bounds.voterCount)), learners: Array(ids.dropFirst(model.bounds.voterCount)))
-    let options: OptionalSettings = model.bounds.options.including(model.broken)
+    let options: OptionalSettings = model.bounds.options.including(model.broken).filter { !$0.needsTimeouts }
     var nodes = ids.map { id in
       var config = Config(id: id, electionTicks: 1_000_000)
       config.enableFastPath = !model.bounds.isClassic

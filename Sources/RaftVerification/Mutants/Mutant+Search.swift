@@ -15,6 +15,7 @@ extension Mutant {
     case [.memberWithFastPathOff]: "members with different settings"
     case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
     case [.proposalsNeverExpire], [.expiredProposalHandedOver]: "proposers that wait for two election timeouts"
+    case [.campaignDespitePromise], [.leaseStartsAtResponse], [.restartForgetsPromise], [.transferKeepsLease]: "leases that expire"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil
     }

@@ -11,7 +11,7 @@ extension ClusterSettings {
     messageBytesMax = 0
     leadsWhenRemoved = bounds.change?.parts(nodeCount: bounds.nodeCount).contains { $0.kind == .remove } == true
     self.mutants = mutants
-    options = bounds.options.including(mutants.broken)
+    options = bounds.options.including(mutants.broken).filter { !$0.needsTimeouts }
   }
 
   /// The number of competing values in a schedule. On the fast track, the replay uses one learner to propose each value.

@@ -36,7 +36,7 @@ public struct SoakSeed: Sendable {
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
     coverage = schedule.coverage
-    let enabled: OptionalSettings = schedule.cluster.settings.options
+    let enabled: OptionalSettings = schedule.cluster.settings.options.filter { $0.needsFastTrack }
     let compares: Bool = schedule.failure == nil && enabled[.eager] && enabled[.avoidStalls] && count > 1
     differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, options: enabled, mutants: mutants) : nil
     failure = schedule.failure ?? differential?.failure

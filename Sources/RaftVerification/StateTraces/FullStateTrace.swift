@@ -23,7 +23,7 @@ public struct FullStateTrace: Hashable, Sendable {
     var cluster = Cluster(settings: settings, traceLogger: buffer)
     for input in inputs { cluster.apply(input) }
     let heading = StateTraceValue([
-      "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
+      "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readMethod != .quorum),
       "voters": StateTraceValue(cluster.storedConfState.voters), "merges": settings.options[.mergeMessages] ? .truth(true) : nil,
       "bounded": settings.options[.boundProposals] ? .truth(true) : nil,
     ])

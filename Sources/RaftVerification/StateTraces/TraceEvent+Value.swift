@@ -40,9 +40,12 @@ extension StateTraceValue {
   /// Encodes a message. A snapshot is represented by its last index and term. For a granted vote, `entries` holds the entries that the
   /// voter reports to the candidate. For a heartbeat, `round` is the number of reads that it confirms.
   fileprivate init(_ message: Message) {
+    // The index of a heartbeat holds the time of a lease, and the specification has no clocks.
+    let isHeartbeat: Bool = message.kind == .heartbeat || message.kind == .heartbeatResponse
+    let index: LogIndex = isHeartbeat ? 0 : message.index
     self.init([
       "type": .word("\(message.kind)"), "from": StateTraceValue(message.from), "to": StateTraceValue(message.to),
-      "term": .number(message.term.value), "index": .number(message.snapshot?.index ?? message.index),
+      "term": .number(message.term.value), "index": .number(message.snapshot?.index ?? index),
       "logTerm": .number((message.snapshot?.term ?? message.logTerm).value), "commit": .number(message.commit),
       "frontier": .number(max(message.commit, message.fastCommit)), "reject": .truth(message.reject),
       "entries": StateTraceValue(message.entries), "part": .number(UInt64(message.hintPart) + 1),

@@ -124,7 +124,10 @@ struct Explore: ParsableCommand {
     if fine && (from != nil || eachMutant) {
       throw ValidationError("--fine: cannot be used with \(from != nil ? "--from" : "--each-mutant"), which uses macro steps")
     }
-    try limits.optional.reject(if: limits.classic, with: "--classic")
+    try limits.optional.reject(if: true, with: "explore, which does not run for an election timeout; use fastraft soak") {
+      $0.needsTimeouts
+    }
+    try limits.optional.reject(if: limits.classic, with: "--classic") { $0.needsFastTrack }
     try limits.optional.reject(if: from != nil, with: "--from; use fastraft onward")
     try limits.optional.reject(if: eachMutant, with: "--each-mutant")
     if from != nil && (limits.classic || limits.slowDisks) {

@@ -81,7 +81,7 @@ struct Soak: ParsableCommand {
 
   mutating func validate() throws {
     if fast && classic { throw ValidationError("--fast cannot be used with --classic") }
-    try optional.reject(if: classic, with: "--classic")
+    try optional.reject(if: classic, with: "--classic") { $0.needsFastTrack }
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
     if events < 1 { throw ValidationError("--events \(events): expected a number of at least 1") }
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }

@@ -53,7 +53,7 @@ struct ValidateCommand: ParsableCommand {
     }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
     if seeds == 0 && (classic || `break` != nil) { throw ValidationError("validate: --classic and --break require --seeds") }
-    try optional.reject(if: classic, with: "--classic")
+    try optional.reject(if: classic, with: "--classic") { $0.needsFastTrack }
     try optional.reject(if: seeds == 0, with: "files, which have their own settings")
     if let name = `break` { try Mutant.requireKnown([name], option: "--break") }
   }

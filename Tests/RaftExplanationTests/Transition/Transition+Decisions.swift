@@ -122,7 +122,9 @@ extension Transition {
     case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
     case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
     case .proposalSettled(.unknown(let content, let index)):
-      guard after.settings.options[.boundProposals] && record.facts.hasTick else { return after.nodes.contains { $0.firstLogIndex > index } }
+      guard after.settings.options[.boundProposals] && record.facts.hasTick else {
+        return after.nodes.contains { $0.firstLogIndex > index }
+      }
       var tickCount: Int = 1
       for case .clockRan(id, let ticks) in record.facts { tickCount = ticks }
       return was(id) { node in

@@ -198,7 +198,8 @@ extension Transition {
     case .alreadyCampaigning: (node.role == .candidate || node.role == .preCandidate) && sent.isEmpty
     case .unappliedChange(_, let commit): after.pendingChange(at: node.id).map { $0.entry.index <= commit } == true
     case .noLeaderToForget: node.leader == noNode
-    case .leaseHolds: after.settings.readsByLease
+    case .leaseHolds(let isTimed): after.settings.readMethod == (isTimed ? .timedLease : .untimedLease)
+    case .leasePromised(let ticks): node.promiseTicks == ticks && node.role == .follower && sent.isEmpty
     case .snapshotCurrent(let index):
       after.node(node.id).map { $0.disk.snapshot().index == index && $0.application.appliedIndex <= index } == true
     case .noVoterLeft(let index): after.commits[index]?.entry.kind.isConfChange == true && !node.tracker.voterNodes.isEmpty

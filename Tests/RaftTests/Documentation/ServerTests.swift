@@ -109,7 +109,7 @@ import Testing
       }
       let messages = servers[place].outbox
       servers[place].outbox = []
-      for message in messages { try? servers[Int(message.to) - 1].node.step(message) }
+      for message in messages { servers[Int(message.to) - 1].receive(message) }
     }
     let shortest = servers.map(\.application.lines.count).min() ?? 0
     #expect(shortest > 200 && servers.allSatisfy { $0.application.lines.prefix(shortest) == servers[0].application.lines.prefix(shortest) })

@@ -38,7 +38,7 @@ enum NotEncoded {
     "Cluster.settings": setting, "Cluster.randomness": setting, "Cluster.traceLogger": listener, "Cluster.recorder": listener,
     "Cluster.eventCount": record, "Cluster.commits": record, "Cluster.values": record, "Cluster.requests": record,
     "Cluster.readAnswers": record, "Cluster.lastReadRound": record, "Cluster.violations": record, "Cluster.unpromised": record,
-    "Cluster.diskFaults": record, "Cluster.activity": record,
+    "Cluster.diskFaults": record, "Cluster.activity": record, "Cluster.recentTicks": record,
     "Cluster.elections": record, "Cluster.summaries": record,
     "Cluster.clientHistory": record,
     "Cluster.invariants": record, "Cluster.newestLeader": record, "Cluster.draft": record, "Cluster.cause": record,

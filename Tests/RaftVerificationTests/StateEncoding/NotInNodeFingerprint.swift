@@ -10,6 +10,7 @@ enum NotInNodeFingerprint {
     "raft.replica.messageCountLast": room, "raft.replica.messageAfterAppendCountLast": room,
     "raft.replica.postponedReads": "a copy of the node serves each read",
     "raft.replica.electionElapsed": clock, "raft.replica.randomizedElectionTimeout": clock, "raft.replica.draws": clock,
+    "raft.replica.promiseTicks": "the search does not support timed leases",
     "raft.replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
     "raft.replica.decisions": "history; no node reads it",
     "raft.replica.logger": listener, "raft.replica.traceLogger": listener, "raft.replica.recorder": listener,

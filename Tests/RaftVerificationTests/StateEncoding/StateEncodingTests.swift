@@ -39,6 +39,12 @@ struct StateEncodingTests {
     return states.reversed()
   }
 
+  private static func leaseholder() throws -> Leadership {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 timed-leases"))
+    for line in ["campaign 1", "settle", "tick", "deliver all", "deliver all"] { try run.perform(line: line) }
+    return try #require(run.cluster.running(1)?.replica.leadership)
+  }
+
   /// A `ContentionDetector` that is waiting for forwarded proposals. Sampled states rarely contain one.
   private static var passedProposals: ContentionDetector {
     var watch = ContentionDetector()
@@ -70,6 +76,7 @@ struct StateEncodingTests {
   private nonisolated(unsafe) static let foundValues = Result {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
+    values.search(try leaseholder())
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
     return values

@@ -320,4 +320,15 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case staleSlotOverwritten
   /// Breaks E5: a new leader recovers a value that only a minority of its voters report.
   case minorityRecovered
+
+  // MARK: Timed leases
+
+  /// Breaks T1: a node campaigns before its promise has ended.
+  case campaignDespitePromise
+  /// Breaks T2: a lease starts when a heartbeat's response arrives.
+  case leaseStartsAtResponse
+  /// Breaks T3: a restarted node votes and campaigns at once.
+  case restartForgetsPromise
+  /// Breaks T4: a leader keeps its lease after it has told a successor to campaign.
+  case transferKeepsLease
 }

@@ -166,7 +166,8 @@ extension EventWording {
       return line(node, text, .refused, rule).because("Two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
-      if settings.readsByLease { return line(node, "\(text), relying on its lease", .read, .leaseReads) }
+      let isByLease: Bool = settings.readMethod != .quorum && message?.kind != .heartbeatResponse
+      if isByLease { return line(node, "\(text), relying on its lease", .read, settings.readMethod.rule) }
       return line(node, text, .read, .readIndex)
         .inGeneral("A quorum confirmed \(name)'s leadership after the read arrived, so the read index covers every commit before the read.")
     case .readPostponed(let noop, _):

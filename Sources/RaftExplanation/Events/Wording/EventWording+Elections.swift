@@ -94,6 +94,10 @@ extension EventWording {
       return line(node, text, .refused, reason.rule).because("The candidate may lack committed entries.").comparing([
         Self.compare(last, own)
       ])
+    case .leaseNotExpired(let ticks) where before?.leader == noNode:
+      text = "a leader's lease may depend on it for \(counted(ticks, "more tick"))"
+      return line(node, "ignores \(nodeName(candidate))'s request for term \(term): \(text)", .refused, .timedLease)
+        .because("A node waits for an election timeout after its last heartbeat, and after a restart.")
     case .leaseNotExpired(let ticks):
       text =
         before?.leader == node

@@ -142,13 +142,14 @@ extension EventWording {
     case .applicationRestored(let node, let index):
       return line(node, "restores its state machine from the snapshot at index \(index)")
     case .confirming(let node, _):
-      return line(node, "asks a quorum to confirm its leadership before it serves the read", .read, .readIndex)
+      let cause: String = settings.readMethod == .timedLease ? "has no valid lease, so it " : ""
+      return line(node, "\(cause)asks a quorum to confirm its leadership before it serves the read", .read, .readIndex)
         .because(
           "A leader may not know that it has been replaced. Replies from a quorum prove that it was still the leader when the read began.")
     case .readAnswered(let answer):
       let text: String = "answers the read (read index \(answer.request.index ?? 0)): \(Outcome.reading(answer.request.key, answer.value))"
-      return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .readIndex)
-        .inGeneral(settings.readsByLease ? "" : "The store includes every write committed before the read began.")
+      return line(answer.request.node, text, .read, settings.readMethod.rule)
+        .inGeneral(settings.readMethod != .quorum ? "" : "The store includes every write committed before the read began.")
     case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read)
     case .readsLost(let node, let reads):
       let text: String = "loses the pending \(reads.count == 1 ? "read" : "reads") of \(list(reads.map { "‘\($0.key)’" }))"
@@ -236,6 +237,7 @@ extension EventWording {
       case .restarts(let voters):
         "But leases are kept only in memory. \(nodeNames(voters)) restarted, forgot the lease and voted for \(leader)."
       case .transfer: "But a leadership transfer bypasses the lease, and that is how \(leader) was elected."
+      case .drift: "But its clock was paused or ran more than 10% slower than another node's, so the lease lasted too long."
       case .time: "That depends on accurate clocks and timely messages, and \(leader) was elected anyway."
       }
     let who: String = "\(leader) is already the leader of term \(overrun.term)"
@@ -244,7 +246,7 @@ extension EventWording {
         + "reads can be stale"
     }
     let text: String = stale ?? "the lease was no longer valid, because \(who), but the read did not miss any write"
-    return line(nil, text, stale == nil ? .read : .fault, .leaseReads)
+    return line(nil, text, stale == nil ? .read : .fault, settings.readMethod.rule)
       .because("A leader that answers from its lease assumes that no other node is elected before the lease expires. \(way)")
   }
 

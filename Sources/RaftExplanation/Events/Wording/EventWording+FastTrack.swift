@@ -153,7 +153,10 @@ extension EventWording {
         )
       case .overdue(let ticks):
         // With these settings, the leader may have been waiting for the proposal itself.
-        (" after waiting \(counted(ticks, "tick"))\(settings.options[.eager] || settings.options[.votesByID] ? "" : " for a quorum")", .l3, "")
+        (
+          " after waiting \(counted(ticks, "tick"))\(settings.options[.eager] || settings.options[.votesByID] ? "" : " for a quorum")", .l3,
+          ""
+        )
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, noGaps)
       case .askedAlone: (" immediately, because a retry was sent to it alone", nil, "No other votes will come for that retry.")
       case .fastTrackClosed: (" immediately, because the fast track is closed", nil, "Fast votes cannot commit anything now.")

@@ -95,6 +95,8 @@ struct Wording {
     case .votedFor(let node, let other, let term): (node, "voted for \(other == node ? "itself" : nodeName(other)) in term \(term)")
     case .newerLog(let node, let last, let candidate, let other):
       (node, "has a more up-to-date log: it \(logEnd(last)), while \(nodeName(candidate))'s \(logEnd(other))")
+    case .lease(let node, noNode, let ticks):
+      (node, "ignores vote requests outside a leadership transfer for \(counted(ticks, "more tick")), because a lease may depend on it")
     case .lease(let node, let leader, let ticks):
       (
         node,

@@ -9,7 +9,7 @@ struct ReadQuestion: Question {
 
   func investigate() -> Findings {
     let goal: Goal = Goal(subject: .read(number))
-    let rule: Rule = cluster.settings.readsByLease ? .leaseReads : .readIndex
+    let rule: Rule = cluster.settings.readMethod.rule
     if let answer = cluster.readAnswers.last(where: { $0.request.number == number }) {
       return Findings(goal: goal, status: .happened, summary: [.readAnswered(answer: answer)], rule: rule)
     }
@@ -79,6 +79,7 @@ struct ReadQuestion: Question {
       findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
       return addQuorum(.acknowledgements(index: noop(of: leader)), at: leader, to: &findings)
     }
+    findings.rule = .readIndex
     findings.search = findings.goal.search(in: cluster) { state in
       CandidateSteps(cluster: state, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { next in
         guard let replica = next.replica(of: leader), let reads = replica.leadership?.readOnly else { return [] }

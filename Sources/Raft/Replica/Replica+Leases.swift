@@ -1,0 +1,58 @@
+/// Timed leases (``Config/usesTimedLeases``; Raft thesis, section 6.4.1). <doc:ReadsAndLeases> states the rules T1 to T5.
+///
+/// ```
+/// leader     sends ├───────── leaseTicks ─────────┤
+/// follower       receives ├────────── electionTicks ──────────┤ may vote again
+/// ```
+extension Replica {
+  /// The number of ticks for which the node will still ignore vote requests outside a leadership transfer, or 0.
+  package var voteBlockingTicks: Int {
+    let followsLeader: Bool = config.checkQuorum && leader != noNode
+    return followsLeader ? max(promiseTicks, config.electionTicks - electionElapsed) : promiseTicks
+  }
+
+  /// Rule T5: whether a quorum of the current configuration has promised not to elect another leader yet.
+  mutating func holdsLease(_ lease: TimedLease) -> Bool {
+    let own: NodeID = id
+    return !lease.isRevoked && tracker.config.voters.voteResult { $0 == own || lease.isPromised(by: $0) } == .won
+  }
+
+  /// Rule T1: makes the promise that a heartbeat asks for.
+  ///
+  /// - Returns: The leader's tick until which it may rely on the promise, or 0 if none was made.
+  mutating func makePromise(for heartbeat: Message) -> UInt64 {
+    guard config.usesTimedLeases, heartbeat.index > 0 else { return 0 }
+    promiseTicks = config.electionTicks
+    return heartbeat.index + UInt64(config.leaseTicks)
+  }
+
+  /// Rule T2: a promise counts from when its heartbeat was sent, however late the response arrives.
+  mutating func countPromise(in response: Message, _ leadership: inout Leadership) {
+    guard config.usesTimedLeases, response.index > 0 else { return }
+    let latestEnd: UInt64 = leadership.lease.now + UInt64(config.leaseTicks)
+    let end: UInt64 = broken.contains(.leaseStartsAtResponse) ? latestEnd : min(response.index, latestEnd)
+    leadership.lease.addPromise(by: response.from, until: end)
+  }
+
+  /// Rule T3: promises are not stored, so a restarted node assumes that it has just made one. A node with an empty log has made none.
+  mutating func assumePromiseAfterRestart() {
+    guard config.usesTimedLeases, log.lastIndex > 0, !broken.contains(.restartForgetsPromise) else { return }
+    promiseTicks = config.electionTicks
+  }
+
+  /// Rule T4: the successor's election overrides all promises, and `MsgTimeoutNow` can arrive long after the transfer was abandoned.
+  mutating func revokeLease(_ leadership: inout Leadership) {
+    if config.usesTimedLeases && !broken.contains(.transferKeepsLease) { leadership.lease.isRevoked = true }
+  }
+
+  mutating func tickLease() {
+    guard config.usesTimedLeases else { return }
+    if promiseTicks > 0 { promiseTicks -= 1 }
+    withLeadership { $1.lease.now += 1 }
+  }
+
+  mutating func serializeLease(through archive: inout some StateArchive) {
+    archive.serialize(natural: &promiseTicks)
+    withLeadership { archive.serialize(&$1.lease) }
+  }
+}

@@ -1,0 +1,11 @@
+import RaftSimulation
+
+extension ReadMethod {
+  var rule: Rule {
+    switch self {
+    case .quorum: .readIndex
+    case .untimedLease: .leaseReads
+    case .timedLease: .timedLease
+    }
+  }
+}
