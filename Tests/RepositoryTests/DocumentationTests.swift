@@ -76,6 +76,27 @@ import Testing
     #expect(blocks.first == (try SourceTree.text("Tests/\(folder)/\(file).swift")))
   }
 
+  @Test("The application in the manual is the example package, without its test hooks")
+  func applicationIsCompiled() throws {
+    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Raft/Raft.docc/BuildingAnApplication.md"))
+    let files = try SourceTree.files(below: "Examples/Counters/Sources", suffix: ".swift").map { try SourceTree.text($0) }
+    let source = files.joined().replacing(#/ *try options\.reached.*\n/#, with: "")
+    #expect(blocks.count == 7)
+    for block in blocks { #expect(source.contains(block), "\(block)") }
+  }
+
+  @Test("The table of Fast Raft's names points to functions and lessons that exist")
+  func names() throws {
+    let table = try SourceTree.text("Sources/Raft/Raft.docc/FastRaftNames.md")
+    let core = try SourceTree.files(below: "Sources/Raft", suffix: ".swift").map { try SourceTree.text($0) }.joined()
+    let declared = Set(core.components(separatedBy: "func ").map { $0.prefix { $0.isLetter } })
+    let functions = table.matches(of: #/`[A-Z]\w+\.(\w+)`/#).map(\.1)
+    let lessons = table.matches(of: #/\| `([a-z-]+)` \|\n/#).map(\.1)
+    #expect(functions.count > 5 && lessons.count > 20)
+    #expect(Set(functions).subtracting(declared) == [])
+    for lesson in lessons { #expect(try !SourceTree.text("Sources/RaftLessons/Lessons/BuiltIn/\(lesson).lesson").isEmpty) }
+  }
+
   @Test("The manual's key-value server matches the compiled one")
   func serverIsCompiled() throws {
     let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/RaftServer/RaftServer.docc/RaftServer.md"))
