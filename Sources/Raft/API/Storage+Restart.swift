@@ -32,14 +32,17 @@ extension Storage {
   ///
   /// - Throws: ``RaftError/halted(_:)`` if the log cannot bring a state machine at `applied` up to date.
   func restartIndex(applied: LogIndex) throws(RaftError) -> LogIndex {
-    let snapshotIndex: LogIndex = try availableSnapshot()?.index ?? 0
-    if applied == 0 { return snapshotIndex }
+    let snapshot: Snapshot = try availableSnapshot() ?? Snapshot()
+    if applied == 0 { return snapshot.index }
     let lacksEntries: Bool = applied < firstIndex() - 1
-    let coveredChanges: [Entry] = try confChanges(after: applied, through: snapshotIndex)
-    let wouldRepeatChanges: Bool = membershipSource != .applied && !coveredChanges.isEmpty
+    let coveredChanges: [Entry] = try confChanges(after: applied, through: snapshot.index)
+    let stored: ConfState
+    do { stored = try initialState().confState } catch { throw .storage(error) }
+    let startsFromSnapshot: Bool = membershipSource != .applied && stored == snapshot.confState
+    let wouldRepeatChanges: Bool = startsFromSnapshot && !coveredChanges.isEmpty
     if lacksEntries || wouldRepeatChanges {
       throw .halted(
-        "applied \(applied) is behind the snapshot at \(snapshotIndex); restore the state machine from Storage.snapshot(), and set "
+        "applied \(applied) is behind the snapshot at \(snapshot.index); restore the state machine from Storage.snapshot(), and set "
           + "Config.applied to the snapshot's index")
     }
     return applied

@@ -107,10 +107,10 @@ public struct Config: Hashable, Sendable {
   public var mergesMessages: Bool = false
   /// Fast track: whether a proposal targets only one index, and only for a limited time (rules E4, E5). A proposal that loses its index
   /// continues as a classic proposal (``Ready/fastHandovers``), so it cannot starve. One that is still open after two election timeouts
-  /// expires with an unknown outcome. The node votes only for proposals that it received recently, so abandoned writes don't return.
+  /// expires with an unknown outcome. The node votes only for proposals that it received recently, so abandoned writes rarely return.
   ///
-  /// Nodes with different settings or older versions can be mixed, but abandoned writes stop returning only once every node has this
-  /// setting. See <doc:TheFastTrack>.
+  /// Nodes with different settings or older versions can be mixed, but the limit on a proposal's lifetime holds only once every node has
+  /// this setting. See <doc:TheFastTrack>.
   public var boundsProposals: Bool = false
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false

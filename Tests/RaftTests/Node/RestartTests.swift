@@ -47,6 +47,9 @@ import Testing
     var memory = try storage(snapshotAt: 2)
     memory.appliedConfState = ConfState(voters: [1, 3])
     #expect(try members(UserStorage(memory: memory), applied: 5).voters == [1, 3])
+    var behindSnapshot = try storage(snapshotAt: 4, voters: [1, 2, 3])
+    behindSnapshot.appliedConfState = ConfState(voters: [1])
+    #expect(throws: Never.self) { try Node.restart(config: config(applied: 2), storage: UserStorage(memory: behindSnapshot)) }
     memory.appliedConfState = ConfState(voters: [1])
     #expect(try members(memory, applied: 5).voters == [1])
   }
