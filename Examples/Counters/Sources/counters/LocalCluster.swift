@@ -35,7 +35,7 @@ final class LocalCluster: Sendable {
   }
 
   /// Makes a request at one server. Repeats it if the server is restarting or the leader cannot accept it yet.
-  func at<Answer>(_ id: NodeID, _ request: (Server) async throws -> Answer) async throws -> Answer {
+  func at<Answer: Sendable>(_ id: NodeID, _ request: @Sendable (Server) async throws -> Answer) async throws -> Answer {
     while true {
       if let error = failure.withLock({ $0 }) { throw error }
       if let server = hosts.withLock({ $0[id]?.server }) {
