@@ -68,6 +68,7 @@ struct WhyNotOverlay: Component {
     if let advice = subject.advice { lines += Self.lines(of: advice, width: width - 4) }
     let details: [String] = subject.details
     if !details.isEmpty { lines += [StyledText()] + details.map { StyledText("  " + $0) } }
+    if !subject.fates.isEmpty { lines += [StyledText()] + subject.fates.map { StyledText($0) } }
     if !waiting.texts.isEmpty { lines += [StyledText(), StyledText("Still waiting", .dim)] + waiting.texts.map { StyledText("  " + $0) } }
     if waiting.omittedCount > 0 { lines.append(StyledText("  and \(waiting.omittedCount) more", .dim)) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }

@@ -129,6 +129,14 @@ extension Claim {
     case .enough(_, let opening, _): Statement("enough", ["opening": .emptyList(opening)])
     case .notEnough(_, let opening): Statement("notEnough", ["opening": .emptyList(opening)])
     case .wait(_, let wait): Statement("wait", ["ticks": .count(wait.ticks)])
+    case .slowRoundTrip(let link): Statement("slowRoundTrip", ["nodes": .nodes([link.from, link.to])])
+    case .stuckJoint(let leader): Statement("stuckJoint", ["leader": .node(leader)])
+    case .lacksPayload(let leader, let index): Statement("lacksPayload", ["leader": .node(leader), "index": .number(index)])
+    case .cause(_, let faults, _, _): Statement("stalledBy", ["fix": .text(commands(faults.flatMap { $0.fix }, isExported: true))])
+    case .fate(let entry, .kept, _): Statement("keptByEveryLeader", ["index": .number(entry.index), "value": .value(EntryValue(entry))])
+    case .fate(let entry, .lost(let candidate, let voters, let commands), _):
+      Statement("canBeLost", ["index": .number(entry.index), "value": .value(EntryValue(entry)), "candidate": .node(candidate)])
+        .adding("voters", .nodes(voters)).adding("commands", .text(commands.joined(separator: "\n")))
     case .remedy: Statement("remedy")
     }
   }

@@ -111,6 +111,8 @@ public struct WhyNot: Hashable, Sendable {
   public var advice: Advice?
   /// What waiting would achieve, or that nothing helps. Nil if ``advice`` says enough.
   public var outlook: String?
+  /// For a question about a commit, whether each entry at the index can still be lost.
+  public var fates: [String]
   /// Everything that the answer asserts.
   public var statements: [Statement]
   var claims: [Claim]
@@ -134,6 +136,7 @@ extension WhyNot {
       let row: (text: String, startsWithVerb: Bool) = wording.row(claims, of: node)
       return Obstacle(node: node, text: row.text, startsWithVerb: row.startsWithVerb, isBallot: claims.first?.predicted.isBallot == true)
     }
+    fates = findings.fates.map { wording.sentences([$0]) + "." }
     claims = findings.stateClaims
     if findings.status == .pending {
       claims += search.claims(about: findings.goal)
@@ -146,6 +149,7 @@ extension WhyNot {
         outlook = search.isComplete ? "The search found no commands that would help." : "The search gave up before it found a way forward."
       }
     }
+    claims += findings.fates
     statements = claims.map { $0.flatStatement.saying(wording.sentences([$0])) }
   }
 
@@ -164,7 +168,11 @@ extension WhyNot {
   }
 
   /// The whole answer as plain text.
-  public var lines: [String] { [headline] + details.map { "  " + $0 } + [outlook, advice?.text, rule?.citation].compactMap { $0 } }
+  public var lines: [String] {
+    let wayForward = [outlook, advice?.text].compactMap { $0 }
+    let citation = rule.map { [$0.citation] } ?? []
+    return [[headline], details.map { "  " + $0 }, wayForward, fates, citation].flatMap { $0 }
+  }
 }
 
 extension WhyNot.Need {

@@ -9,7 +9,10 @@ extension Claim {
     case .notYet(let subject): return !Goal(subject: subject).isDecided(in: cluster)
     case .noSuchNode(let node): return cluster.node(node) == nil
     case .unrecorded(let node): return cluster.node(node)?.isUnknown == true
-    case .fault(let fault): return cluster.faults.contains(fault)
+    case .fault(let fault): return cluster.faults.contains(fault) || cluster.unusualTimings.contains(fault)
+    case .slowRoundTrip(let link):
+      let timeout = UInt64(cluster.settings.electionTicks) * cluster.settings.tickMicroseconds
+      return cluster.latency(on: link) + cluster.latency(on: link.reversed) >= timeout
     case .ruleOff(let mutant): return cluster.settings.mutants.contains(mutant)
     case .inFlight(let item): return cluster.network.message(item.number) == item && cluster.network.linkStatus(of: item) == .inFlight
     case .undeliverable(let item): return cluster.network.message(item.number) == item && cluster.network.linkStatus(of: item) != .inFlight
@@ -155,6 +158,9 @@ extension Claim {
     case .votersAfterChange(let leader, let incoming, let outgoing):
       guard let voters = cluster.pendingChange(at: leader)?.config.voters else { return false }
       return voters.incoming.voters.ids == incoming && voters.outgoing.voters.ids == outgoing
+    case .stuckJoint(let leader):
+      guard let replica = cluster.replica(of: leader), replica.role == .leader, replica.transferee == noNode else { return false }
+      return replica.tracker.config.voters.isJoint && replica.tracker.config.autoLeave && replica.log.applied == replica.log.lastIndex
     case .explicitJoint(let leader):
       return cluster.replica(of: leader).map { $0.tracker.config.voters.isJoint && !$0.tracker.config.autoLeave } == true
         && cluster.pendingChange(at: leader) == nil
@@ -180,6 +186,9 @@ extension Claim {
     case .fastProposalsOff: return !cluster.fastProposalsOn
     case .fastTrack(let leader, let closure):
       return cluster.settings.fastPath && cluster.running(leader).map { $0.fastStatus.closedReason == closure } == true
+    case .lacksPayload(let leader, let index):
+      let candidates = cluster.tally(at: index, of: leader)?.candidates ?? []
+      return !candidates.isEmpty && candidates.allSatisfy { $0.entry.lacksPayload } && cluster.node(leader)?.entry(at: index) == nil
     case .undecided(let leader, let index, let voted, let needed):
       guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
       return (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted() == voted
@@ -229,6 +238,11 @@ extension Claim {
       var end: Cluster = cluster
       end.run(ticks: wait.ticks)
       return goal.outcome(from: cluster, to: end) == wait.result
+    case .cause(let goal, let faults, let isOnlyDelayed, let proposer):
+      let search = CauseSearch(goal, in: cluster)
+      return search.helpsToRemove(faults) && isOnlyDelayed == (search.usualTicks != nil) && proposer == cluster.latestProposingFollower
+    case .fate(let entry, let fate, let leader):
+      return EntryFate(of: entry, in: cluster) == fate && cluster.leader(lacking: entry) == leader
     case .remedy(let goal, let remedy): return remedy.replay(on: cluster, goal: goal) == remedy.outcome
     }
   }

@@ -12,6 +12,8 @@ indirect enum Claim: Hashable, Sendable {
   case noSuchNode(node: NodeID)
   case unrecorded(node: NodeID)
   case fault(fault: Fault)
+  /// A request and its reply on this link take at least the shortest election timeout.
+  case slowRoundTrip(link: Link)
   case ruleOff(mutant: Mutant)
   case inFlight(message: InFlightMessage)
   case undeliverable(message: InFlightMessage)
@@ -91,6 +93,8 @@ indirect enum Claim: Hashable, Sendable {
   case pendingChange(node: NodeID, index: LogIndex, change: EntryValue, isCommitted: Bool)
   case votersAfterChange(leader: NodeID, incoming: [NodeID], outgoing: [NodeID])
   case explicitJoint(leader: NodeID)
+  /// The leader should have left its joint configuration by itself, and has no entry to apply that would make it try again.
+  case stuckJoint(leader: NodeID)
 
   // MARK: Reads
 
@@ -109,6 +113,8 @@ indirect enum Claim: Hashable, Sendable {
   case fastTrack(leader: NodeID, closure: FastTrackClosedReason?)
   /// `needed` is 0 for an eager leader.
   case undecided(leader: NodeID, index: LogIndex, voted: [NodeID], needed: Int)
+  /// All votes at the index carry only a content ID, and the proposal has not reached the leader (rule E2).
+  case lacksPayload(leader: NodeID, index: LogIndex)
   case fastVoted(node: NodeID, leader: NodeID, index: LogIndex, value: EntryValue)
   case fastQuorumLost(leader: NodeID, index: LogIndex)
 
@@ -139,6 +145,13 @@ indirect enum Claim: Hashable, Sendable {
   case notEnough(goal: Goal, opening: [Input])
   case wait(goal: Goal, wait: WhyNot.Wait)
   case remedy(goal: Goal, remedy: Remedy)
+  /// Without these faults the goal would happen or, if `isOnlyDelayed`, happen at least an election timeout sooner. `proposer` is where
+  /// the fast track was tried, if not at every follower.
+  case cause(goal: Goal, faults: [Fault], isOnlyDelayed: Bool, proposer: NodeID?)
+  /// `undecidedLeader` is the present leader, if the entry is not in its log.
+  case fate(entry: Entry, fate: EntryFate, undecidedLeader: NodeID?)
+
+  var namedFault: Fault? { if case .fault(let fault) = predicted { fault } else { nil } }
 
   /// The claim without the inputs that lead to it.
   var predicted: Claim { if case .after(_, let claim) = self { claim } else { self } }

@@ -11,6 +11,18 @@ enum Fault: Hashable, Sendable {
   case blocked(Link, MessageKind)
   case lossy(Link, percent: Int)
   case held(MessageNumber, Link)
+  case slow(Link, microseconds: UInt64, usual: UInt64)
+  case delayed(MessageNumber, Link, microseconds: UInt64)
+  case clock(NodeID, percent: Int)
+
+  /// The same fault in the other direction of its link, for those that usually come in pairs.
+  var reversed: Fault? {
+    switch self {
+    case .cut(let link): .cut(link.reversed)
+    case .slow(let link, let microseconds, let usual): .slow(link.reversed, microseconds: microseconds, usual: usual)
+    default: nil
+    }
+  }
 
   /// The inputs that undo the fault.
   var fix: [Input] {
@@ -23,6 +35,9 @@ enum Fault: Hashable, Sendable {
     case .blocked(let link, let kind): [.unblock([link], kind)]
     case .lossy(let link, _): [.loseMessages([link], percent: 0)]
     case .held(let number, _): [.release(number)]
+    case .slow(let link, _, let usual): [.setLatency([link], microseconds: usual)]
+    case .delayed(let number, _, _): [.deliver(number)]
+    case .clock(let node, _): [.setClock(node, percent: 100)]
     }
   }
 
@@ -30,8 +45,9 @@ enum Fault: Hashable, Sendable {
   /// the leader, and otherwise under the receiver.
   func node(leader: NodeID?) -> NodeID {
     switch self {
-    case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node): node
-    case .cut(let link), .blocked(let link, _), .lossy(let link, _), .held(_, let link): link.to == leader ? link.from : link.to
+    case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node), .clock(let node, _): node
+    case .cut(let link), .blocked(let link, _), .lossy(let link, _), .held(_, let link), .slow(let link, _, _), .delayed(_, let link, _):
+      link.to == leader ? link.from : link.to
     }
   }
 }
@@ -44,6 +60,25 @@ extension Cluster {
     return ids.flatMap(faults(of:)) + links.flatMap { faults(on: $0, MessageKind.allCases) }
       + network.messages.filter { $0.isHeld }.map { .held($0.number, $0.link) }
   }
+
+  /// The slow links, delayed messages and drifting clocks. They are not among ``faults``, because delivering by hand gets around them.
+  var unusualTimings: [Fault] {
+    var timings: [Fault] = nodes.filter { $0.clockPercent != 100 }.map { .clock($0.id, percent: $0.clockPercent) }
+    // The cluster's own latency is the usual one, unless a message takes a whole tick.
+    let tick = settings.tickMicroseconds
+    let usual = settings.latencyMicroseconds < tick ? settings.latencyMicroseconds : tick / 10
+    for from in nodes {
+      for link in nodes.map({ Link(from: from.id, to: $0.id) }) where link.to != link.from && latency(on: link) > usual {
+        timings.append(.slow(link, microseconds: latency(on: link), usual: usual))
+      }
+    }
+    for item in network.messages where item.dueAt > time + latency(on: item.link) + settings.jitterMicroseconds + tick {
+      if network.status(of: item) == .inFlight { timings.append(.delayed(item.number, item.link, microseconds: item.dueAt - time)) }
+    }
+    return timings
+  }
+
+  func latency(on link: Link) -> UInt64 { network.ownLatencyMicroseconds(on: link) ?? settings.latencyMicroseconds }
 
   func faults(of id: NodeID) -> [Fault] {
     guard let node = node(id), !node.isUnknown else { return [] }

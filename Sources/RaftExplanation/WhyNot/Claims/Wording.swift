@@ -35,9 +35,16 @@ struct Wording {
     return ((first + Self.sentences(phrases).dropFirst()).joined(separator: ". "), phrases.first?.node == node)
   }
 
-  /// Returns one phrase per claim. If a link is cut in both directions, the two claims are merged into one phrase.
+  /// Returns one phrase per claim. If a link is cut or slow in both directions, the two claims are merged into one phrase.
   private func phrases(_ claims: [Claim]) -> [Phrase] {
     claims.compactMap { claim in
+      if case .fault(.slow(let link, let time, let usual)) = claim,
+        claims.contains(.fault(fault: .slow(link.reversed, microseconds: time, usual: usual)))
+      {
+        let fix = commands([.setLatency([link, link.reversed], microseconds: usual)])
+        let text = "the link between \(nodeNames([link.from, link.to])) takes \(time / 1000) ms each way (fix: \(fix))"
+        return link.from < link.to ? (nil, text) : nil
+      }
       guard case .fault(.cut(let link)) = claim, claims.contains(.fault(fault: .cut(link.reversed))) else { return phrase(claim) }
       let fix: String = commands([.reconnect([link, link.reversed])])
       return link.from < link.to ? (nil, "the link between \(nodeNames([link.from, link.to])) is cut (fix: \(fix))") : nil
@@ -184,6 +191,8 @@ struct Wording {
         "once that change is applied, a commit needs a majority of \(nodeNames(incoming))"
           + (outgoing.isEmpty ? "" : ", and a majority of \(nodeNames(outgoing))")
       )
+    case .stuckJoint(let leader):
+      (leader, "could not leave it during a leadership transfer, which then failed, and will try again only when it applies another entry")
     case .explicitJoint: (nil, "the joint configuration lasts until you run \(commands([.leaveJoint]))")
 
     case .readAnswered(let answer):
@@ -206,6 +215,8 @@ struct Wording {
     case .fastTrack(let leader, .notLeader?): (leader, "runs without the fast track")
     case .fastTrack(let leader, let closure):
       (nil, "the fast track is \(closure == nil ? "open" : "closed") at \(nodeName(leader))\(closure.map { ": \($0.phrase)" } ?? "")")
+    case .lacksPayload(let leader, let index):
+      (leader, "lacks the payload for index \(index): the proposal has not reached it, and the votes carry only a content ID")
     case .undecided(let leader, let index, let voted, let needed):
       (
         leader,
@@ -267,6 +278,10 @@ struct Wording {
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
     case .wait(_, let wait): (nil, wait.isEnough ? "waiting is enough" : "if you only wait, \(wait.outcome)")
+    case .slowRoundTrip: (nil, "so a round trip outlasts the election timeout")
+    case .cause(let goal, _, let isOnlyDelayed, let proposer):
+      (nil, "with that fixed, \(Self.hope(for: goal.subject, proposer: proposer))" + (isOnlyDelayed ? " sooner" : ""))
+    case .fate(let entry, let fate, let leader): (nil, Self.verdict(on: entry, fate, undecidedLeader: leader))
     case .remedy(_, let remedy): (nil, "with the commands that the answer advises, \(remedy.outcome.text)")
     }
   }
@@ -307,6 +322,9 @@ extension Wording {
     case .blocked(let link, let kind): (nil, "the link \(link.phrase) blocks \(kind)" + fix)
     case .lossy(let link, let percent): (nil, "the link \(link.phrase) loses \(percent)% of its messages" + fix)
     case .held(let number, let link): (nil, "message \(number) \(link.phrase) is held back" + fix)
+    case .slow(let link, let time, _): (nil, "the link \(link.phrase) takes \(time / 1000) ms" + fix)
+    case .delayed(let number, let link, let time): (nil, "message \(number) \(link.phrase) is not due for \(time / 1000) ms" + fix)
+    case .clock(let node, let percent): (node, "has a clock that runs at \(percent)% of the usual speed" + fix)
     }
   }
 

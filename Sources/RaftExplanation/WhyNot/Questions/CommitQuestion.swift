@@ -163,6 +163,7 @@ struct CommitQuestion: Question {
     }
     let voters: [NodeID] = replica.tracker.voterNodes
     let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
+    findings.summary += missingPayload(at: leader)
     findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.votesToChoose))
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
     // A node stores only the first proposal that it receives.
@@ -174,6 +175,13 @@ struct CommitQuestion: Question {
       findings.add(first.map(claims(about:)) ?? [], to: voter)
     }
     return findings
+  }
+
+  /// Says that the leader waits for a payload, if it does, and where its request for it is.
+  private func missingPayload(at leader: NodeID) -> [Claim] {
+    guard let lack = facts(.lacksPayload(leader: leader, index: index)).first else { return [] }
+    let request = cluster.network.messages.first { $0.sender == leader && $0.message.kind == .fastVote && $0.message.carries(index: index) }
+    return [lack] + (request.map(claims(about:)) ?? [])
   }
 
   /// If nothing has been proposed, says so, and prefers a proposal to waiting for the no-op of some later leader.

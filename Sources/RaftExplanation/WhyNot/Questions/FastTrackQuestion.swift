@@ -19,20 +19,24 @@ struct FastTrackQuestion: Question {
       findings.summary += facts(.fastProposalsOff) + transfer(at: leader)
       return findings
     }
-    findings.summary += facts(.explicitJoint(leader: leader), .fastProposalsOff)
+    findings.summary += facts(.explicitJoint(leader: leader), .stuckJoint(leader: leader), .fastProposalsOff)
     findings.add(facts(.fault(fault: .pausedApplication(leader))), to: leader)
     findings.search = goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
     switch closure {
     case .noopUncommitted(let index, _), .confChangePending(let index), .barrierUncommitted(let index, _):
       addQuorum(.acknowledgements(index: index), at: leader, to: &findings)
-    case .jointConfiguration where raft.replica.tracker.config.autoLeave:
+    case .jointConfiguration where raft.replica.tracker.config.autoLeave && !findings.summary.contains(.stuckJoint(leader: leader)):
       addQuorum(.acknowledgements(index: raft.replica.log.lastIndex), at: leader, to: &findings)
     case .jointConfiguration, .notLeader: break
     }
     return findings
   }
 
-  func action(in state: Cluster) -> Input? { state.leader.flatMap { Claim.explicitJoint(leader: $0).holds(in: state) ? .leaveJoint : nil } }
+  func action(in state: Cluster) -> Input? {
+    guard let leader = state.leader else { return nil }
+    let staysJoint = Claim.explicitJoint(leader: leader).holds(in: state) || Claim.stuckJoint(leader: leader).holds(in: state)
+    return staysJoint ? .leaveJoint : nil
+  }
 
   /// Tries a proposal from each node on a copy of the cluster. If no proposal commits on the fast track, explains why the proposal with the
   /// most votes did not reach a fast quorum.

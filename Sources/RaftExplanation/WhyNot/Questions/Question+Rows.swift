@@ -31,7 +31,8 @@ extension Question {
   /// messages from those solutions where possible.
   private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
     let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
-    let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
+    // A voter's own read would start another round of heartbeats, but it is not what this round waits for.
+    let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }.filter { $0.message.kind != .readIndex }
     let term: Term = cluster.running(receiver)?.term ?? 0
     let related: [InFlightMessage] = cluster.network.messages.filter { quorum.concerns($0, of: voter, at: receiver, in: cluster) }
     let reply: InFlightMessage? = (used + related).first {

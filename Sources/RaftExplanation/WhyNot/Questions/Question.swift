@@ -24,6 +24,8 @@ struct Findings {
   var needs: [Claim] = []
   var rows: [NodeID: [Claim]] = [:]
   var search: SearchResult = SearchResult()
+  /// Whether each entry at the index can still be lost.
+  var fates: [Claim] = []
 
   var stateClaims: [Claim] { summary + needs + rows.sorted { $0.key < $1.key }.flatMap { $0.value } }
 
@@ -38,6 +40,10 @@ extension Question {
     var findings: Findings = investigate()
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
+    // An open fast track may still commit nothing.
+    let isStalled = findings.status == .pending || (findings.goal.subject == .fastTrack && findings.status == .happened)
+    if isStalled && !cluster.isTooBusyToSearch && !cluster.settings.isRecorded { addCauses(to: &findings) }
+    if case .commit(let index, _) = findings.goal.subject { findings.fates = fates(at: index) }
     // The quorum counts in the answer assume that all rules are enabled, so mention any rule that is disabled.
     for mutant in cluster.settings.activeMutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }

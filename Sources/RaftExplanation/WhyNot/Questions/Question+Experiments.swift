@@ -1,0 +1,41 @@
+import Raft
+import RaftSimulation
+
+extension Question {
+  /// Puts the faults that stall the goal right after the conclusion, unless the answer names them already.
+  func addCauses(to findings: inout Findings) {
+    addHeldMessages(to: &findings)
+    let named = findings.stateClaims.compactMap { $0.namedFault }
+    let suspects = cluster.faults + cluster.unusualTimings
+    guard suspects.contains(where: { !named.contains($0) }) else { return }
+    let search = CauseSearch(findings.goal, in: cluster)
+    var causes: [Claim] = []
+    for faults in search.causes(among: suspects, besides: named) {
+      causes += claims(faults)
+      if case .slow(let link, _, _)? = faults.last { causes += facts(.slowRoundTrip(link: link)) }
+      causes.append(
+        .cause(goal: findings.goal, faults: faults, isOnlyDelayed: search.usualTicks != nil, proposer: cluster.latestProposingFollower))
+    }
+    if causes.isEmpty { return }
+    // A collision with an entry that is itself stuck is only a symptom.
+    findings.summary.removeAll { if case .noFastCommit(_, _, _, .lostIndex) = $0 { true } else { false } }
+    let rest = findings.summary.dropFirst().filter { !causes.contains($0) }
+    findings.summary = findings.summary.prefix(1) + causes + rest
+  }
+
+  /// A solution delivers a held message by hand, so it would not otherwise say why that message has not arrived.
+  private func addHeldMessages(to findings: inout Findings) {
+    let delivered = (findings.search.ways.first?.steps ?? []).compactMap { $0.message.flatMap(cluster.network.message) }
+    for item in delivered where item.isHeld && !findings.stateClaims.contains(.inFlight(message: item)) {
+      let claim = Claim.fault(fault: .held(item.number, item.link))
+      if !findings.stateClaims.contains(claim) { findings.summary.append(claim) }
+    }
+  }
+
+  /// Says whether each entry at an index can still be lost.
+  func fates(at index: LogIndex) -> [Claim] {
+    cluster.undecidedEntries(at: index).compactMap { entry in
+      EntryFate(of: entry, in: cluster).map { .fate(entry: entry, fate: $0, undecidedLeader: cluster.leader(lacking: entry)) }
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@testable import RaftExplanation
+
+@Suite("Can this entry still be lost?") struct EntryFateTests {
+  private func run(_ cluster: String, _ logs: [String]) throws -> Run {
+    let lines = ["cluster nodes=\(logs.count) \(cluster)"] + logs.enumerated().map { "given log \($0 + 1) \($1)" }
+    return Run(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f").settings)
+  }
+
+  private func fates(_ run: Run, at index: LogIndex) -> [String] { run.whyNot(.commit(index: index, content: nil)).fates }
+
+  @Test("Figure 8(c) is unsafe and 8(e) is safe", arguments: ["classic", "classic prevote checkquorum", "classic slow-disks", "fast"])
+  func figure8(cluster: String) throws {
+    let unsafe = try run(cluster, ["t1 t2 t4", "t1 t2", "t1 t2", "t1", "t1 t3"])
+    #expect(fates(unsafe, at: 2).first?.hasPrefix("‘2.2’ can still be lost from index 2: S2, S3 and S5 can elect S5") == true)
+    let safe = try run(cluster, ["t1 t2 t4", "t1 t2 t4", "t1 t2 t4", "t1", "t1 t3"])
+    #expect(fates(safe, at: 3) == ["Every leader that the present logs can elect keeps ‘3.4’ at index 3."])
+  }
+
+  @Test("A self-approved value on a fast quorum is kept, and one on a bare majority is not") func selfApproved() throws {
+    let quorum = try run("fast", ["t1 (x)", "t1 (x)", "t1 (x)", "t1 (x)", "t1 (y)"])
+    #expect(fates(quorum, at: 2).map { $0.hasPrefix("Every leader") } == [true, false])
+    let majority = try run("fast", ["t1 (x)", "t1 (x)", "t1 (x)", "t1 (y)", "t1 (y)"])
+    #expect(fates(majority, at: 2).map { $0.contains("can still be lost") } == [true, true])
+  }
+
+  @Test("The commands lose the entry, and no commands lose a committed one", arguments: RandomRun.Kind.allCases)
+  func random(kind: RandomRun.Kind) throws {
+    var verdictCount = 0
+    for seed in Seeds.range(usual: 8) {
+      var random = RandomRun(kind, seed: seed)
+      for _ in 0..<30 + seed * 37 % 70 { random.step() }
+      let cluster = random.run.cluster
+      if let committed = cluster.commits.records.last?.entry, cluster.diskFaults.isEmpty, let fate = EntryFate(of: committed, in: cluster) {
+        #expect(fate == .kept, "seed \(seed)")
+        verdictCount += 1
+      }
+      for entry in cluster.undecidedEntries(at: cluster.commits.lastIndex + 1) {
+        guard case .lost(let candidate, _, let commands)? = EntryFate(of: entry, in: cluster) else { continue }
+        var run = random.run
+        for command in commands { try run.perform(line: command) }
+        let winner = try #require(run.cluster.commits[entry.index], "seed \(seed): \(commands)")
+        #expect(!cluster.isSameEntry(winner.entry, entry) && winner.committedBy == candidate, "seed \(seed): \(commands)")
+        verdictCount += 1
+      }
+    }
+    #expect(verdictCount > 0)
+  }
+}
