@@ -17,17 +17,17 @@ import Testing
 
   @Test("Keys solve an exercise, a forbidden one changes nothing, and the token is graded as solved") func solving() throws {
     let driver = try driver("lesson elect-a-leader")
-    #expect(driver.shows("[ ] S3 is the leader"))
+    #expect(driver.shows("[ ] S3 wins an election"))
     driver.type("x")
     #expect(driver.shows("does not allow crash") && driver.application.run.eventCount == 0)
     driver.type("z")
     #expect(driver.shows("Hint 1 of 3"))
     driver.type("jjtllllllll")
-    #expect(driver.shows("[✓] S3 is the leader") && driver.shows("Copy the token"))
+    #expect(driver.shows("[✓] S3 wins an election") && driver.shows("Copy the token"))
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("elect-a-leader")).lesson(), file: "l")
     #expect(playback.grade(try ShareToken.open(try #require(driver.application.lesson?.attempt?.token)).run, pages: [1]).result == .solved)
     driver.type("b")
-    #expect(driver.shows("[ ] S3 is the leader") && driver.application.run.eventCount == 0)
+    #expect(driver.shows("[ ] S3 wins an election") && driver.application.run.eventCount == 0)
   }
 
   @Test("Watching the solution gives no token") func watching() throws {
@@ -43,8 +43,8 @@ import Testing
     #expect(driver.shows("The exercise starts at event") && driver.application.run.branches.count == 2)
   }
 
-  @Test("A lesson opens at a page", arguments: ["the-fast-track 3", "the-fast-track/votes"]) func page(name: String) throws {
-    #expect(try driver("lesson \(name)").application.lessonStop == 2)
+  @Test("A lesson opens at a page", arguments: ["the-fast-track 4", "the-fast-track/votes"]) func page(name: String) throws {
+    #expect(try driver("lesson \(name)").application.lessonStop == 3)
   }
 
   @Test(
@@ -82,7 +82,7 @@ import Testing
     for node in [1, 2] as [NodeID] {
       try driver.tap(inCluster: .node(node))
       #expect(!driver.shows("Crash"))
-      try driver.tap("Start an election")
+      try driver.tap("Start an election          t")
     }
     for link in [Link(from: 1, to: 3), Link(from: 2, to: 4)] {
       try driver.tap(inCluster: .message(try #require(driver.application.run.messagesInFlight.first { $0.link == link }).number))
