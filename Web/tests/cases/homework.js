@@ -62,7 +62,8 @@ export const cases = {
       "",
     ]);
     await teacher.click("✓ Solved");
-    await teacher.shows("Ada <i>Ø</i>: Replace");
+    await says(teacher, "#messages span", /^Ada <i>Ø<\/i> solved page 3/);
+    await teacher.shows("S3 is elected leader");
     await teacher.click("Back to the grades");
 
     if (!existsSync(PROGRAM)) return context.skip(`${PROGRAM} is missing, so the terminal's marks were not compared`);
@@ -75,6 +76,7 @@ export const cases = {
     const tab = await open();
     await tab.menu("Write a lesson…");
     await says(tab, "#editor-preview h3", /4\. Commit a value/);
+    assert.deepEqual(await tab.texts("#editor-problems p"), []);
     await write(tab, LESSON.replace("campaign 1", "campain 1"));
     await tab.reload();
     await tab.menu("Write a lesson…");
