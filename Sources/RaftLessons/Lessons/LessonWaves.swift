@@ -8,10 +8,12 @@ import TextFormats
 struct LessonWaves: Sendable {
   private static let phrasesAboutMessages: [String] = ["in flight", "on its way", "on their way", "on the way"]
 
-  /// The messages that the previous stop showed. They stay in the picture until they arrive.
+  /// The messages that earlier stops have spoken of. They stay in the picture until they arrive.
   private var shown: Set<MessageNumber> = []
   /// The messages that commands such as `propose` and `campaign` have sent since the previous stop.
   private var started: Set<MessageNumber> = []
+  /// Whether a delivery has followed those commands. What is left of their messages is then not the subject of the page.
+  private var hasMovedOn: Bool = false
   private var inFlight: Set<MessageNumber> = []
 
   /// Notes the messages that the command just performed has sent.
@@ -19,16 +21,25 @@ struct LessonWaves: Sendable {
     let earlier = inFlight
     inFlight = Set(run.cluster.network.messages.map { $0.number })
     switch run.input(of: run.cursor) {
-    case nil, .deliver?, .persist?, .tick?: break
-    default: started.formUnion(inFlight.subtracting(earlier))
+    case nil, .persist?, .tick?: break
+    case .deliver?: hasMovedOn = true
+    default:
+      let sent = inFlight.subtracting(earlier)
+      started.formUnion(sent)
+      if !sent.isEmpty { hasMovedOn = false }
     }
   }
 
   /// Returns the messages to leave out of the picture of the stop at the run's cursor.
   mutating func hiddenMessages(at stop: LessonStop, in run: Run) -> Set<MessageNumber> {
-    shown = shown.union(spokenOf(at: stop, in: run)).intersection(inFlight)
+    let named = spokenOf(at: stop, in: run)
+    let cluster = run.cluster
+    let canArrive = Set(cluster.network.messages.filter { cluster.node($0.message.to)?.isAlive == true }.map { $0.number })
+    let implied = named.isEmpty ? started.intersection(canArrive) : []
+    let hidden = inFlight.subtracting(shown).subtracting(named).subtracting(implied)
+    shown = shown.union(named).union(hasMovedOn ? [] : implied).intersection(canArrive)
     started = []
-    return inFlight.subtracting(shown)
+    return hidden
   }
 
   private func spokenOf(at stop: LessonStop, in run: Run) -> Set<MessageNumber> {
@@ -41,6 +52,6 @@ struct LessonWaves: Sendable {
     }
     if !named.isEmpty { return named }
     let prose = stop.prose
-    return Self.phrasesAboutMessages.contains { prose.contains(text: $0) } ? inFlight : started
+    return Self.phrasesAboutMessages.contains { prose.contains(text: $0) } ? inFlight : []
   }
 }
