@@ -277,6 +277,9 @@ END
 BEGIN("the-fast-track.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/the-fast-track.lesson"
 END
+BEGIN("timed-leases.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/timed-leases.lesson"
+END
 BEGIN("tour.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/tour.lesson"
 END

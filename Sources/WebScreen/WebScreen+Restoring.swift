@@ -28,14 +28,29 @@ extension WebScreen {
         throw PageProblem("\(place.name): the page could not keep this lesson; open its file again")
       }
       show(.lesson(name: place.name))
-      screen.resume(try run(of: text, at: place, lesson: screen.lessonRun), lessonStop: place.lessonStop, unsavedCount: 0)
-      // In a rewritten lesson, the stored event may belong to another page.
-      if place.branch == 0 && place.lessonEventCount != screen.lessonEventCount { screen.show(stop: place.lessonStop) }
+      resumeLesson(with: try run(of: text, at: place, lesson: screen.lessonRun), at: place)
     case .run, .scenario:
       let run: Run = try run(of: text, at: place, lesson: nil)
       show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))
       screen.resume(run, lessonStop: 0, unsavedCount: place.unsavedCount)
     }
+  }
+
+  /// If the lesson may have been cut into other pages since the place was stored, the page is found by its event.
+  private mutating func resumeLesson(with run: Run, at place: Place) {
+    if place.lessonEventCount == screen.lessonEventCount { return screen.resume(run, lessonStop: place.lessonStop, unsavedCount: 0) }
+    var lastLessonEvent = min(run.cursor, screen.lessonEventCount)
+    var branch = run.branches[run.branch]
+    while let parent = branch.parent {
+      lastLessonEvent = min(lastLessonEvent, branch.forkEvent)
+      branch = run.branches[parent]
+    }
+    screen.show(stop: place.lessonStop)
+    if screen.position.event != lastLessonEvent { screen.show(event: lastLessonEvent) }
+    let stop = screen.lessonStop ?? 0
+    screen.resume(run, lessonStop: stop, unsavedCount: 0)
+    let wasReading = run.branch == 0 && run.cursor == lastLessonEvent
+    if wasReading { screen.show(stop: stop) }
   }
 
   private func run(of text: String, at place: Place, lesson: Run?) throws(PageProblem) -> Run {

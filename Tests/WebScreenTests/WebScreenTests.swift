@@ -64,6 +64,17 @@ import WebScreen
     #expect(other.spoken == page.spoken && page.spoken.contains("my own"))
   }
 
+  @Test("Work that release 0.4 stored on page 4 of figure-8 opens on the page that now has its event", arguments: [false, true])
+  func workInALessonThatWasCutDifferently(hasExperimented: Bool) throws {
+    let page = try PageDriver()
+    try page.send("link", "lesson/figure-8/5")
+    #expect(page.place[4] == "69")
+    if hasExperimented { try page.send("command", "propose 1 mine") }
+    let other = try PageDriver()
+    try other.send("restore", [page.work] + page.place.prefix(5) + ["3", "0"])
+    #expect(other.problems == [] && other.place.prefix(6) == page.place.prefix(6))
+  }
+
   @Test func damagedWorkIsReported() throws {
     let page = try PageDriver()
     try page.press("K")

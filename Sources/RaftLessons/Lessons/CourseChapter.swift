@@ -46,6 +46,7 @@ public struct CourseChapter: Hashable, Sendable {
         BuiltInLesson("reads"),
         BuiltInLesson("read-a-stale-value", difficulty: .hard),
         BuiltInLesson("reads-by-lease"),
+        BuiltInLesson("timed-leases"),
         BuiltInLesson("snapshots"),
         BuiltInLesson("membership-changes"),
       ]),

@@ -75,8 +75,8 @@ export const cases = {
   async "the storage of release 0.4 still opens"(open) {
     const [reading, working] = Object.values(JSON.parse(readFileSync("Tests/Compatibility/0fb69db9/browser-storage.json")));
     const reader = await openWithStorage(open, reading, "#lesson/figure-8");
-    const fresh = await open("#lesson/figure-8/4");
-    assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [4, await fresh.texts("#story")]);
+    const fresh = await open("#lesson/figure-8/5");
+    assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [5, await fresh.texts("#story")]);
     await reader.press("O");
     await reader.shows("Contents: 1 of");
     await reader.menu("Theme");
