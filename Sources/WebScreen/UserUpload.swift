@@ -70,7 +70,7 @@ struct UserUpload {
     return (String(decoding: bytes[..<dot], as: UTF8.self), Keyword.folded(String(decoding: bytes[(dot + 1)...], as: UTF8.self)))
   }
 
-  /// The name in the gallery and in links: the words of the file's name, joined by hyphens.
+  /// The name in the contents and in links: the words of the file's name, joined by hyphens.
   private var courseName: String {
     let words = parts.stem.unicodeScalars.split {
       $0.isASCII ? !(Character($0).isLetter || Character($0).isNumber) : SourceText.isSpace($0)

@@ -84,7 +84,7 @@ extension WebScreen {
   private func item(_ kind: Course.Item.Kind, named name: String) throws(PageProblem) -> Course.Item {
     let names: [String] = screen.course.items(kind).map { $0.name }
     if let item = screen.course.item(kind, named: Keyword.match(name, in: names) ?? name) { return item }
-    let hint: String = Keyword.hint(for: name, in: names, otherwise: "the gallery lists them all")
+    let hint: String = Keyword.hint(for: name, in: names, otherwise: "the contents list them all")
     throw PageProblem("unknown \(kind.rawValue) \(SourceText.excerpt(name)) in the link; \(hint)")
   }
 

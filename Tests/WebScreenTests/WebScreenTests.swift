@@ -28,7 +28,7 @@ import WebScreen
 
   @Test(arguments: [
     ("lesson/leader-electon", "unknown lesson \"leader-electon\" in the link; did you mean \"leader-election\"?"),
-    ("zzzzzz", "unknown scenario \"zzzzzz\" in the link; the gallery lists them all"),
+    ("zzzzzz", "unknown scenario \"zzzzzz\" in the link; the contents list them all"),
     ("fastraft1.AAAA", "the share token is incomplete or damaged; expected the whole token"),
   ])
   func aBadLinkGetsOneErrorAndChangesNothing(fragment: String, problem: String) throws {

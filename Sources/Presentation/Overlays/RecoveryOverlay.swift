@@ -79,7 +79,7 @@ struct RecoveryOverlay: Component {
       lines += [
         StyledText(),
         StyledText(
-          "The scenario leader-dies-after-fast-commit shows a recovery. Press \(context.keys.name(of: .gallery)) to find it in the gallery.",
+          "The scenario leader-dies-after-fast-commit shows a recovery. Press \(context.keys.name(of: .gallery)) to find it in the contents.",
           .explanation),
       ]
     }

@@ -3,7 +3,7 @@ import TerminalUI
 
 // What a host needs in order to open things itself, and to restore the screen later. The web page is such a host.
 extension ClusterScreen {
-  /// The lessons and scenarios that the gallery lists.
+  /// The lessons and scenarios that the contents list.
   package var course: Course {
     get { preferences.course }
     set {

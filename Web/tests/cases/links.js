@@ -122,7 +122,7 @@ export const cases = {
   async "a bad link gets one clear error, and the page still works"(open) {
     const problems = {
       "#lesson/leader-electon": 'unknown lesson "leader-electon" in the link; did you mean "leader-election"?',
-      "#%3Cimg%20src=x%3Ey": 'unknown scenario "<img src=x>y" in the link; the gallery lists them all',
+      "#%3Cimg%20src=x%3Ey": 'unknown scenario "<img src=x>y" in the link; the contents list them all',
       "#fastraft1.AQMcY2x1c3Rlc": "the share token is incomplete or damaged; expected the whole token",
     };
     for (const [fragment, problem] of Object.entries(problems)) {
