@@ -116,7 +116,7 @@ import Testing
     }
     for stop in playback.stops.dropLast() {
       run.checkout(0, at: stop.event)
-      try run.perform(line: "propose 5 play")
+      try run.perform(line: "propose 2 play")
       try run.perform(line: "settle")
       #expect(run.branch != 0)
     }
