@@ -34,14 +34,15 @@ import Testing
   @Test(
     "In a checkout, fastraft-node is found with either build system",
     arguments: [
-      ".build/arm64-apple-macosx/debug", ".build/out/Products/Debug", ".build-other/x86_64-unknown-linux-gnu/Products/Debug-linux",
+      (".build/arm64-apple-macosx/debug", "debug"), (".build/out/Products/Debug-linux", "out/Products/Debug-linux"),
+      (".build-other/out/Products/Debug", "release"),
     ])
-  func checkout(directory: String) throws {
+  func checkout(directory: String, nodeDirectory: String) throws {
     let files = try TemporaryFiles()
     let program = files.file("\(directory)/fastraft").path
     try install(Fastraft.path, as: program)
     try files.write("#!/bin/sh\necho found\n", to: "script")
-    try install(files.file("script").path, as: files.file("RealNodes/.build/debug/fastraft-node").path)
+    try install(files.file("script").path, as: files.file("RealNodes/.build/\(nodeDirectory)/fastraft-node").path)
     #expect(try Invocation(program: program, arguments: ["serve", "--nodes", "3"]).run().output == "found\n")
   }
 

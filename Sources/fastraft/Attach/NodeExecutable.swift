@@ -21,7 +21,10 @@ enum NodeExecutable {
     let components = directory.path.split(separator: "/")
     guard let buildPosition = components.lastIndex(where: { $0.hasPrefix(".build") }) else { return [] }
     let package = components[..<buildPosition].joined(separator: "/")
-    let builds = ["release", "debug"].map { "/\(package)/RealNodes/.build/\($0)" }
+    let root = "/\(package)/RealNodes/.build"
+    // Swift Build may not create the links `release` and `debug`.
+    let products = (try? FileManager.default.contentsOfDirectory(atPath: "\(root)/out/Products")) ?? []
+    let builds = ["\(root)/release", "\(root)/debug"] + products.sorted().map { "\(root)/out/Products/\($0)" }
     // Prefer the newer build, because the other one may be outdated or lack TLS.
     return builds.sorted { buildDate(in: $0) > buildDate(in: $1) }
   }
