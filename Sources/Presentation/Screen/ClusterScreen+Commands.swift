@@ -58,6 +58,7 @@ extension ClusterScreen {
   mutating func start(_ settings: ClusterSettings, note: String) {
     replace(with: ClusterScreen(SimulationSource(Run(settings: settings)), preferences, title: nil), origin: nil)
     content.simulation?.autosave.unsavedCount = 1
+    guard standingNotice == nil else { return }
     inform("New run from these logs and terms\(note). :save FILE writes them as given lines.")
   }
 

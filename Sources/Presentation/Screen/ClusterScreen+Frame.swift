@@ -63,7 +63,7 @@ extension ClusterScreen {
       return context
     }
     if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
-    let line = notice.map { StyledText(" " + $0.text, $0.role) } ?? trace?.sourceLine.map { StyledText(" " + $0, .dim) }
+    let line = (notice ?? standingNotice).map { StyledText(" " + $0.text, $0.role) } ?? trace?.sourceLine.map { StyledText(" " + $0, .dim) }
     if let line { canvas.write(line, row: 0, in: layout.notice) }
     return context
   }
@@ -81,7 +81,7 @@ extension ClusterScreen {
     drawing?.drawHeader(in: layout.status, on: &canvas)
     drawing?.draw(in: layout[.lesson], scroll: &reader.scroll, on: &canvas)
     lesson = reader
-    if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
+    if let notice = notice ?? standingNotice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
     return true
   }
 

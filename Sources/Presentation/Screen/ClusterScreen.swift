@@ -21,6 +21,8 @@ public struct ClusterScreen: Sendable {
   var stack: [AnyComponent] = []
   /// The feedback line shown for the last key press.
   var notice: Notice?
+  /// A warning about the whole run, shown whenever there is no other notice.
+  let standingNotice: Notice?
   var preferences: Preferences
   var focus = Focus()
   var playback = Playback()
@@ -47,6 +49,8 @@ public struct ClusterScreen: Sendable {
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
     content = ScreenContent(source, keys: preferences.keyMap)
     self.preferences = preferences
+    let warning = source.run.flatMap { GivenWarning($0.settings) }
+    standingNotice = warning.map { Notice(text: "Warning: \($0.summary).", kind: .problem) }
     scenarioTitle = title
     focus.pane = source.traits.panes[0]
     // Select a follower initially, because the fast track only speeds up proposals that are made at a follower.

@@ -39,7 +39,14 @@ package struct CommandReader {
 
   /// The warnings for the whole file, sorted by line. For a recorded run, warnings about the values named in expectations are omitted,
   /// because the run's proposals do not appear as commands in the file.
-  package var warnings: [FileWarning] { (lineWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line } }
+  package var warnings: [FileWarning] {
+    (lineWarnings + givenWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line }
+  }
+
+  private var givenWarnings: [FileWarning] {
+    guard let warning = GivenWarning(settings) else { return [] }
+    return [FileWarning(line: warning.parts.compactMap { givenLines[$0] }.min() ?? 1, message: warning.message)]
+  }
 
   package static let lateGiven: CommandSyntaxError = CommandSyntaxError("given comes too late", expected: "it before the first command")
   package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")

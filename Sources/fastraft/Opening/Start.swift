@@ -22,6 +22,9 @@ extension Start {
   ///
   /// - Throws: ``Failure`` with exit status 2 if the token is invalid or truncated.
   static func opened(_ token: String) throws -> ShareToken.Opened {
-    do { return try ShareToken.open(token) } catch { throw Failure.unusable(error.description) }
+    let opened: ShareToken.Opened
+    do { opened = try ShareToken.open(token) } catch { throw Failure.unusable(error.description) }
+    if let warning = GivenWarning(opened.run.settings) { Output.warn([warning.message]) }
+    return opened
   }
 }
