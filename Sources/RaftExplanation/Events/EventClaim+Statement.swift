@@ -34,6 +34,7 @@ extension EventClaim {
     case .unwritten(let node, let last): Statement("unwritten", ["node": .node(node), "last": .number(last)])
     case .placed(let leader, _, _): Statement("placed", ["leader": .node(leader)])
     case .blocked(let leader, let index, _): Statement("blocked", ["leader": .node(leader), "index": .number(index)])
+    case .reason(let node, let reason): reason.statement(about: node)
     case .cause(let event, _, let message): Statement("cause", ["event": .count(event), "message": message.map(Statement.Value.count)])
     case .guaranteed: Statement("guaranteed")
     case .diskFault: Statement("diskFault")

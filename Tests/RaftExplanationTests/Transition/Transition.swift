@@ -82,6 +82,7 @@ struct Transition {
     case .unwritten(let node, let last): return after.node(node).map { $0.disk.lastIndex() == last && last < $0.knownCommit } == true
     case .placed(let leader, let position, let content): return was(leader) { $0.log.entry(at: position.index)?.content == content }
     case .blocked(let leader, let index, let blocker): return now(leader) { $0.log.knownCommit < index && isBlocked($0, index, blocker) }
+    case .reason(let node, let reason): return holds(reason, at: node)
     case .cause(let event, let fact, let number):
       guard event < record.number, let earlier = run.record(of: event) else { return false }
       guard let item = number.flatMap(before.network.message) else { return earlier.facts.contains(fact) }

@@ -58,9 +58,13 @@ struct EventAnalysis {
     let assumptions: Assumptions = .of(line.facts.last { if case .progressed = $0 { true } else { false } } ?? fact, term: term)
     // Also consider writes that a faulty disk acknowledged without persisting, even if no crash has lost them yet.
     let fault: DiskFault? = (run.cluster.diskFaults + context.lies).last { $0.event <= record.number && assumptions.areBroken(by: $0) }
-    let mutants: [EventClaim] = run.settings.activeMutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
-    line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) } ?? .guaranteed(assumptions: assumptions)
-    line.remarks = remarks(on: fact) + mutants.dropFirst()
+    let relevant = run.settings.activeMutants.filter(assumptions.areBroken)
+    let effective = relevant.filter { run.isAffected(by: $0, through: record.number) }
+    let mutants: [EventClaim] = effective.map { .afterwards(.ruleOff(mutant: $0)) }
+    line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) }
+    if line.premise == nil && relevant.isEmpty { line.premise = .guaranteed(assumptions: assumptions) }
+    line.omitsPrinciple = line.premise == nil
+    line.remarks = ReasonFinder(run: run, record: record).claims(about: fact) + remarks(on: fact) + mutants.dropFirst()
     return line
   }
 

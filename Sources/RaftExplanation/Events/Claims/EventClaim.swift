@@ -49,6 +49,7 @@ indirect enum EventClaim: Hashable, Sendable {
   case placed(leader: NodeID, position: EntryPosition, content: ContentID)
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
+  case reason(node: NodeID, reason: ChoiceReason)
   /// An earlier event that helped cause the current event. `fact` normally describes what happened in the earlier event. If the current
   /// event delivers a message that the earlier event sent, `fact` instead describes that delivery or its effect.
   case cause(event: Int, fact: Fact, message: MessageNumber?)
@@ -82,6 +83,8 @@ struct LineClaims {
   /// A claim about whether the Raft principle cited in the explanation applies to this run. The claim either confirms the principle's
   /// assumptions, or names the disabled rule or disk fault that violates them.
   var premise: EventClaim?
+  /// Whether an injected bug invalidates the principle, but has had no effect yet. The explanation then mentions neither.
+  var omitsPrinciple: Bool = false
   var causes: [EventClaim] = []
 
   var all: [EventClaim] {

@@ -82,6 +82,7 @@ struct EventWording {
       case .afterwards(let rule)?: remarks + ["\(sentence(.afterwards(rule)))."]
       case .diskFault(let fault)? where !line.principle.isEmpty:
         remarks + ["\(fault.summaryText(in: event)), so Raft's guarantees may not hold."]
+      case nil where claims.omitsPrinciple: remarks
       default: [line.principle] + remarks
       }
     return ([line.why] + rest).filter { !$0.isEmpty }.joined(separator: " ")
@@ -137,6 +138,7 @@ struct EventWording {
     case .blocked(_, _, .handingOver(let node)): "it cannot decide while it is transferring leadership to \(nodeName(node))"
     case .blocked(_, _, .tailFull): "it cannot decide now, because its uncommitted entries have reached their limit"
     case .blocked(_, _, .closed(let closure)): "the fast track is closed (\(closure.phrase))"
+    case .reason(let node, let reason): sentence(reason, at: node)
     case .cause(_, let fact, let number): number.flatMap { receipt(of: $0, fact) } ?? cause(fact)
     case .guaranteed: main.principle
     case .diskFault(let fault): fault.summaryText(in: event)
