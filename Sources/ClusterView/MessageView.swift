@@ -5,7 +5,7 @@ public struct MessageView: Hashable, Sendable {
   public enum Status: Hashable, Sendable {
     case inFlight
     case held
-    /// The message is still in the network but cannot arrive, because its link is cut or lossy, or its receiver is down.
+    /// The message is still in the network but cannot arrive, because its link is cut or its receiver is down.
     case blocked
     /// The message was blocked at this point of the sequence diagram. It goes on in a later row.
     case waited

@@ -92,10 +92,10 @@ import Testing
     #expect(run.whyNot(.elect(4)).remedy?.outcome.superseded.map(\.index) == [3])
   }
 
-  @Test("A bug in recovery matters only with the fast track", arguments: ["classic", "fast"], ["M5", "M16"])
+  @Test("A bug in recovery is not mentioned while there is nothing to recover", arguments: ["classic", "fast"], ["M5", "M16"])
   func idleMutant(track: String, mutant: String) throws {
     let claims = try Self.run("nodes=3 \(track) break=\(mutant)").whyNot(.commit(index: 2, content: nil)).claims
-    #expect(claims.count { if case .ruleOff = $0 { true } else { false } } == (track == "fast" ? 1 : 0))
+    #expect(claims.count { if case .ruleOff = $0 { true } else { false } } == 0)
   }
 
   @Test("A fast quorum that is out of reach is not the rule that decides") func outOfReach() throws {

@@ -84,7 +84,8 @@ struct RaceBars {
 
   private func line(_ name: String, _ progress: RaceProgress, _ role: StyleRole, _ longest: Int64, _ columns: Int) -> StyledText {
     var delays = progress.delays.map { counted($0, "delay") } ?? ""
-    if progress.wait != nil { delays = "waited" }
+    // The time includes the messages as well as the wait.
+    if progress.wait != nil { delays = progress.isCommitted ? "in total" : "so far" }
     let value = " " + delays.padded(toColumns: 9) + "\(progress.microseconds / 1000) ms".padded(toColumns: 7, .right)
     var line = StyledText(name.padded(toColumns: Columns.track), role, .bold)
     line += bar(progress, role, longest, columns).padded(toColumns: columns)

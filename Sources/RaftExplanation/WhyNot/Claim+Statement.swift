@@ -86,6 +86,8 @@ extension Claim {
     case .learner(let node): Statement("learner", ["node": .node(node)])
     case .learnerNotCounted(let node, let leader, let index):
       Statement("learnerNotCounted", ["node": .node(node), "leader": .node(leader), "index": .number(index)])
+    case .olderConfiguration(let node, let voters, let viewer):
+      Statement("olderConfiguration", ["node": .node(node), "voters": .nodes(voters), "viewer": .node(viewer)])
     case .voterElsewhere(let node, let viewer): Statement("voterElsewhere", ["node": .node(node), "viewer": .node(viewer)])
     case .pendingChange(let node, let index, let change, let isCommitted):
       Statement(

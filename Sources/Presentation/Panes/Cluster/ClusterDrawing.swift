@@ -20,7 +20,7 @@ struct ClusterDrawing {
   func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout Canvas) {
     let room = rect.inset()
     guard let layout = ClusterLayout(view, look, at: moment, in: room, after: places, glyphs: canvas.glyphs) else {
-      let messageCount = view.messages.count { $0.status != .blocked && !look.hiddenMessages.contains($0.number) }
+      let messageCount = view.messages.count { $0.status != .blocked && $0.status != .lost && !look.hiddenMessages.contains($0.number) }
       drawFrame(title, ClusterCaption.warning(hiddenCount: messageCount), in: rect, on: &canvas)
       return drawList(in: room, on: &canvas)
     }

@@ -53,7 +53,7 @@ struct SequenceDrawing {
   func draw(in room: Rect, framedBy frame: Rect, on canvas: inout Canvas) {
     let lines: [SequenceLine] = draw(in: room, on: &canvas)
     let shown: [MessageView] = lines.flatMap { $0.messages }
-    let hidden: Int = view.messages.count - shown.count { $0.status.isPending }
+    let hidden: Int = view.messages.count { $0.status.isPending } - shown.count { $0.status.isPending }
     var parts: [String] = ["● sender", "▶ received", "○ ▷ in flight"]
     if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
     if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }

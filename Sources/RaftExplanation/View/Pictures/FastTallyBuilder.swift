@@ -73,7 +73,8 @@ struct FastTallyBuilder {
     if isOpen && !hasFastQuorum && !isSplit {
       let count: Int =
         (decided == nil ? record.candidates.first : record.candidates.first { $0.content == decided })?.voters.count ?? 0
-      tally.thresholds.append(VoteTally.Threshold(count, of: record.fastQuorum, "equal vote", to: "commit fast", isReached: false))
+      tally.thresholds.append(
+        VoteTally.Threshold(count, of: record.fastQuorum, "vote", plural: "equal votes", to: "commit fast", isReached: false))
     }
     let notes: [String] = [
       decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },

@@ -85,7 +85,8 @@ private struct InspectorViewBuilder {
       rows.append(.field("commit index", commitText(message.commit, message.fastCommit)))
     }
     if message.reject { rows.append(.remark("rejects the request", .fault)) }
-    if item.item.isDelayKnown(with: settings) { rows.append(.field("sent", item.delayText)) }
+    let drawn = view.sequence.lazy.compactMap { $0.group }.flatMap { $0.messages }.first { $0.number == item.number }
+    if drawn?.isDelayKnown ?? item.item.isDelayKnown(with: settings) { rows.append(.field("sent", item.delayText)) }
     if let status = item.statusText { rows.append(.field("status", status)) }
     return InspectorView.Section("\(item.number) \(item.kind)", subtitle: "\(nodeName(item.from)) → \(nodeName(item.to))", rows: rows)
   }

@@ -28,11 +28,16 @@ struct MessageViewBuilder {
 
   private let values: ValueNames
   private let settings: ClusterSettings
+  private let chains: DelayChains
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
-  init(values: ValueNames, settings: ClusterSettings) { (self.values, self.settings) = (values, settings) }
+  init(values: ValueNames, settings: ClusterSettings, history: MessageHistory) {
+    self.values = values
+    self.settings = settings
+    chains = DelayChains(history)
+  }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
     let gist = Gist(item.message)
@@ -53,7 +58,7 @@ struct MessageViewBuilder {
   private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
     var view: MessageView = labelled(item)
     view.delay = item.delay
-    view.isDelayKnown = item.isDelayKnown(with: settings)
+    view.isDelayKnown = item.isDelayKnown(with: settings) && !chains.isInherited(by: item)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
@@ -62,7 +67,8 @@ struct MessageViewBuilder {
       switch status {
       case .inFlight: .inFlight
       case .held: .held
-      case .cutOff, .receiverDown, .swallowed: .blocked
+      case .cutOff, .receiverDown: .blocked
+      case .swallowed: .lost
       }
     return view
   }

@@ -17,7 +17,7 @@ extension Run {
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    var messages = MessageViewBuilder(values: values, settings: settings)
+    var messages = MessageViewBuilder(values: values, settings: settings, history: history)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)

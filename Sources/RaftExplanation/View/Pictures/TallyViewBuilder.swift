@@ -56,7 +56,7 @@ struct TallyViewBuilder {
       if !cluster.settings.options[.eager] {
         tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
       }
-      tally.thresholds += count.thresholds("equal vote", "equal votes", to: "commit fast")
+      tally.thresholds += count.thresholds("vote", "equal votes", to: "commit fast")
     } else {
       tally.thresholds = count.thresholds("ack", "acks", to: "commit")
     }

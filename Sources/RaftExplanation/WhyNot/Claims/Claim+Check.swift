@@ -148,6 +148,10 @@ extension Claim {
     case .learnerNotCounted(let node, let leader, let index):
       return cluster.progress(of: node, at: leader).map { $0.match >= index } == true && !cluster.isVoter(node, at: leader)
         && !cluster.settings.mutants.broken.contains(.learnersAcknowledge)
+    case .olderConfiguration(let node, let voters, let viewer):
+      guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
+      let ownVoters = own.tracker.config.voters
+      return ownVoters.voters.ids == voters && ownVoters != other.tracker.config.voters && own.log.applied < other.log.applied
     case .voterElsewhere(let node, let viewer):
       // The claim holds only if `viewer` has a newer configuration than `node`, so also check that `viewer` has applied more of the log.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }

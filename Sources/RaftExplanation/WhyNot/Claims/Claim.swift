@@ -90,6 +90,8 @@ indirect enum Claim: Hashable, Sendable {
   case learner(node: NodeID)
   case learnerNotCounted(node: NodeID, leader: NodeID, index: LogIndex)
   case voterElsewhere(node: NodeID, viewer: NodeID)
+  /// The node counts votes among `voters`, because it has yet to apply a membership change that `viewer` has applied.
+  case olderConfiguration(node: NodeID, voters: [NodeID], viewer: NodeID)
   case pendingChange(node: NodeID, index: LogIndex, change: EntryValue, isCommitted: Bool)
   case votersAfterChange(leader: NodeID, incoming: [NodeID], outgoing: [NodeID])
   case explicitJoint(leader: NodeID)

@@ -178,6 +178,8 @@ struct Wording {
       (node, "is not a member of \(node == viewer ? "the cluster, as far as it knows" : "\(nodeName(viewer))'s configuration")")
     case .learner(let node): (node, "is a learner, and only voters can be elected")
     case .learnerNotCounted(let node, _, let index): (node, "has acknowledged index \(index), but is a learner and does not count")
+    case .olderConfiguration(let node, let voters, let viewer):
+      (node, "counts votes in an older configuration (\(nodeNames(voters))): it has not applied a change that \(nodeName(viewer)) has")
     case .voterElsewhere(let node, let viewer):
       (node, "is a voter in \(nodeName(viewer))'s configuration, but has not applied that change yet")
     case .pendingChange(let node, let index, let change, let isCommitted):

@@ -148,6 +148,9 @@ struct ElectQuestion: Question {
     guard let candidate = state.replica(of: id), candidate.role == .candidate || candidate.role == .preCandidate else { return }
     let counts: [Quorum.Count] = Quorum.votes.counts(at: id, in: state)
     findings.needs += counts.map { afterOpening(.count(receiver: id, count: $0)) }
+    let voters = candidate.tracker.config.voters.voters.ids
+    let outdated = cluster.nodes.map { Claim.olderConfiguration(node: id, voters: voters, viewer: $0.id) }
+    if let claim = outdated.first(where: { $0.holds(in: cluster) }) { findings.add([claim], to: id) }
     if candidate.tracker.config.voters.isJoint && findings.rule == .r1 { findings.rule = .jointQuorums }
     let term: Term = candidate.role == .preCandidate ? candidate.term + 1 : candidate.term
     let forecast: Forecast = Forecast(state)

@@ -44,10 +44,10 @@ extension Question {
     let isStalled = findings.status == .pending || (findings.goal.subject == .fastTrack && findings.status == .happened)
     if isStalled && !cluster.isTooBusyToSearch && !cluster.settings.isRecorded { addCauses(to: &findings) }
     if case .commit(let index, _) = findings.goal.subject { findings.fates = fates(at: index) }
-    // The quorum counts in the answer assume that all rules are enabled, so mention any rule that is disabled.
+    // The quorum counts in the answer assume that all rules are enabled, so mention a disabled rule that makes a difference.
     for mutant in cluster.settings.activeMutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
-      findings.summary.append(.ruleOff(mutant: mutant))
+      if matters(mutant, to: findings, in: run) { findings.summary.append(.ruleOff(mutant: mutant)) }
     }
     if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
     findings.rows = findings.rows.mapValues { claims in

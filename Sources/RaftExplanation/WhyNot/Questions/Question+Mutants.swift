@@ -1,0 +1,18 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension Question {
+  /// Whether an injected bug has changed the run so far, or would change what the answer advises or predicts.
+  func matters(_ mutant: Mutant, to findings: Findings, in run: Run) -> Bool {
+    // Without advice, the bug may be the reason why nothing helps.
+    guard let advice = WhyNot.Advice(findings.search, goal: findings.goal, in: run) else {
+      return findings.status == .pending || run.isAffected(by: mutant, through: run.cursor)
+    }
+    var inOrder = RecordingCluster(cluster)
+    for input in findings.search.opening { inOrder.take(input) }
+    _ = inOrder.deliverEverything()
+    if findings.search.ways.isEmpty { inOrder.run(ticks: 2 * cluster.settings.electionTicks) }
+    return [advice.inputs, inOrder.inputs].contains { run.isAffected(by: mutant, through: run.cursor, then: $0) }
+  }
+}
