@@ -9,10 +9,17 @@ extension Question {
     guard let advice = WhyNot.Advice(findings.search, goal: findings.goal, in: run) else {
       return findings.status == .pending || run.isAffected(by: mutant, through: run.cursor)
     }
-    var inOrder = RecordingCluster(cluster)
-    for input in findings.search.opening { inOrder.take(input) }
-    _ = inOrder.deliverEverything()
-    if findings.search.ways.isEmpty { inOrder.run(ticks: 2 * cluster.settings.electionTicks) }
-    return [advice.inputs, inOrder.inputs].contains { run.isAffected(by: mutant, through: run.cursor, then: $0) }
+    // The answer may predict a campaign, but advise a safer way.
+    var openings: [[Input]] = [findings.search.opening]
+    for case .after(let inputs, _) in findings.stateClaims where !openings.contains(inputs) { openings.append(inputs) }
+    var futures: [[Input]] = [advice.inputs]
+    for opening in openings {
+      var inOrder = RecordingCluster(cluster)
+      for input in opening { inOrder.take(input) }
+      _ = inOrder.deliverEverything()
+      if findings.search.ways.isEmpty { inOrder.run(ticks: 2 * cluster.settings.electionTicks) }
+      futures.append(inOrder.inputs)
+    }
+    return futures.contains { run.isAffected(by: mutant, through: run.cursor, then: $0) }
   }
 }
