@@ -89,7 +89,7 @@ let program: [Target] = [
   module(
     "Presentation",
     session + [
-      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTraces", "RaftTranscripts", "RaftVerification",
+      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts",
       "TerminalUI", "TextFormats",
     ]),
   module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
@@ -98,11 +98,12 @@ let program: [Target] = [
     exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
       .map { "WebPage/\($0)" }),
   module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"], exclude: ["Lessons/BuiltIn"]),
+  module("RaftSearch", session),
   module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"], exclude: ["Scenarios/BuiltIn"]),
   module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
   module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: explicitImports + optimized),
   module("RaftTranscripts", ["Raft"]),
-  module("RaftVerification", session + ["BuiltInFiles", "TextFormats"]),
+  module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
   module("TerminalUI", [], settings: explicitImports + optimized),
   module("TextFormats", []),
   module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
@@ -112,8 +113,7 @@ let program: [Target] = [
     name: "fastraft",
     dependencies: session + [
       "CBuildOrigin", "ClusterView", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons",
-      "RaftRecording",
-      "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+      "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
     ],
     swiftSettings: explicitImports),
 ]

@@ -1,4 +1,5 @@
 import Foundation
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -1,3 +1,4 @@
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -63,7 +63,7 @@ struct PortabilityTests {
     #expect(
       found.sorted() == [
         "Sources/Raft/API/RawNode.swift", "Sources/Raft/Log/StorageError.swift", "Sources/Raft/Model/EmbeddedSupport.swift",
-        "Sources/RaftSession/Selectors/MessageNames.swift", "Sources/RaftVerification/Search/InParallel.swift",
+        "Sources/RaftSearch/Search/InParallel.swift", "Sources/RaftSession/Selectors/MessageNames.swift",
       ])
   }
 

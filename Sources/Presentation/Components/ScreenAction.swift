@@ -1,9 +1,9 @@
 import Raft
 import RaftExplanation
 import RaftRecording
+import RaftSearch
 import RaftSession
 import RaftSimulation
-import RaftVerification
 
 /// An action that a component asks the screen to perform.
 enum ScreenAction: Sendable {

@@ -1,10 +1,10 @@
 import RaftExplanation
 import RaftExport
 import RaftLessons
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import RaftTraces
-import RaftVerification
 
 extension ScreenVerb {
   /// All screen commands, sorted by name.

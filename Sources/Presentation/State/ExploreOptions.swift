@@ -1,4 +1,4 @@
-import RaftVerification
+import RaftSearch
 import TextFormats
 
 /// The arguments of `:explore`.

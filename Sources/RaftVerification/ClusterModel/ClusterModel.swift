@@ -1,4 +1,5 @@
 import Raft
+import RaftSearch
 import RaftSimulation
 
 /// A search model of a small cluster in which every node runs the real Raft core. The type parameter sets the granularity of a step.

@@ -1,3 +1,5 @@
+import RaftSearch
+
 /// The progress and result of an ``Explorer``.
 @dynamicMemberLookup
 public struct ExplorationReport: Hashable, Sendable {

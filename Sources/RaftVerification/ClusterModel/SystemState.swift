@@ -1,4 +1,5 @@
 import Raft
+import RaftSearch
 
 /// The state of the whole cluster between two steps.
 package struct SystemState: Sendable {

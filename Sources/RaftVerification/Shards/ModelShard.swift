@@ -1,4 +1,5 @@
 import Raft
+import RaftSearch
 
 /// The implementation of ``SearchShard``, generic over the model.
 struct ModelShard<Model: SearchModel>: SearchShard {

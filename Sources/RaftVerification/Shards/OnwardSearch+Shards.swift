@@ -1,3 +1,5 @@
+import RaftSearch
+
 extension OnwardSearch {
   /// Returns one shard of this search. The shard begins at the search's starting state.
   public func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {

@@ -1,3 +1,5 @@
+import RaftSearch
+
 /// The path to a state: the index of an initial state, then the choice made at each step. A path identifies the same state in every
 /// process, whereas a model's interned IDs are local to one process.
 typealias ChoicePath = [UInt32]

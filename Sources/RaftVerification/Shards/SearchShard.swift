@@ -1,3 +1,5 @@
+import RaftSearch
+
 /// One shard of a search that partitions its states by fingerprint and stores its progress in files.
 ///
 /// ```

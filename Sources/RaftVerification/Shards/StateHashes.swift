@@ -1,3 +1,5 @@
+import RaftSearch
+
 /// A shard's visited set, using 14 to 27 bytes per state. The shard keeps nothing else about visited states in memory.
 struct StateHashes: Sendable {
   // The hash table's keys. `budgetUsed` is a parallel array, because a struct with both fields would be padded to 16 bytes.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Presentation
 import Raft
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -1,4 +1,5 @@
 import Platform
+import RaftSearch
 import RaftSimulation
 import RaftVerification
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftSearch
 import RaftVerification
 
 /// The options that bound a search from an event of a scenario.

@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import RaftSearch
 import RaftVerification
 
 /// The options that all searches share.

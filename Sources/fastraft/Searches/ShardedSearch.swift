@@ -1,5 +1,6 @@
 import Dispatch
 import Platform
+import RaftSearch
 import RaftVerification
 
 /// Runs this process's shards of a search, one per core.

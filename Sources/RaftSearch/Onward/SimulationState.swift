@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 /// A state of an ``OnwardSearch``: a simulated cluster and the step that produced it.
-struct SimulationState: Sendable {
+package struct SimulationState: Sendable {
   private(set) var cluster: Cluster
   private(set) var budgetUsed = OnwardBudgetUsed()
   /// The number that the search assigned to this state. While a step is being tried, it is still the number of the parent state.

@@ -1,29 +1,33 @@
 /// Explores every reachable state of a model until a step causes a violation. All in-memory searches use this loop. Sharded searches
-/// (``ModelShard``) keep their frontier in files instead, but share the code that expands a state.
+/// (`ModelShard`) keep their frontier in files instead, but share the code that expands a state.
 ///
 /// The search visits the same states in the same order on any number of CPU cores. In each round, the cores expand a batch of frontier
 /// states in parallel, and the results are then merged sequentially in frontier order. The path recorded for each state and the first
 /// counterexample are therefore deterministic.
-struct Search<Model: SearchModel>: Sendable {
+///
+/// The loop is inlinable so that it is specialized for the models of other modules.
+@usableFromInline
+package struct Search<Model: SearchModel>: Sendable {
   /// The maximum number of states that the cores expand in parallel in one round. Larger rounds hold more results in memory, and smaller
   /// ones leave cores idle.
-  private static var roundCountMax: Int { 2048 }
+  @inlinable
+  static var roundCountMax: Int { 2048 }
 
-  private(set) var progress = SearchProgress()
+  @usableFromInline package var progress = SearchProgress()
   /// Model-specific coverage statistics.
-  private(set) var coverage: Model.Coverage
+  @usableFromInline package var coverage: Model.Coverage
   /// The number of state-changing steps of each kind.
-  private(set) var changesByKind = Array(repeating: 0, count: StepCounts.kindCountMax)
-  private(set) var counterexample: Model.Counterexample?
+  @usableFromInline package var changesByKind = Array(repeating: 0, count: StepCounts.kindCountMax)
+  @usableFromInline package var counterexample: Model.Counterexample?
 
-  private let order: SearchOrder
-  let stepsMax: Int
-  private let stopsWithinState: Bool
-  private var expanders: [Expander<Model>]
-  private var visited = VisitedStates<Model.Step>()
-  private var frontier: Frontier<Model.Waiting>
+  @usableFromInline let order: SearchOrder
+  @usableFromInline package let stepsMax: Int
+  @usableFromInline let stopsWithinState: Bool
+  @usableFromInline var expanders: [Expander<Model>]
+  @usableFromInline var visited = VisitedStates<Model.Step>()
+  @usableFromInline var frontier: Frontier<Model.Waiting>
   /// The initial states, indexed by state number.
-  private var starts: [Model.Waiting] = []
+  @usableFromInline var starts: [Model.Waiting] = []
 
   /// Creates a search.
   ///
@@ -32,7 +36,8 @@ struct Search<Model: SearchModel>: Sendable {
   ///   - stepsMax: The depth at which states are no longer expanded.
   ///   - stopsWithinState: Whether to stop as soon as the state limit is reached, rather than finish expanding the current state.
   ///   - coreCount: The number of CPU cores to use. It does not affect the result.
-  init(
+  @inlinable
+  package init(
     _ model: Model, coverage: Model.Coverage, order: SearchOrder = .breadthFirst, stepsMax: Int = .max, stopsWithinState: Bool = false,
     coreCount: Int = 1
   ) {
@@ -45,7 +50,8 @@ struct Search<Model: SearchModel>: Sendable {
     begin()
   }
 
-  private mutating func begin() {
+  @inlinable
+  mutating func begin() {
     for state in expanders[0].model.initialStates() {
       let model = expanders[0].model
       guard let number = visited.insertStart(model.fingerprint(of: state), budgetUsed: model.budgetUsed(in: state)) else { continue }
@@ -60,10 +66,12 @@ struct Search<Model: SearchModel>: Sendable {
   }
 
   /// The first CPU core's copy of the model, together with the first initial state.
-  var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
+  @inlinable
+  package var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
   /// Returns the path by which a state was first reached.
-  func steps(to number: StateNumber) -> [Model.Step] { visited.path(to: number).steps }
+  @inlinable
+  package func steps(to number: StateNumber) -> [Model.Step] { visited.path(to: number).steps }
 }
 
 extension Search {
@@ -71,7 +79,8 @@ extension Search {
   ///
   /// - Parameter statesMax: The maximum number of distinct states to visit.
   /// - Returns: False if the search is exhausted or has found a counterexample. Reaching `statesMax` does not count as either.
-  mutating func search(states count: Int, statesMax: Int) -> Bool {
+  @inlinable
+  package mutating func search(states count: Int, statesMax: Int) -> Bool {
     var left = count
     while left > 0 && counterexample == nil && visited.count < statesMax {
       let done = searchRound(countMax: min(left, Self.roundCountMax), statesMax: statesMax)
@@ -86,7 +95,8 @@ extension Search {
     return counterexample == nil
   }
 
-  private mutating func updateProgress() {
+  @inlinable
+  mutating func updateProgress() {
     progress.states = visited.count
     progress.frontier = frontier.count
   }
@@ -94,7 +104,8 @@ extension Search {
   /// Expands the next batch of states.
   ///
   /// - Returns: The number of states processed.
-  private mutating func searchRound(countMax: Int, statesMax: Int) -> Int {
+  @inlinable
+  mutating func searchRound(countMax: Int, statesMax: Int) -> Int {
     let positions = frontier.next(countMax: countMax)
     if positions.isEmpty { return 0 }
     distribute(positions)
@@ -103,7 +114,8 @@ extension Search {
   }
 
   /// Distributes the states of a round evenly among the CPU cores. Where possible, a state stays with the core that found it.
-  private mutating func distribute(_ positions: Range<Int>) {
+  @inlinable
+  mutating func distribute(_ positions: Range<Int>) {
     let share = (positions.count + expanders.count - 1) / expanders.count
     var counts = Array(repeating: 0, count: expanders.count)
     for position in positions { counts[frontier[position].owner] += 1 }
@@ -125,7 +137,8 @@ extension Search {
     }
   }
 
-  private mutating func work() {
+  @inlinable
+  mutating func work() {
     if expanders.count == 1 { return expanders[0].expand(visited) }
     let count = expanders.count
     let visited = visited
@@ -141,7 +154,8 @@ extension Search {
   /// Merges the expanders' results in frontier order.
   ///
   /// - Returns: The number of states whose results were merged.
-  private mutating func mergeResults(_ positions: Range<Int>, statesMax: Int) -> Int {
+  @inlinable
+  mutating func mergeResults(_ positions: Range<Int>, statesMax: Int) -> Int {
     var expansions = Array(repeating: 0, count: expanders.count)
     var candidates = expansions
     for position in positions {
@@ -160,7 +174,8 @@ extension Search {
   }
 
   /// Merges the result of expanding one state.
-  private mutating func mergeResults(
+  @inlinable
+  mutating func mergeResults(
     _ expansion: Expander<Model>.Expansion, firstCandidate first: Int, of item: Frontier<Model.Waiting>.Item, _ core: Int, statesMax: Int
   ) {
     for position in first..<first + expansion.candidateCount {
@@ -178,7 +193,8 @@ extension Search {
     }
   }
 
-  private mutating func mergeResults(_ candidate: Expander<Model>.Candidate, of item: Frontier<Model.Waiting>.Item, _ core: Int) {
+  @inlinable
+  mutating func mergeResults(_ candidate: Expander<Model>.Candidate, of item: Frontier<Model.Waiting>.Item, _ core: Int) {
     let number = visited.insert(candidate.fingerprint, budgetUsed: candidate.budgetUsed, parent: item.number, step: candidate.step)
     guard let number else { return }
     progress.depth = max(progress.depth, item.depth + 1)
@@ -187,7 +203,8 @@ extension Search {
   }
 
   /// Adds a state to the frontier, unless it is at the depth limit.
-  private mutating func wait(_ item: consuming Frontier<Model.Waiting>.Item) {
+  @inlinable
+  mutating func wait(_ item: consuming Frontier<Model.Waiting>.Item) {
     if item.depth < stepsMax { frontier.append(item) } else { progress.statesCut += 1 }
   }
 }

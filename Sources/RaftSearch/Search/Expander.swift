@@ -3,46 +3,66 @@ import Raft
 /// Expands states on one CPU core. A state's successors do not depend on which expander computes them, so several can share the work.
 ///
 /// Each expander has its own copy of the model, so no locking is needed.
+@usableFromInline
 struct Expander<Model: SearchModel>: Sendable {
   /// A successor state that had not been visited before this round.
+  @usableFromInline
   struct Candidate: Sendable {
-    var state: Model.Waiting
-    var fingerprint: Fingerprint
-    var budgetUsed: BudgetUsed
-    var step: Model.Step
+    @usableFromInline var state: Model.Waiting
+    @usableFromInline var fingerprint: Fingerprint
+    @usableFromInline var budgetUsed: BudgetUsed
+    @usableFromInline var step: Model.Step
     /// How many of the parent state's transitions had been tried when this state was found.
-    var triedCount: Int32
+    @usableFromInline var triedCount: Int32
+
+    @inlinable
+    init(state: Model.Waiting, fingerprint: Fingerprint, budgetUsed: BudgetUsed, step: Model.Step, triedCount: Int32) {
+      self.state = state
+      self.fingerprint = fingerprint
+      self.budgetUsed = budgetUsed
+      self.step = step
+      self.triedCount = triedCount
+    }
   }
 
   /// The result of expanding one state.
+  @usableFromInline
   struct Expansion: Sendable {
     /// The state's position in the frontier.
-    var position: Int
+    @usableFromInline var position: Int
     /// The number of elements of `candidates` that came from this state.
-    var candidateCount = 0
-    var counts = StepCounts()
+    @usableFromInline var candidateCount = 0
+    @usableFromInline var counts = StepCounts()
     /// The violating step and its violation, if any. Expansion stops at that step.
-    var violation: (step: Model.Step, violation: Model.Violation)?
+    @usableFromInline var violation: (step: Model.Step, violation: Model.Violation)?
+
+    @inlinable
+    init(position: Int) {
+      self.position = position
+    }
   }
 
-  var model: Model
+  @usableFromInline var model: Model
   /// The results of this round, in frontier order.
-  private(set) var expansions: [Expansion] = []
-  private(set) var candidates: [Candidate] = []
+  @usableFromInline var expansions: [Expansion] = []
+  @usableFromInline var candidates: [Candidate] = []
   /// The states to expand, in ascending order of frontier position.
-  private var waiting: [(position: Int, number: StateNumber, state: Model.Waiting)] = []
-  private var actions: [Model.Action] = []
+  @usableFromInline var waiting: [(position: Int, number: StateNumber, state: Model.Waiting)] = []
+  @usableFromInline var actions: [Model.Action] = []
 
+  @inlinable
   init(_ model: Model) {
     self.model = model
   }
 
   /// Queues a state for expansion.
+  @inlinable
   mutating func take(_ state: Model.Waiting, number: StateNumber, at position: Int) { waiting.append((position, number, state)) }
 }
 
 extension Expander {
   /// Expands the queued states, replacing the results of the previous round.
+  @inlinable
   mutating func expand(_ visited: borrowing VisitedStates<Model.Step>) {
     expansions.removeAll(keepingCapacity: true)
     candidates.removeAll(keepingCapacity: true)
@@ -53,7 +73,8 @@ extension Expander {
     waiting.removeAll(keepingCapacity: true)
   }
 
-  private mutating func expand(_ state: Model.State, _ position: Int, _ visited: borrowing VisitedStates<Model.Step>) {
+  @inlinable
+  mutating func expand(_ state: Model.State, _ position: Int, _ visited: borrowing VisitedStates<Model.Step>) {
     var expansion = Expansion(position: position)
     let start = candidates.count
     model.listActions(in: state, into: &actions)

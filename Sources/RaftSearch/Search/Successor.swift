@@ -1,11 +1,19 @@
 /// Identifies one outgoing transition of a state.
-struct Successor {
+@usableFromInline
+package struct Successor {
   /// The action's position in the list of enabled actions.
-  var position: Int
+  @usableFromInline package var position: Int
   /// Which variant of the action was taken, counting from 0. An action that breaks a tie has one variant for each way of breaking it.
-  var ending: Int
+  @usableFromInline package var ending: Int
   /// The number of transitions tried so far, including this one.
-  var triedCount: Int
+  @usableFromInline package var triedCount: Int
+
+  @inlinable
+  init(position: Int, ending: Int, triedCount: Int) {
+    self.position = position
+    self.ending = ending
+    self.triedCount = triedCount
+  }
 }
 
 extension SearchModel {
@@ -13,13 +21,14 @@ extension SearchModel {
   ///
   /// - Parameter found: Called for each successor within the search's bounds.
   /// - Returns: The number of transitions tried and, if a ``violation`` was found, the transition that caused it.
-  @inline(__always)
-  mutating func tryAll(
+  @inlinable @inline(__always)
+  package mutating func tryAll(
     _ actions: [Action], from state: State, found: (State, Action, Successor, inout Self) -> Void
   ) -> (triedCount: Int, breaking: (successor: Successor, step: Step)?) {
     var triedCount = 0
     for position in actions.indices {
-      var (ending, pending) = (0, Optional(actions[position]))
+      var ending = 0
+      var pending: Action? = actions[position]
       while let action = pending {
         triedCount += 1
         if let next = next(after: action, from: state) {
@@ -27,7 +36,8 @@ extension SearchModel {
           if violation != nil { return (triedCount, (successor, step(to: next, by: action))) }
           if isWithinBoundary(next) { found(next, action, successor, &self) }
         }
-        (ending, pending) = (ending + 1, nextVariant(of: actions[position]))
+        ending += 1
+        pending = nextVariant(of: actions[position])
       }
     }
     return (triedCount, nil)

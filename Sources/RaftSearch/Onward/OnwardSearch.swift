@@ -5,7 +5,7 @@ import RaftSimulation
 /// Searches for a safety violation starting from any state of a simulated cluster. The search is breadth-first, so it finds a shortest
 /// counterexample.
 ///
-/// An ``Explorer`` searches small clusters from their initial state using memoized node steps. This search instead takes a cluster as it
+/// An `Explorer` searches small clusters from their initial state using memoized node steps. This search instead takes a cluster as it
 /// is, with its members, settings, faults and in-flight messages. Messages may be delivered in any order or never, and nodes may campaign,
 /// propose, crash and restart. Each step is a macro step: one choice, plus the delivery of the acknowledgements, fast votes, read
 /// confirmations and pre-votes that it triggers.
@@ -20,7 +20,7 @@ public struct OnwardSearch: Sendable {
   /// The limits of the search.
   public let bounds: OnwardBounds
 
-  private(set) var search: Search<SimulationModel>
+  package private(set) var search: Search<SimulationModel>
   /// The number of states that are expanded in one batch.
   private let roundCount: Int
 

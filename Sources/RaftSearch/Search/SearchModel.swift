@@ -4,7 +4,8 @@ import Raft
 /// the transitions, the safety properties and the bounds.
 ///
 /// Each CPU core has its own copy of the model. A copy may cache results, but the cache must not affect its answers.
-protocol SearchModel: Sendable {
+@usableFromInline
+package protocol SearchModel: Sendable {
   associatedtype State: Sendable
   /// The form in which a state is queued for expansion: either the whole state, or `Void` if the state can be rebuilt from its path.
   associatedtype Waiting: Sendable
@@ -58,7 +59,7 @@ protocol SearchModel: Sendable {
 }
 
 extension SearchModel {
-  mutating func nextVariant(of action: Action) -> Action? { nil }
-  func budgetUsed(in state: State) -> BudgetUsed { BudgetUsed(crashes: 0, compactions: 0) }
-  mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting { waiting }
+  @inlinable package mutating func nextVariant(of action: Action) -> Action? { nil }
+  @inlinable package func budgetUsed(in state: State) -> BudgetUsed { BudgetUsed(crashes: 0, compactions: 0) }
+  @inlinable package mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting { waiting }
 }

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 
 /// A recorded step of an ``OnwardSearch``, with enough information to replay it.
-struct OnwardStep: Sendable {
+package struct OnwardStep: Sendable {
   var kind: OnwardChoice.Kind
   var inputs: [Input]
 }
@@ -12,14 +12,14 @@ struct OnwardStep: Sendable {
 ///
 /// A cluster takes about a hundred times as much memory as the sequence of steps that leads to it. The queue of unexpanded states therefore
 /// stores no clusters, and each cluster is rebuilt by replaying its steps.
-struct SimulationModel: SearchModel {
+package struct SimulationModel: SearchModel {
   private let bounds: OnwardBounds
   private let termMax: Term
   private let values: [String]
   private let start: SimulationState
   /// The parent of the last expanded state. It is cached because adjacent states in the frontier often share a parent.
   private var origin: SimulationState
-  private(set) var violation: Violation?
+  package private(set) var violation: Violation?
 
   init(from run: Run, bounds: OnwardBounds) {
     self.bounds = bounds
@@ -29,13 +29,13 @@ struct SimulationModel: SearchModel {
     origin = start
   }
 
-  func initialStates() -> [SimulationState] { [start] }
+  package func initialStates() -> [SimulationState] { [start] }
 
-  func listActions(in state: SimulationState, into actions: inout [OnwardChoice]) {
+  package func listActions(in state: SimulationState, into actions: inout [OnwardChoice]) {
     actions = OnwardChoice.choices(in: state.cluster, budgetUsed: state.budgetUsed, bounds: bounds, termMax: termMax, values: values)
   }
 
-  mutating func next(after choice: OnwardChoice, from state: SimulationState) -> SimulationState? {
+  package mutating func next(after choice: OnwardChoice, from state: SimulationState) -> SimulationState? {
     var next = state
     next.execute(choice)
     let known = state.cluster.violations.count
@@ -44,27 +44,29 @@ struct SimulationModel: SearchModel {
   }
 
   /// Whether every node's term is within the bound. With ticks enabled, an election timeout can raise a term beyond it.
-  func isWithinBoundary(_ state: SimulationState) -> Bool {
+  package func isWithinBoundary(_ state: SimulationState) -> Bool {
     bounds.ticksMax == 0 || state.cluster.nodes.allSatisfy { $0.disk.hardState.term <= termMax }
   }
 
-  func kind(of choice: OnwardChoice) -> Int { choice.kind.rawValue }
-  func step(to state: SimulationState, by choice: OnwardChoice) -> OnwardStep { OnwardStep(kind: choice.kind, inputs: state.inputs) }
-  func fingerprint(of state: SimulationState) -> Fingerprint { state.fingerprint }
+  package func kind(of choice: OnwardChoice) -> Int { choice.kind.rawValue }
+  package func step(to state: SimulationState, by choice: OnwardChoice) -> OnwardStep {
+    OnwardStep(kind: choice.kind, inputs: state.inputs)
+  }
+  package func fingerprint(of state: SimulationState) -> Fingerprint { state.fingerprint }
 
-  func note(_ waiting: Void, by step: OnwardStep?, in coverage: inout [Int]) {
+  package func note(_ waiting: Void, by step: OnwardStep?, in coverage: inout [Int]) {
     if let step { coverage[step.kind.rawValue] += 1 }
   }
 
-  func counterexample(_ steps: [OnwardStep], from start: Void, _ violation: Violation) -> OnwardReport.Counterexample {
+  package func counterexample(_ steps: [OnwardStep], from start: Void, _ violation: Violation) -> OnwardReport.Counterexample {
     .init(steps: steps.map { $0.inputs }, violation: violation)
   }
 }
 
 extension SimulationModel {
-  func waiting(_ state: SimulationState) {}
+  package func waiting(_ state: SimulationState) {}
 
-  mutating func state(_ waiting: Void, number: StateNumber, _ visited: borrowing VisitedStates<OnwardStep>) -> SimulationState {
+  package mutating func state(_ waiting: Void, number: StateNumber, _ visited: borrowing VisitedStates<OnwardStep>) -> SimulationState {
     if visited.isStart(number) { return start }
     let parent = visited.parent(of: number)
     if origin.number != parent {
