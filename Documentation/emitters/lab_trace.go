@@ -12,12 +12,13 @@
 //
 //     defer rf.trace(peers, me, &applyCh)()
 //
-//     If Make has already stored the channel, pass that field instead, as in &rf.applyCh.
+//     If Make uses a struct literal, remove peers and mu from it, and put this line after it.
 //
 //  3. Describe your state in a method named traceState. See TraceState.
 //
-// Then run "RAFT_TRACE=1 go test -v -run NAME > run.log 2>&1". Without RAFT_TRACE, nothing is traced.
-// It follows one Raft group at a time.
+// Then run "RAFT_TRACE=1 go test -v -run NAME > run.log 2>&1". If the lab has main/raft1d.go, the
+// nodes are a separate program, so rebuild it first: "go build -o ../main/raft1d ../main/raft1d.go".
+// Without RAFT_TRACE, nothing is traced. It follows one Raft group at a time.
 
 package raft
 
@@ -27,6 +28,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash/fnv"
+	"net"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -43,14 +45,17 @@ import (
 //	func (rf *Raft) traceState() TraceState {
 //		return TraceState{
 //			Role: []string{"follower", "candidate", "leader"}[rf.role],
-//			Term: rf.currentTerm, Vote: rf.votedFor, Commit: rf.commitIndex, Log: rf.log[1:],
+//			Term: rf.currentTerm, Vote: rf.votedFor, Commit: rf.commitIndex,
+//			Log: rf.log, HasPlaceholder: true,
 //		}
 //	}
 type TraceState struct {
 	Role               string
 	Term, Vote, Commit int // Vote is -1 if the node has not voted.
-	// Log is a slice of the entries after the snapshot, without a placeholder entry.
-	Log                         interface{}
+	// Log is a slice of the entries after the snapshot.
+	Log interface{}
+	// HasPlaceholder says that the first element of Log, if there is one, is not a real entry.
+	HasPlaceholder              bool
 	SnapshotIndex, SnapshotTerm int
 }
 
@@ -63,9 +68,77 @@ var (
 
 	// traceLock orders the output, and guards the cluster and each node's isDown.
 	traceLock    sync.Mutex
-	traceNetwork uintptr
+	traceCluster string
 	traceNodes   = map[int]*traceNode{}
+
+	// traceTester is a node process's connection to the tester. It stays open until the process dies.
+	traceTester net.Conn
 )
+
+const (
+	// traceAddressVariable passes the tester's address to the processes that it starts.
+	traceAddressVariable = "RAFT_TRACE_TESTER"
+	traceIDsPerProcess   = 100000000
+)
+
+// Since 2026, the lab runs each node in its own process. Such a node cannot tell whether it has run
+// before, or print its own crash. The tester links this file too, so it prints those events.
+func init() {
+	if !traceIsOn {
+		return
+	}
+	if address := os.Getenv(traceAddressVariable); address != "" {
+		var err error
+		traceTester, err = net.Dial("tcp", address)
+		traceMust(err)
+		return
+	}
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		// A lab that runs in one process needs no listener.
+		return
+	}
+	traceMust(os.Setenv(traceAddressVariable, listener.Addr().String()))
+	go func() {
+		for {
+			connection, err := listener.Accept()
+			traceMust(err)
+			go traceProcess(connection)
+		}
+	}()
+}
+
+// traceProcess runs in the tester. It prints the start and the crash of one node's process.
+func traceProcess(connection net.Conn) {
+	defer connection.Close()
+	node := &traceNode{}
+	var cluster string
+	if _, err := fmt.Fscanln(connection, &node.me, &cluster); err != nil {
+		return
+	}
+	node.join(cluster)
+	firstID := atomic.AddInt64(&traceCount, traceIDsPerProcess)
+	fmt.Fprintln(connection, firstID, traceStart.UnixNano())
+	// The node sends nothing more, so this returns when it dies.
+	connection.Read(make([]byte, 1))
+	traceLock.Lock()
+	defer traceLock.Unlock()
+	node.crash()
+}
+
+// traceRegister announces a node's process, and takes its message IDs and its clock from the tester.
+func traceRegister(me, peerCount int) {
+	// The arguments end with a name for the test's network, and then one name for each peer.
+	cluster := "unnamed"
+	if position := len(os.Args) - peerCount - 1; position > 0 {
+		cluster = os.Args[position]
+	}
+	fmt.Fprintln(traceTester, me, cluster)
+	var start int64
+	_, err := fmt.Fscanln(traceTester, &traceCount, &start)
+	traceMust(err)
+	traceStart = time.Unix(0, start)
+}
 
 // traceNode is one incarnation of a node.
 type traceNode struct {
@@ -98,7 +171,11 @@ func (rf *Raft) trace(peers interface{}, me int, applyCh interface{}) func() {
 		return func() {}
 	}
 	rf.mu.node = node
-	node.join(ends)
+	if traceTester != nil {
+		traceRegister(me, ends.Len())
+	} else {
+		node.join(traceNetworkName(ends))
+	}
 	node.watchApplies(reflect.ValueOf(applyCh).Elem())
 	go node.watchLock()
 	return func() {
@@ -111,21 +188,25 @@ func (rf *Raft) trace(peers interface{}, me int, applyCh interface{}) func() {
 	}
 }
 
-// join prints the start of a cluster or the restart of a node. Each test has a network of its own.
-func (n *traceNode) join(ends reflect.Value) {
-	var network uintptr
+// traceNetworkName identifies a cluster within one process. Each test has a network of its own.
+func traceNetworkName(ends reflect.Value) string {
 	if ends.Len() > 0 {
 		if channel := traceField(ends.Index(0), "ch"); channel.Kind() == reflect.Chan {
-			network = channel.Pointer()
+			return fmt.Sprint(channel.Pointer())
 		}
 	}
+	return ""
+}
+
+// join prints the start of a cluster or the restart of a node.
+func (n *traceNode) join(cluster string) {
 	traceLock.Lock()
 	defer traceLock.Unlock()
-	if network != traceNetwork {
+	if cluster != traceCluster {
 		for _, old := range traceNodes {
 			old.isDown = true
 		}
-		traceNetwork, traceNodes = network, map[int]*traceNode{}
+		traceCluster, traceNodes = cluster, map[int]*traceNode{}
 		n.write(traceFields{"event": "reset"})
 	}
 	if old := traceNodes[n.me]; old != nil {
@@ -268,6 +349,9 @@ func (n *traceNode) printChanges() {
 		}
 	}
 	if log := reflect.ValueOf(now.Log); log.IsValid() {
+		if now.HasPlaceholder && log.Len() > 0 {
+			log = log.Slice(1, log.Len())
+		}
 		if kept := n.countKept(log); hasMoved || kept < len(n.terms) || kept < log.Len() {
 			events = append(events, traceFields{"event": "log", "from": now.SnapshotIndex + kept + 1, "entries": n.replace(log, kept)})
 		}
@@ -284,9 +368,7 @@ func (n *traceNode) hasSavedSnapshot() bool {
 	if !field.IsValid() {
 		return true
 	}
-	// The field is unexported, so reflection gives access only through its address.
-	value := reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem().Interface()
-	persister, ok := value.(interface{ SnapshotSize() int })
+	persister, ok := traceExposed(field).Interface().(interface{ SnapshotSize() int })
 	return !ok || persister.SnapshotSize() > 0
 }
 
@@ -325,6 +407,13 @@ func (n *traceNode) watchApplies(variable reflect.Value) {
 	service := reflect.ValueOf(variable.Interface())
 	tap := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, variable.Type().Elem()), 0)
 	variable.Set(tap)
+	// Make may have stored the channel already, as a struct literal does.
+	raft := reflect.ValueOf(n.raft).Elem()
+	for i := 0; i < raft.NumField(); i++ {
+		if field := raft.Field(i); field.Kind() == reflect.Chan && field.Pointer() == service.Pointer() {
+			traceExposed(field).Set(tap)
+		}
+	}
 	go func() {
 		for {
 			message, ok := tap.Recv()
@@ -471,6 +560,11 @@ func traceField(value reflect.Value, names ...string) reflect.Value {
 		}
 	}
 	return reflect.Value{}
+}
+
+// traceExposed gives access to an unexported field, which reflection allows only through its address.
+func traceExposed(field reflect.Value) reflect.Value {
+	return reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem()
 }
 
 func traceInt(value reflect.Value) int64 {
