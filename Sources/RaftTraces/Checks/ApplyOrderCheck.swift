@@ -23,6 +23,12 @@ struct ApplyOrderCheck {
     func contains(_ index: Int) -> Bool { words[index / 64, default: 0] & 1 << UInt64(index % 64) != 0 }
   }
 
+  private static let examinedEntriesMax: Int = 64
+  /// An apply this close to the end of the test may be what ended it.
+  private static let finalEvents: Int32 = 200
+  /// How far to look back for an append whose entries a voter has not printed yet.
+  private static let lateLinesMax: Int = 32
+
   private let replay: Replay
   /// The indexes that some node applies. Any other may be a no-op, which nodes skip.
   private var applied: IndexSet = IndexSet()
@@ -41,76 +47,105 @@ struct ApplyOrderCheck {
   }
 
   func run(_ findings: inout Findings) {
-    for node in replay.allNodes {
-      let history: NodeHistory = replay[node]
-      var (progress, killed): (Progress, Int?) = (Progress(), nil)
-      for line in history.lines.indices.dropFirst() {
-        let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
-        if state.incarnation != before.incarnation {
-          reportSkip(progress, node, &findings)
-          (progress, killed) = (Progress(), progress.index ?? killed)
-        }
-        if !replay.reported.contains(.restart) && state.commit ?? 0 < before.commit ?? 1 && state.commit ?? 0 < progress.index ?? 0 {
-          progress.mayHaveRestarted = true
-        }
-        if history.lines[line].kind == .receive && (replay.message(node, at: line)?.kind ?? .snapshot) == .snapshot {
-          progress.mayHaveSnapshot = true
-        }
-        guard history.lines[line].kind == .apply, let index = state.applied else { continue }
-        // A thread of the killed node may carry on where it was.
-        if let last = killed, index == last + 1, index > max(state.commit ?? 0, (progress.index ?? state.log.snapshotIndex) + 1) {
-          killed = index
-          continue
-        }
-        var isSnapshot: Bool = true
-        if case .apply = replay.events[Int(history.lines[line].position)].body { isSnapshot = false }
-        if !isSnapshot { checkCommitted(index, node, line, &findings) }
-        checkOrder(index, isSnapshot: isSnapshot, node, line, &progress, &findings)
-        progress = Progress(index: index, line: line, isSnapshot: isSnapshot, skip: progress.skip)
-      }
-      reportSkip(progress, node, &findings)
-    }
+    for node in replay.allNodes { checkApplies(of: node, &findings) }
   }
 
+  private func checkApplies(of node: Node, _ findings: inout Findings) {
+    let history = replay[node]
+    var progress = Progress()
+    var killedIndex: Int?
+    for line in history.lines.indices.dropFirst() {
+      let current = history.lines[line]
+      if current.state.incarnation != history[line - 1].incarnation {
+        reportSkip(progress, node, &findings)
+        killedIndex = progress.index ?? killedIndex
+        progress = Progress()
+      }
+      if suggestsUnreportedRestart(node, line, progress) { progress.mayHaveRestarted = true }
+      if replay.mayReceiveSnapshot(current) { progress.mayHaveSnapshot = true }
+      guard current.kind == .apply, let index = current.state.applied else { continue }
+      // A thread of the killed node may carry on where it was.
+      if killedIndex == index - 1 && isOutOfReach(index, current.state, progress) {
+        killedIndex = index
+        continue
+      }
+      let isSnapshot = replay.appliesSnapshot(current)
+      if !isSnapshot {
+        checkCommitted(index, node, line, &findings)
+        if progress.skip == nil, let skipped = skippedIndex(before: index, node, line, progress) { progress.skip = (skipped, line) }
+      }
+      checkOrder(index, isSnapshot: isSnapshot, node, line, &progress, &findings)
+      progress = Progress(index: index, line: line, isSnapshot: isSnapshot, skip: progress.skip)
+    }
+    reportSkip(progress, node, &findings)
+  }
+
+  /// In a trace without restart events, a commit index that is unknown or falls below the applied index may mean one.
+  private func suggestsUnreportedRestart(_ node: Node, _ line: Int, _ progress: Progress) -> Bool {
+    guard !replay.reported.contains(.restart) else { return false }
+    let commit = replay[node][line].commit ?? 0
+    guard progress.index.isAbove(commit) else { return false }
+    guard let previous = replay[node][line - 1].commit else { return commit == 0 }
+    return commit < previous
+  }
+
+  /// Whether the index is beyond both what this incarnation has committed and what it would apply next.
+  private func isOutOfReach(_ index: Int, _ state: NodeState, _ progress: Progress) -> Bool {
+    let next = (progress.index ?? state.log.snapshotIndex) + 1
+    return index > next && state.commit.mayBeBelow(index)
+  }
+
+  /// The first entry that the node jumps over although another node applies it, unless a snapshot may cover it.
+  private func skippedIndex(before index: Int, _ node: Node, _ line: Int, _ progress: Progress) -> Int? {
+    let history = replay[node]
+    guard let last = progress.index, index > last + 1, !history.reported.contains(.gap) else { return nil }
+    if printsSnapshotApplies { return firstApplied(after: last, before: index) }
+    if progress.mayHaveSnapshot || progress.mayHaveRestarted { return nil }
+    let showsSnapshots = history.reported.contains(.receive) || replay.reported.contains(.snapshot)
+    let showsRestarts = replay.reported.contains(.restart) || history.reported.contains(.commit)
+    guard showsSnapshots, showsRestarts else { return nil }
+    let endOfStep = history.window(from: line, isInOrder: false, isComplete: true).lines.upperBound
+    return firstApplied(after: max(last, history[endOfStep].log.snapshotIndex), before: index)
+  }
+
+  /// The first index between two others that some node applies.
+  private func firstApplied(after low: Int, before high: Int) -> Int? {
+    stride(from: low + 1, to: high, by: 1).prefix(Self.examinedEntriesMax).first(where: applied.contains)
+  }
+
+  /// Reports an entry that is applied again or too late, and a snapshot that is older than what the node has applied.
   private func checkOrder(_ index: Int, isSnapshot: Bool, _ node: Node, _ line: Int, _ progress: inout Progress, _ findings: inout Findings)
   {
-    let history: NodeHistory = replay[node]
     guard let last = progress.index else { return }
-    if index > last + 1 && !isSnapshot && progress.skip == nil {
-      let mayBeCompacted: Bool = !history.reported.contains(.receive) && !replay.reported.contains(.snapshot)
-      let mayBeRestored: Bool = progress.mayHaveRestarted || !replay.reported.contains(.restart) && !history.reported.contains(.commit)
-      guard printsSnapshotApplies || !(progress.mayHaveSnapshot || mayBeCompacted || mayBeRestored), !history.reported.contains(.gap) else {
-        return
-      }
-      let first: Int =
-        printsSnapshotApplies
-        ? last + 1
-        : max(last, history[history.window(from: line, isInOrder: false, isComplete: true).lines.upperBound].log.snapshotIndex) + 1
-      if let skipped = stride(from: first, to: min(index, first + 64), by: 1).first(where: applied.contains) {
-        progress.skip = (skipped, line)
-      }
-    }
-    guard index < last || (index == last && !isSnapshot) else { return }
-    let isSkipped: Bool = progress.skip?.index == index
-    if isSkipped { progress.skip = nil }
-    guard !progress.mayHaveRestarted || isSkipped || !canRestart(at: index, node, line) else { return }
-    // Some services reject a snapshot that is older than their state, or an entry that a snapshot covers.
-    let isLast: Bool = history.nearest(.apply, from: line, direction: 1) == nil && Int(replay.end - history.lines[line].position) < 200
-    let certainty: Finding.Certainty =
-      isSnapshot || progress.isSnapshot ? findings.certainty(ofDelay: isLast ? .lasting : .temporary) : .violation
-    findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: history.lines[line].position, node: node, index: index) {
-      let what: String = isSnapshot ? "a snapshot up to index \(index)" : "entry \(index)"
-      let earlier: String = progress.isSnapshot ? "a snapshot up to index \(last)" : index == last ? "it already" : "entry \(last)"
+    let goesBack = isSnapshot ? index < last : index <= last
+    guard goesBack else { return }
+    if progress.skip?.index == index {
+      // The entry was late rather than skipped.
+      progress.skip = nil
+    } else if progress.mayHaveRestarted && canRestart(at: index, node, line) {
       return
-        "\(replay.subject(node)) applied \(what), although it had applied \(earlier) (\(replay.place(history.lines[progress.line].position)))."
+    }
+    let history = replay[node]
+    let position = history.lines[line].position
+    var certainty = Finding.Certainty.violation
+    if isSnapshot || progress.isSnapshot {
+      // Some services reject a snapshot that is older than their state, or an entry that a snapshot covers.
+      let endsTest = history.nearest(.apply, from: line, direction: 1) == nil && replay.end - position < Self.finalEvents
+      certainty = findings.certainty(ofDelay: endsTest ? .lasting : .temporary)
+    }
+    findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: position, node: node, index: index) {
+      let what = isSnapshot ? "a snapshot up to index \(index)" : "entry \(index)"
+      var earlier = index == last ? "it already" : "entry \(last)"
+      if progress.isSnapshot { earlier = "a snapshot up to index \(last)" }
+      let place = replay.place(history.lines[progress.line].position)
+      return "\(replay.subject(node)) applied \(what), although it had applied \(earlier) (\(place))."
     }
   }
 
   /// Whether a restarted node may apply this index first: it is the first of the log, or may follow a snapshot.
   private func canRestart(at index: Int, _ node: Node, _ line: Int) -> Bool {
     let isLogKnown: Bool = replay[node].reported.contains(.log) && replay[node][line].log.tip != nil
-    let first: Int = replay[node][line].log.snapshotIndex + 1
-    return !isLogKnown || !stride(from: first, to: min(index, first + 64), by: 1).contains(where: applied.contains)
+    return !isLogKnown || firstApplied(after: replay[node][line].log.snapshotIndex, before: index) == nil
   }
 
   private func reportSkip(_ progress: Progress, _ node: Node, _ findings: inout Findings) {
@@ -121,32 +156,49 @@ struct ApplyOrderCheck {
   }
 
   private func checkCommitted(_ index: Int, _ node: Node, _ line: Int, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    let position: Int32 = history.lines[line].position
-    guard let own = history[line].commit, own < index, !replay.isFast, !replay.reported.contains(.gap),
-      replay.nodes.allSatisfy({ $0.reported.contains(.commit) || $0.lines.count == 1 })
-    else { return }
-    let first: Int = commits.partitionPoint { $0.index >= index }
-    if first < commits.count && (commits[first].position < position || !replay.events.isTotallyOrdered) { return }
+    let position = replay[node].lines[line].position
+    guard let own = replay[node][line].commit, own < index else { return }
+    guard !replay.isFast, replay.reportsEveryCommit, !mayBeCommitted(index, before: position) else { return }
     // The node may print its new commit index late, but then the entry is already on a majority.
-    let entry: TraceEntry? = replay.logs.entry(at: index, in: history[line].log)
-    func mayHaveStored(_ voter: Node) -> Bool {
-      let log: NodeLog = replay.state(of: voter, before: position).log
-      let last: Int = replay[voter].line(at: Int(position))
-      // The voter may print its log late, too.
-      let wasOffered: Bool = (max(last - 32, 0)...last).contains { (line: Int) -> Bool in
-        replay[voter].lines[line].kind == .receive && replay.message(voter, at: line)?.details.endIndex ?? 0 >= index
-      }
-      return voter == node || wasOffered
-        || !(replay.logs.entry(at: index, in: log)?.differs(from: entry ?? TraceEntry()) ?? replay.logs.log(log, lacks: index))
-    }
-    let next: Int? = history.nearest(.state, from: line, direction: 1)
-    let window: NodeHistory.Window = history.window(from: line, isInOrder: false, isComplete: replay.isInOrder && replay.isComplete)
-    let commitsSoon: Bool = (line...max(next ?? line, window.lines.upperBound)).contains { history[$0].commit ?? index >= index }
-    let isStored: Bool = !replay.events.isTotallyOrdered || replay.quorum(of: node, around: line, mayHaveStored)?.isReached != false
-    guard !isStored || !(commitsSoon || window.isCutShort) else { return }
+    if mayCommitSoon(index, node, line) && mayBeOnMajority(index, node, line) { return }
     findings.add(.applyCommitted, at: position, node: node, index: index) {
       "\(replay.subject(node)) applied entry \(index), which no node had committed. Its own commit index was \(own)."
+    }
+  }
+
+  private func mayBeCommitted(_ index: Int, before position: Int32) -> Bool {
+    let first = commits.partitionPoint { $0.index >= index }
+    guard first < commits.count else { return false }
+    return commits[first].position < position || !replay.events.isTotallyOrdered
+  }
+
+  /// Whether the node's commit index may reach the index within this step, or in the next state that it prints.
+  private func mayCommitSoon(_ index: Int, _ node: Node, _ line: Int) -> Bool {
+    let history = replay[node]
+    let window = history.window(from: line, isInOrder: false, isComplete: replay.isInOrder && replay.isComplete)
+    if window.isCutShort { return true }
+    let nextState = history.nearest(.state, from: line, direction: 1) ?? line
+    return (line...max(nextState, window.lines.upperBound)).contains { history[$0].commit.mayBeAtLeast(index) }
+  }
+
+  private func mayBeOnMajority(_ index: Int, _ node: Node, _ line: Int) -> Bool {
+    guard replay.events.isTotallyOrdered else { return true }
+    let position = replay[node].lines[line].position
+    let entry = replay.logs.entry(at: index, in: replay[node][line].log) ?? TraceEntry()
+    let verdict = replay.quorum(of: node, around: line) { voter in
+      // The voter may print its log late, too.
+      if voter == node || wasJustOffered(index, to: voter, before: position) { return true }
+      return !replay.logs.log(replay.state(of: voter, before: position).log, lacks: entry, at: index)
+    }
+    return verdict?.isReached ?? true
+  }
+
+  private func wasJustOffered(_ index: Int, to voter: Node, before position: Int32) -> Bool {
+    let last = replay[voter].line(at: Int(position))
+    let first = max(last - Self.lateLinesMax, 0)
+    return replay[voter].lines[first...last].contains { line in
+      guard line.kind == .receive, let append = replay.messages.message(at: line.position) else { return false }
+      return append.details.endIndex.isAtLeast(index)
     }
   }
 }

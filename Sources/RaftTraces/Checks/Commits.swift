@@ -17,11 +17,10 @@ struct Commits: Sendable {
     // For each node, the highest committed index that has been checked since the node last restarted.
     var checked: [Int] = replay.nodes.map { _ in 0 }
     var highest: Int = 0
-    let seesEveryCommit: Bool =
-      replay.isInOrder && replay.events.isTotallyOrdered && !replay.reported.contains(.gap)
-      && replay.nodes.allSatisfy { $0.reported.contains(.commit) || $0.lines.count == 1 }
+    let seesEveryCommit = replay.isInOrder && replay.events.isTotallyOrdered && replay.reportsEveryCommit
     replay.forEachLine { node, line in
-      let (current, before): (NodeLine, NodeState) = (replay.nodes[Int(node)].lines[line], replay.nodes[Int(node)][line - 1])
+      let current = replay.nodes[Int(node)].lines[line]
+      let before = replay.nodes[Int(node)][line - 1]
       if current.state.incarnation != before.incarnation { checked[Int(node)] = 0 }
       if let changed = current.changedIndex, changed <= checked[Int(node)] {
         checkUnchanged(changed...checked[Int(node)], node, line, replay, &findings)
@@ -41,7 +40,8 @@ struct Commits: Sendable {
   private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
     -> Int?
   {
-    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let history = replay[node]
+    let logs = replay.logs
     let window: NodeHistory.Window = replay.window(of: node, from: line)
     let state: NodeState = history[line]
     let top: Int = min(state.commit ?? 0, state.log.tip.map(logs.index) ?? 0)
@@ -50,30 +50,34 @@ struct Commits: Sendable {
     let isSettled: Bool = !window.isCutShort && window.lines.allSatisfy { logs.cell(at: top, in: history[$0].log) == cell }
     guard isFirst || isKnown || isSettled else { return nil }
     // The traced program may print its new term after its new commit index, so use the term at the end of the step.
-    let term: Int? = isFirst ? state.term : window.isCutShort ? nil : history[window.lines.upperBound].term
+    let termAfterStep = window.isCutShort ? nil : history[window.lines.upperBound].term
+    let term = isFirst ? state.term : termAfterStep
     for cell in logs.cells(from: checked + 1, to: top, in: state.log) where logs.entry(of: cell) != TraceEntry() {
-      let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
+      var commit = Commit(entry: logs.entry(of: cell), term: term, position: history.lines[line].position, node: node)
       // A node that fails to adopt its leader's term may commit an entry of a later term than its own.
-      let term: Int? = replay.isFast ? term : term.map { max($0, entry.term ?? 0) }
-      guard var known = byIndex[index] else {
-        byIndex[index] = Commit(entry: entry, term: term, position: history.lines[line].position, node: node)
-        continue
-      }
-      if known.entry.differs(from: entry, comparingTerms: !replay.isFast) {
-        findings.add(.committedEntries, at: history.lines[line].position, node: node, index: index) {
-          "\(replay.subject(node)) committed \(replay.describe(entry)) at index \(index), but \(replay.name(known.node)) committed "
-            + "\(replay.describe(known.entry)) there (\(replay.place(known.position)))."
-        }
-      } else if term ?? .max < known.term ?? .max || (known.entry.value == nil && entry.value != nil) {
-        (known.term, known.entry.value) = ([term, known.term].compactMap { $0 }.min(), known.entry.value ?? entry.value)
-        byIndex[index] = known
-      }
+      if !replay.isFast, let entryTerm = commit.entry.term, term.isBelow(entryTerm) { commit.term = entryTerm }
+      merge(commit, at: logs.index(of: cell), replay, &findings)
     }
     return top
   }
 
+  /// Adds one node's commit to what is known about an index, or reports that it contradicts an earlier commit.
+  private mutating func merge(_ commit: Commit, at index: Int, _ replay: Replay, _ findings: inout Findings) {
+    var known = byIndex[index] ?? commit
+    if known.entry.differs(from: commit.entry, comparingTerms: !replay.isFast) {
+      return findings.add(.committedEntries, at: commit.position, node: commit.node, index: index) {
+        "\(replay.subject(commit.node)) committed \(replay.describe(commit.entry)) at index \(index), but \(replay.name(known.node)) "
+          + "committed \(replay.describe(known.entry)) there (\(replay.place(known.position)))."
+      }
+    }
+    if let term = commit.term, known.term.mayBeAbove(term) { known.term = term }
+    known.entry.value = known.entry.value ?? commit.entry.value
+    byIndex[index] = known
+  }
+
   private func checkUnchanged(_ indexes: ClosedRange<Int>, _ node: Node, _ line: Int, _ replay: Replay, _ findings: inout Findings) {
-    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let history = replay[node]
+    let logs = replay.logs
     let last: Int = logs.lastIndex(of: history[line].log) ?? 0
     // In Fast Raft, a missing entry does not count as a change, because a follower may briefly remove a committed entry while replacing it
     // with the same value under a newer term.
@@ -92,26 +96,37 @@ struct Commits: Sendable {
     }
   }
 
+  /// The highest index that was committed in each term or before it, in the order of the terms.
+  private var highestIndexByTerm: [(term: Int, index: Int)] {
+    var lastByTerm: [Int: Int] = [:]
+    for (index, commit) in byIndex {
+      if let term = commit.term { lastByTerm[term] = max(lastByTerm[term] ?? 0, index) }
+    }
+    var highest = 0
+    var result: [(term: Int, index: Int)] = []
+    for (term, index) in lastByTerm.sorted(by: { $0.key < $1.key }) {
+      highest = max(highest, index)
+      result.append((term, highest))
+    }
+    return result
+  }
+
   /// Checks that each new leader has the entries committed in earlier terms (leader completeness). It is enough to look for the last of
   /// those entries, because log matching then implies that the leader has the rest.
   func checkLeaders(_ elections: Elections, _ replay: Replay, _ findings: inout Findings) {
-    var lastByTerm: [Int: Int] = [:]
-    for (index, commit) in byIndex { if let term = commit.term { lastByTerm[term] = max(lastByTerm[term] ?? 0, index) } }
-    var frontiers: [(term: Int, index: Int)] = []
-    for term in lastByTerm.keys.sorted() { frontiers.append((term, max(lastByTerm[term] ?? 0, frontiers.last?.index ?? 0))) }
+    let highestByTerm = highestIndexByTerm
+    // In Fast Raft, two logs can have the same value at one index and still differ before it.
+    let precedingCount = replay.isFast ? 64 : 8
     for election in elections.all {
       func isMissing(_ index: Int) -> Bool {
-        guard let commit = byIndex[index], commit.term ?? .max < election.term, index > election.log.snapshotIndex else { return false }
-        return replay.logs.entry(at: index, in: election.log)?.differs(from: commit.entry, comparingTerms: !replay.isFast)
-          ?? replay.logs.log(election.log, lacks: index)
+        guard let commit = byIndex[index], commit.term.isBelow(election.term), index > election.log.snapshotIndex else { return false }
+        return replay.logs.log(election.log, lacks: commit.entry, at: index, comparingTerms: !replay.isFast)
       }
-      let count: Int = frontiers.partitionPoint { $0.term >= election.term }
-      guard count > 0 else { continue }
-      // Check more of the preceding indexes for Fast Raft, where two logs can have the same value at one index and still differ before it.
-      let last: Int = frontiers[count - 1].index
-      guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
-        continue
-      }
+      let earlierTermCount = highestByTerm.partitionPoint { $0.term >= election.term }
+      guard earlierTermCount > 0 else { continue }
+      let last = highestByTerm[earlierTermCount - 1].index
+      let first = max(last - precedingCount, 0)
+      guard let index = (first...last).first(where: isMissing), let commit = byIndex[index] else { continue }
       findings.add(.leaderCompleteness, at: max(election.position, commit.position), node: election.node, index: index) {
         "\(replay.subject(election.node)) became leader in term \(election.term) (\(replay.place(election.position))) without "
           + "\(replay.describe(commit.entry)) at index \(index), which \(replay.name(commit.node)) committed in term \(commit.term ?? 0) "

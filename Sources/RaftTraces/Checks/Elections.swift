@@ -12,6 +12,9 @@ struct Elections: Sendable {
     let log: NodeLog
   }
 
+  /// How far to look back for a line at which the sender of an append was the leader.
+  private static let leaderLinesMax: Int = 1000
+
   /// The elections in trace order.
   private(set) var all: [Election] = []
   private var byTerm: [Int: Int] = [:]
@@ -36,10 +39,7 @@ struct Elections: Sendable {
         }
       }
       ledTerms.insert([Int(node), term])
-      let end: NodeState = history[replay.window(of: node, from: line).lines.upperBound]
-      // In Fast Raft, a new leader appends recovered entries in the same step in which it wins the election, so use the log as it is at
-      // the end of that step.
-      let log: NodeLog = replay.isFast && end.term == term ? end.log : history[line].term == term ? history[line].log : NodeLog()
+      let log = Self.logWhenElected(node, at: line, term: term, replay)
       let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
       if !invariants.elect(NodeID(node + 1), in: Term(term)), let other = self[term] {
         findings.add(.oneLeader, at: election.position, node: node) {
@@ -52,17 +52,26 @@ struct Elections: Sendable {
     }
   }
 
+  private static func logWhenElected(_ node: Node, at line: Int, term: Int, _ replay: Replay) -> NodeLog {
+    // In Fast Raft, a new leader appends recovered entries in the same step in which it wins the election.
+    let afterStep = replay.stateAfterStep(of: node, at: line)
+    if replay.isFast && afterStep.term == term { return afterStep.log }
+    let state = replay[node][line]
+    return state.term == term ? state.log : NodeLog()
+  }
+
   /// If this line of the node's history shows that the node is the leader, returns the term that it leads. Otherwise returns nil.
   private static func termLed(by node: Node, at line: Int, _ replay: Replay) -> Int? {
     let history: NodeHistory = replay[node]
     if history.lines[line].kind == .send {
       // Sending an append shows that the node is the leader, even if the traced program has not printed the node's new role yet.
-      guard let message = replay.message(node, at: line), message.isAppend, message.isNamed,
-        message.details.prevIndex != nil || message.details.commit != nil || (message.kind == .append && replay.messages.namesAppendReplies)
-      else { return nil }
-      return message.details.term
+      guard let message = replay.message(node, at: line), message.isAppend, message.isNamed else { return nil }
+      let hasRequestFields = message.details.prevIndex != nil || message.details.commit != nil
+      let hasRequestType = message.kind == .append && replay.messages.namesAppendReplies
+      return hasRequestFields || hasRequestType ? message.details.term : nil
     }
-    let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
+    let state = history[line]
+    let before = history[line - 1]
     guard state.role == .leader, let term = state.term, before.role != .leader || before.term != term else { return nil }
     if before.role == .candidate && before.term == term { return term }
     if before.role != .leader, case .state(let report) = replay.events[Int(history.lines[line].position)].body, report.term != nil {
@@ -79,15 +88,13 @@ struct Elections: Sendable {
     guard history[line].term == term, history[line].role == .follower || history[line].role == .candidate,
       !history.reported.contains(.gap)
     else { return false }
+    func leads(at line: Int) -> Bool { history[line].role == .leader && history[line].term == term }
     // A leader may step down within its term, after it has built the append.
-    if (max(line - 1000, 0)..<line).reversed().lazy.prefix(while: { history[$0].term ?? term >= term }).contains(where: {
-      history[$0].term == term && history[$0].role == .leader
-    }) {
-      return false
-    }
+    let earlierInTerm = (0..<line).suffix(leaderLinesMax).reversed().prefix { history[$0].term.mayBeAtLeast(term) }
+    if earlierInTerm.contains(where: leads) { return false }
     let window: NodeHistory.Window = history.window(from: line, isInOrder: false, isComplete: replay.isComplete)
     let next: Int = history.nearest(.state, from: line, direction: 1) ?? line
     if history[line].role == .candidate && (window.isCutShort || next == line) { return false }
-    return !(line...max(next, window.lines.upperBound)).contains { history[$0].role == .leader && history[$0].term == term }
+    return !(line...max(next, window.lines.upperBound)).contains(where: leads)
   }
 }

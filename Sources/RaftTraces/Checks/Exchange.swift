@@ -13,6 +13,9 @@ struct Exchange {
   /// The last line that may print a change that the request caused. Nil if a crash or the end of the input may have hidden one.
   let settled: Int?
 
+  var requestLine: Int { lines.lowerBound }
+  var replyLine: Int { lines.upperBound }
+
   init?(answeredAt line: Int, by node: Node, _ replay: Replay) {
     let history: NodeHistory = replay[node]
     guard history.lines[line].isReply, let reply = replay.message(node, at: line), let received = reply.requestReceivedAt,
@@ -20,7 +23,11 @@ struct Exchange {
     else { return nil }
     let first: Int = history.line(at: Int(received))
     guard first < line, line - first < Self.linesMax, history[first].incarnation == history[line].incarnation else { return nil }
-    (self.node, self.request, self.reply, self.term, lines) = (node, request, reply, term, first...line)
+    self.node = node
+    self.request = request
+    self.reply = reply
+    self.term = term
+    lines = first...line
     if replay.isInOrder {
       settled = line
     } else {

@@ -40,12 +40,19 @@ struct Findings {
   /// Whether the checks of safety have found a violation.
   var isUnsafe: Bool = false
 
-  init(_ replay: Replay) { (result, isComplete) = (replay.events.result, replay.isComplete) }
+  init(_ replay: Replay) {
+    result = replay.events.result
+    isComplete = replay.isComplete
+  }
 
   /// Many programs that pass their tests take steps that delay progress. So one is a violation only if it may be why the run went wrong.
   func certainty(ofDelay delay: Delay) -> Finding.Certainty {
     guard isComplete, result != .passed else { return .warning }
-    return delay == .lasting || (delay == .temporary && result == .unknown && !isUnsafe) ? .violation : .warning
+    switch delay {
+    case .lasting: return .violation
+    case .temporary: return result == .unknown && !isUnsafe ? .violation : .warning
+    case .excusable: return .warning
+    }
   }
 
   mutating func add(

@@ -21,14 +21,14 @@ struct FollowerCommitCheck {
     guard !replay.isFast else { return }
     for node in replay.allNodes {
       let history: NodeHistory = replay[node]
-      var (match, highest, mayAwaitSnapshot): (Match, Int, Bool) = (Match(), 0, false)
+      var match = Match()
+      var highest = 0
+      var mayAwaitSnapshot = false
       for line in history.lines.indices.dropFirst() {
         let state: NodeState = history[line]
         if state.incarnation != history[line - 1].incarnation { match = Match() }
-        if history.lines[line].kind == .receive {
-          receive(node, line, into: &match)
-          mayAwaitSnapshot = mayAwaitSnapshot || (replay.message(node, at: line)?.kind ?? .snapshot) == .snapshot
-        }
+        if history.lines[line].kind == .receive { receive(node, line, into: &match) }
+        if replay.mayReceiveSnapshot(history.lines[line]) { mayAwaitSnapshot = true }
         if history.lines[line].kind == .snapshot { mayAwaitSnapshot = false }
         if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
         // Check a commit index only if it is the node's highest so far, because a node may restart with any of its earlier commit indexes.
@@ -42,13 +42,15 @@ struct FollowerCommitCheck {
 
   private func checkWithinLog(_ commit: Int, _ node: Node, _ line: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    guard history.reported.contains(.entryTerms) || history.reported.contains(.log) && replay.reported.contains(.entryTerms),
-      let last = replay.logs.lastIndex(of: history[line].log), last < commit,
-      // Without messages or snapshot events, the node may have installed a snapshot.
-      history.reported.contains(.receive) || replay.reported.contains(.snapshot) || history[line].role == .leader,
-      replay.holds(node, after: line, { replay.logs.log($0.log, lacks: commit) && $0.commit ?? 0 >= commit }),
-      !(line...replay.window(of: node, from: line).lines.upperBound).contains(where: { replay.message(node, at: $0)?.kind == .snapshot })
-    else { return }
+    guard let last = replay.logs.lastIndex(of: history[line].log), last < commit else { return }
+    let printsLog = history.reported.contains(.log) && replay.reported.contains(.entryTerms)
+    guard printsLog || history.reported.contains(.entryTerms) else { return }
+    // Without messages or snapshot events, a follower may have installed a snapshot unseen.
+    let showsSnapshots = history.reported.contains(.receive) || replay.reported.contains(.snapshot)
+    guard showsSnapshots || history[line].role == .leader else { return }
+    guard replay.holds(node, after: line, { replay.logs.log($0.log, lacks: commit) && $0.commit.isAtLeast(commit) }) else { return }
+    let restOfStep = line...replay.window(of: node, from: line).lines.upperBound
+    if restOfStep.contains(where: { replay.message(node, at: $0)?.kind == .snapshot }) { return }
     findings.add(.commitWithinLog, at: history.lines[line].position, node: node, index: commit) {
       "\(replay.subject(node)) advanced its commit index to \(commit), but its log \(last == 0 ? "is empty" : "ends at index \(last)")."
     }
@@ -56,18 +58,22 @@ struct FollowerCommitCheck {
 
   private func receive(_ node: Node, _ line: Int, into match: inout Match) {
     let message: TraceMessage? = replay.message(node, at: line)
-    var reach: Int = .max
-    if let message, let kind = message.kind, kind != .snapshot {
-      let details: SendReport.Details = message.details
-      guard message.isAppend || details.commit ?? 0 > 0 else { return }
-      // A heartbeat may carry no previous index, as in etcd/raft. The leader then sends a commit index no higher than the follower's match
-      // index, so the logs are known to match up to that commit index.
-      let hasPosition: Bool = message.isAppend && (details.prevIndex ?? 0 > 0 || details.entryCount ?? 0 > 0)
-      reach = isRejected(message, node, line) ? 0 : (hasPosition ? details.endIndex : details.commit) ?? .max
-    }
+    guard let reach = indexMatched(by: message, node, line) else { return }
     let term: Int = message?.details.term ?? match.term
     if term > match.term { match = Match(term: term, index: nil, earlierIndex: match.bound) }
     if term == match.term { match.index = max(match.index ?? 0, reach) }
+  }
+
+  /// The highest index up to which a received message may show a match with the leader's log. Nil if it says nothing about that.
+  private func indexMatched(by message: TraceMessage?, _ node: Node, _ line: Int) -> Int? {
+    guard let message, !message.kind.mayBe(.snapshot) else { return .max }
+    let details = message.details
+    guard message.isAppend else { return details.commit.isAbove(0) ? details.commit : nil }
+    if isRejected(message, node, line) { return 0 }
+    if details.prevIndex.isAbove(0) || message.hasEntries { return details.endIndex ?? .max }
+    // A heartbeat may carry no previous index, as in etcd/raft. The leader then sends a commit index no higher than the follower's match
+    // index, so the logs are known to match up to that commit index.
+    return details.commit ?? .max
   }
 
   /// Whether the append fails the log consistency check, both when it is received and after the node has finished handling it.
@@ -76,41 +82,53 @@ struct FollowerCommitCheck {
     func fails(_ state: NodeState) -> Bool {
       guard index > state.log.snapshotIndex else { return false }
       let expected: TraceEntry = TraceEntry(term: append.details.prevTerm == 0 ? nil : append.details.prevTerm)
-      return replay.logs.entry(at: index, in: state.log)?.differs(from: expected) ?? replay.logs.log(state.log, lacks: index)
+      return replay.logs.log(state.log, lacks: expected, at: index)
     }
     return fails(replay[node][line]) && replay.holds(node, after: line, fails)
   }
 
+  /// Checks a follower's new commit index against the appends that it has received, and against the leader's log.
   private func check(_ commit: Int, _ node: Node, _ line: Int, _ match: Match, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    let window: NodeHistory.Window = replay.window(of: node, from: line)
-    let end: NodeState = history[window.lines.upperBound]
-    guard !window.isCutShort, commit > end.log.snapshotIndex, history[line].role != .leader || end.role != .leader else { return }
-    var match: Match = match
+    let history = replay[node]
+    let window = replay.window(of: node, from: line)
+    let end = history[window.lines.upperBound]
+    let staysLeader = history[line].role == .leader && end.role == .leader
+    guard !window.isCutShort, !staysLeader, commit > end.log.snapshotIndex else { return }
+    var match = match
     for later in line...window.lines.upperBound where history.lines[later].kind == .receive { receive(node, later, into: &match) }
-    let term: Int = max(end.term ?? 0, match.term)
-    let entries: [TraceEntry?] = window.lines.map { replay.logs.entry(at: commit, in: history[$0].log) }
-    // Skip two legal cases: the node may have been the leader when it committed, or the entry is from the current leader's term.
-    let terms: [Int] = [history[line].term, term].compactMap { $0 }
-    if terms.contains(where: { elections[$0]?.node == node }) && !isFollower(node, line) { return }
-    if entries.contains(where: { $0?.term ?? -1 >= min(history[line].term ?? term, term) }) { return }
-    let isFollowing: Bool = isFollower(node, line) || (match.term > 0 && match.term == history[line].term && history[line].role != .leader)
-
-    var reason: String?
-    if isFollowing, let bound = match.bound, commit > bound, history.reported.contains(.receive) {
-      reason = "The appends that it had received show a match with the leader's log only up to index \(bound)."
-    }
-    if let entry = entries[0], entry.term != nil, entries.allSatisfy({ $0 == entry }), end.term == history[line].term,
-      let leader = elections[end.term], leader.node != node,
-      replay.logs.entry(at: commit, in: leader.log)?.differs(from: entry) ?? replay.logs.log(leader.log, lacks: commit)
-    {
-      let mismatch: String = "It has \(replay.describe(entry)) there, which the leader of term \(leader.term) does not have."
-      reason = reason.map { "\($0) \(mismatch)" } ?? mismatch
-    }
-    guard let reason else { return }
+    let latestTerm = max(end.term ?? 0, match.term)
+    let termAtCommit = history[line].term ?? latestTerm
+    let wasElected = elections[termAtCommit]?.node == node || elections[latestTerm]?.node == node
+    if wasElected && !isFollower(node, line) { return }
+    // An entry from the current leader's term matches that leader's log.
+    let leaderTerm = min(termAtCommit, latestTerm)
+    if window.lines.contains(where: { replay.logs.term(at: commit, in: history[$0].log).isAtLeast(leaderTerm) }) { return }
+    let reasons = [shortMatch(match, commit: commit, node, line), conflictWithLeader(at: commit, node, line, window)].compactMap { $0 }
+    if reasons.isEmpty { return }
     findings.add(.commitMatchedEntries, at: history.lines[line].position, node: node, index: commit) {
-      "\(replay.subject(node)) advanced its commit index to \(commit), beyond the last entry known to match. \(reason)"
+      "\(replay.subject(node)) advanced its commit index to \(commit), beyond the last entry known to match. "
+        + reasons.joined(separator: " ")
     }
+  }
+
+  /// A sentence for a follower whose appends show no match up to its commit index.
+  private func shortMatch(_ match: Match, commit: Int, _ node: Node, _ line: Int) -> String? {
+    let state = replay[node][line]
+    let hasHeardFromLeader = match.term > 0 && match.term == state.term && state.role != .leader
+    guard isFollower(node, line) || hasHeardFromLeader else { return nil }
+    guard replay[node].reported.contains(.receive), let bound = match.bound, commit > bound else { return nil }
+    return "The appends that it had received show a match with the leader's log only up to index \(bound)."
+  }
+
+  /// A sentence for a follower that ends its step with an entry that its leader did not have when it was elected.
+  private func conflictWithLeader(at index: Int, _ node: Node, _ line: Int, _ window: NodeHistory.Window) -> String? {
+    let history = replay[node]
+    let entries = window.lines.map { replay.logs.entry(at: index, in: history[$0].log) }
+    guard let entry = entries[0], entry.term != nil, entries.allSatisfy({ $0 == entry }) else { return nil }
+    let term = history[line].term
+    guard history[window.lines.upperBound].term == term, let leader = elections[term], leader.node != node else { return nil }
+    guard replay.logs.log(leader.log, lacks: entry, at: index) else { return nil }
+    return "It has \(replay.describe(entry)) there, which the leader of term \(leader.term) does not have."
   }
 
   private func isFollower(_ node: Node, _ line: Int) -> Bool { replay[node][line].role == .follower || replay[node][line].role == .learner }

@@ -2,6 +2,9 @@ import Raft
 
 /// Checks every log change against three rules: log matching holds, a leader only appends, and a follower truncates only on a conflict.
 struct LogCheck {
+  /// How far to look ahead for replies to the requests that a node is still handling.
+  private static let pendingLinesMax: Int = 64
+
   private let replay: Replay
   private let elections: Elections
   private var known: KnownEntries = KnownEntries()
@@ -13,7 +16,8 @@ struct LogCheck {
   private var highestTerm: Int = 0
 
   init(replay: Replay, elections: Elections) {
-    (self.replay, self.elections) = (replay, elections)
+    self.replay = replay
+    self.elections = elections
     lastGrowth = replay.nodes.map { _ in 0 }
     lastOutput = lastGrowth
   }
@@ -32,20 +36,22 @@ struct LogCheck {
   }
 
   private mutating func checkMatching(_ node: Node, _ line: Int, from first: Int, _ findings: inout Findings) {
-    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let history = replay[node]
+    let logs = replay.logs
     let window: NodeHistory.Window = replay.window(of: node, from: line)
     // In a single-node cluster, skip a log change that a crash may have lost. After restarting, the node can lead the same term again and
     // legally write a different entry at the same index.
     if window.isCutShort && replay.membership(of: history[line])?.value.voters.count == 1 { return }
     let settled: NodeLog = history[window.lines.upperBound].log
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {
-      let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
+      let index = logs.index(of: cell)
+      let entry = logs.entry(of: cell)
       guard let term = entry.term else { continue }
       // The program may print an entry before printing the snapshot that precedes it, so the previous entry may not be final yet.
       let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
-      let isPreviousFinal: Bool =
-        index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
-      let previousTerm: Int = isPreviousFinal ? previous?.term ?? 0 : 0
+      let isReplacedBySnapshot = settled.snapshotIndex == index - 1 && previous != logs.entry(at: index - 1, in: settled)
+      let mayChange = index == first && (window.isCutShort || isReplacedBySnapshot)
+      let previousTerm = mayChange ? 0 : (previous?.term ?? 0)
       let seen: KnownEntries.Facts = known.add(KnownEntries.Facts(previousTerm: previousTerm, value: entry.value), index: index, term: term)
       if let value = entry.value, let other = seen.value, value != other {
         report(node, line, index: index, term: term, differingAt: index, &findings)
@@ -76,19 +82,20 @@ struct LogCheck {
 
   /// A sentence for a follower that has stored an entry beyond the end of the append that brought it. Otherwise empty.
   private func misplacement(of index: Int, _ node: Node, _ line: Int) -> String {
-    guard replay[node][line].role == .follower, let receive = replay[node].nearest(.receive, from: line, direction: -1),
-      let append = replay.message(node, at: receive), let previous = append.details.prevIndex, let end = append.details.endIndex,
-      end > previous,
-      replay.logs.lastIndex(of: replay[node][line].log) ?? 0 > max(end, replay.logs.lastIndex(of: replay[node][line - 1].log) ?? .max)
-    else { return "" }
+    guard replay[node][line].role == .follower, let append = replay.lastReceived(by: node, before: line) else { return "" }
+    guard append.hasEntries, let end = append.details.endIndex else { return "" }
+    guard let oldLast = replay.logs.lastIndex(of: replay[node][line - 1].log) else { return "" }
+    guard replay.logs.lastIndex(of: replay[node][line].log).isAbove(max(end, oldLast)) else { return "" }
     return
       " The append that it received (\(replay.place(append.position))) ends at index \(end), so it seems to add entries at the end of its "
       + "log instead of after prevIndex."
   }
 
   private func checkRemoval(_ node: Node, _ line: Int, from changed: Int, _ findings: inout Findings) {
-    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
-    let (old, new): (NodeLog, NodeLog) = (history[line - 1].log, history[line].log)
+    let history = replay[node]
+    let logs = replay.logs
+    let old = history[line - 1].log
+    let new = history[line].log
     guard let oldLast = old.tip.map(logs.index), oldLast >= changed, let newLast = logs.lastIndex(of: new) else { return }
     let replaced: Int? = logs.cells(from: changed, to: newLast, in: old).first { (cell: LogTree.Cell) -> Bool in
       logs.entry(at: logs.index(of: cell), in: new)?.differs(from: logs.entry(of: cell)) == true
@@ -105,7 +112,7 @@ struct LogCheck {
         "\(replay.subject(node)) \(replaced == nil ? "deleted" : "overwrote") \(replay.describe(removed)) at index \(index) while it was "
           + "the leader of term \(term)."
       }
-    } else if replaced == nil, let reason = unjustified(removed, at: index, node, line) {
+    } else if replaced == nil, let reason = objection(toRemoving: removed, at: index, node, line) {
       findings.add(.truncateOnConflict, at: position, node: node, index: index) {
         "\(replay.subject(node)) truncated its log and deleted \(Replay.entries(index, oldLast)) without a conflict. \(reason)"
       }
@@ -126,7 +133,7 @@ struct LogCheck {
       hasReplied = hasReplied || history.lines[other].isReply
       let log: NodeLog = history[other].log
       if log.snapshotIndex > history[line - 1].log.snapshotIndex { return false }
-      if !replay.logs.log(log, lacks: index) && replay.logs.entry(at: index, in: log)?.differs(from: entry) != true { return false }
+      if !replay.logs.log(log, lacks: entry, at: index) { return false }
     }
     return true
   }
@@ -136,42 +143,63 @@ struct LogCheck {
     // If the replacement entry has the node's own term, the node was still the leader. Otherwise the node may have stepped down first,
     // which is possible only if some node has reached a later term.
     if replacement?.term == term { return true }
-    let isLatest: Bool = highestTerm == term && replay.nodes.allSatisfy { $0.reported.intersection([.term, .gap]) == .term }
+    let isLatest: Bool = highestTerm == term && replay.nodes.allSatisfy { $0.reportsEvery(.term) }
     return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }
   }
 
   /// Returns nil if an append that the node received could have caused the truncation. Otherwise, explains why the truncation is invalid.
-  private func unjustified(_ removed: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> String? {
-    let history: NodeHistory = replay[node]
-    let end: Int = replay.window(of: node, from: line).lines.upperBound
-    let previous: Int? = history.nearest(.receive, from: line, direction: -1)
-    let first: Int = min(history.nearest(.send, from: line, direction: -1) ?? line, previous ?? line)
+  private func objection(toRemoving removed: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> String? {
+    var appends: [TraceMessage] = []
+    for message in messagesBeingHandled(by: node, at: line) {
+      guard let message, !message.kind.mayBe(.snapshot) else { return nil }
+      if message.isAppend { appends.append(message) }
+    }
+    if let append = appendEnding(justBefore: index, among: appends, position: replay[node].lines[line].position) {
+      let place = replay.place(append.position)
+      return "The append that it received (\(place)) ends at index \(index - 1) and says nothing about later entries."
+    }
+    let terms = possibleLeaderTerms(of: node, at: line, appends)
+    guard let latest = terms.max(), terms.allSatisfy({ leader(of: $0, has: removed, at: index) }) else { return nil }
+    return "The leader of term \(latest) has the same entry at index \(index)."
+  }
+
+  /// The messages that may have caused a line. An unknown one is nil.
+  private func messagesBeingHandled(by node: Node, at line: Int) -> [TraceMessage?] {
+    let history = replay[node]
+    let lastSend = history.nearest(.send, from: line, direction: -1) ?? line
+    let lastReceive = history.nearest(.receive, from: line, direction: -1) ?? line
+    let step = min(lastSend, lastReceive)...replay.window(of: node, from: line).lines.upperBound
+    var messages: [TraceMessage?] = []
     // A node that handles several requests at once may be working on an earlier one.
-    let pending: [TraceMessage?] = (line..<min(line + 64, history.lines.count)).compactMap { (later: Int) -> TraceMessage?? in
-      guard history.lines[later].isReply, let reply = replay.message(node, at: later),
-        reply.requestReceivedAt ?? .max < history.lines[first].position
-      else { return nil }
-      return replay.messages.request(of: reply)
+    for later in history.lines[line...].prefix(Self.pendingLinesMax) where later.isReply {
+      guard let reply = replay.messages.message(at: later.position) else { continue }
+      if reply.requestReceivedAt.isBelow(history.lines[step.lowerBound].position) { messages.append(replay.messages.request(of: reply)) }
     }
-    let received: [TraceMessage?] =
-      pending + (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
-    if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
-    let appends: [TraceMessage] = received.compactMap { $0 }.filter { $0.isAppend }
+    for other in step where history.lines[other].kind == .receive { messages.append(replay.message(node, at: other)) }
+    return messages
+  }
+
+  /// The append at whose end the log was cut, preferring one that had arrived by the position.
+  private func appendEnding(justBefore index: Int, among appends: [TraceMessage], position: Int32) -> TraceMessage? {
     // An append that covers the index may conflict with the entry or fail the consistency check. Either case justifies deleting the entry.
-    let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
-    let ending: [TraceMessage] = appends.filter { $0.details.endIndex == index - 1 }
-    if !mayConflict, let append = ending.last(where: { $0.receivedAt ?? 0 < history.lines[line].position }) ?? ending.last {
-      return
-        "The append that it received (\(replay.place(append.position))) ends at index \(index - 1) and says nothing about later entries."
-    }
-    let terms: Set<Int> = Set((line...end).compactMap { history[$0].term } + appends.compactMap { $0.details.term })
-    let latest: [Int] = terms.filter { $0 >= history[line].term ?? 0 }
-    let leadersHaveIt: Bool = latest.allSatisfy { term in
-      removed.term == term || elections[term].flatMap { replay.logs.entry(at: index, in: $0.log) }?.term == removed.term
-    }
-    guard let term = latest.max(), leadersHaveIt, history[line].term != nil || appends.allSatisfy({ $0.details.term != nil }) else {
-      return nil
-    }
-    return "The leader of term \(term) has the same entry at index \(index)."
+    if appends.contains(where: { $0.details.endIndex.mayBeAtLeast(index) }) { return nil }
+    let ending = appends.filter { $0.details.endIndex == index - 1 }
+    return ending.last { $0.receivedAt.mayBeBelow(position) } ?? ending.last
+  }
+
+  /// The terms whose leader the node may be following in this step. Empty if they are unknown.
+  private func possibleLeaderTerms(of node: Node, at line: Int, _ appends: [TraceMessage]) -> [Int] {
+    let ownTerm = replay[node][line].term
+    if ownTerm == nil && appends.contains(where: { $0.details.term == nil }) { return [] }
+    let restOfStep = line...replay.window(of: node, from: line).lines.upperBound
+    let terms = restOfStep.compactMap { replay[node][$0].term } + appends.compactMap { $0.details.term }
+    return terms.filter { !ownTerm.isAbove($0) }
+  }
+
+  /// A leader has every entry of its own term, and those that it had when it was elected.
+  private func leader(of term: Int, has entry: TraceEntry, at index: Int) -> Bool {
+    if entry.term == term { return true }
+    guard let election = elections[term] else { return false }
+    return replay.logs.term(at: index, in: election.log) == entry.term
   }
 }

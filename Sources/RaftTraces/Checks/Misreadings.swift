@@ -2,12 +2,17 @@ import Raft
 
 /// Looks for a mistake in the printing that would explain a violation. The protocol is not blamed then.
 struct Misreadings {
+  /// A program that prints its state at every tick repeats its initial state more often than this.
+  private static let mixedClustersMax: Int = 4
+  /// How far to look back for the append that shortened a log.
+  private static let appendLinesMax: Int = 32
+
   let replay: Replay
 
   /// Returns the mistake as `file:line: cause`, or nil if there is no sign of one.
   func explanation(of violation: Finding) -> String? {
     let place: String = place(Int32(violation.step - 1))
-    if replay.events.isParallel && hasSharedOutput || startsTwice {
+    if (replay.events.isParallel && hasSharedOutput) || startsTwice {
       return "\(place): the events of several clusters seem to be mixed, so they cannot be checked; run one test at a time, for example "
         + "with go test -parallel 1"
     }
@@ -21,7 +26,7 @@ struct Misreadings {
     for node in replay.allNodes {
       for line in replay[node].lines.indices where replay[node].lines[line].kind == .log {
         let position: Int32 = replay[node].lines[line].position
-        guard position < min(first?.position ?? .max, Int32(violation.step)), let cause = cause(node, line) else { continue }
+        guard position < min(first?.position ?? .max, Int32(violation.step)), let cause = printedPlaceholder(node, line) else { continue }
         first = (position, cause)
       }
     }
@@ -30,7 +35,7 @@ struct Misreadings {
 
   /// Finds nodes that print under one name and are addressed by another, which makes the cluster look twice as large.
   var mismatchedNames: String? {
-    func isSilent(_ node: Node) -> Bool { replay[node].lines.count == 1 }
+    func isSilent(_ node: Node) -> Bool { replay[node].isSilent }
     func problem(_ field: String, _ other: Node, at position: Int32) -> String {
       "\(place(position)): \"\(field)\" is \"\(Replay.shortened(replay[other].name))\", but no node prints under that name; name each node "
         + "the same way in \"node\", \"to\" and \"vote\""
@@ -63,9 +68,10 @@ struct Misreadings {
 
   /// Whether every node prints its empty log twice at the start, with other nodes in between, as when two clusters start together.
   private var startsTwice: Bool {
-    var (starts, last): ([Int], Node?) = (replay.nodes.map { _ in 0 }, nil)
+    var starts = replay.nodes.map { _ in 0 }
+    var last: Node?
     let hasLogs: Bool = replay.reported.contains(.log)
-    for event in replay.events.prefix(while: { $0.term ?? 0 == 0 }) {
+    for event in replay.events.prefix(while: { $0.term.mayBe(0) }) {
       guard let node = replay.node(of: event) else { continue }
       switch event.body {
       case .log(1, let entries) where entries.isEmpty: if node != last { starts[Int(node)] += 1 }
@@ -75,20 +81,20 @@ struct Misreadings {
       }
       last = node
     }
-    // A program that prints its state at every tick repeats it more often than that.
-    return starts.count { $0 > 1 } > max(starts.count / 2, 1) && starts.allSatisfy { $0 <= 4 }
+    return starts.count { $0 > 1 } > max(starts.count / 2, 1) && starts.allSatisfy { $0 <= Self.mixedClustersMax }
   }
 
   /// Whether the node's log shrinks here, and the node then applies an entry beyond its end, in a run that reports no snapshot.
   private func omitsSnapshot(_ node: Node, at position: Int32) -> Bool {
-    let (history, line): (NodeHistory, Int) = (replay[node], replay[node].line(at: Int(position)))
+    let history = replay[node]
+    let line = replay[node].line(at: Int(position))
     guard history.lines[line].kind == .log, let before = replay.logs.lastIndex(of: history[line - 1].log),
       replay.logs.log(history[line].log, lacks: before), let apply = history.nearest(.apply, from: line, direction: 1),
       let index = history[apply].applied
     else { return false }
     // A follower that cuts its log at the end of an append has truncated it.
     let last: Int? = replay.logs.lastIndex(of: history[line].log)
-    let isTruncated: Bool = (max(line - 32, 0)..<line).contains {
+    let isTruncated: Bool = (0..<line).suffix(Self.appendLinesMax).contains {
       history.lines[$0].kind == .receive && replay.message(node, at: $0)?.details.endIndex == last
     }
     return !isTruncated && replay.logs.log(history[apply].log, lacks: index)
@@ -108,17 +114,19 @@ struct Misreadings {
     return nil
   }
 
-  private func cause(_ node: Node, _ line: Int) -> String? {
+  /// Finds a log that is printed after a snapshot with every entry one index too high, and returns the advice for it.
+  private func printedPlaceholder(_ node: Node, _ line: Int) -> String? {
     let history: NodeHistory = replay[node]
-    guard case .log(let from, let entries) = replay.events[Int(history.lines[line].position)].body, let first = entries.first else {
+    guard case .log(let from, let entries) = replay.events[Int(history.lines[line].position)].body, !entries.isEmpty else {
       return nil
     }
     let old: NodeLog = history[line - 1].log
-    guard history.lines[line - 1].kind == .snapshot, from == old.snapshotIndex + 1, from > 1,
-      replay.logs.lastIndex(of: old) == from + entries.count - 2, let last = replay.logs.entry(at: from - 1, in: old),
-      !first.differs(from: last),
-      zip(entries.dropFirst(), from...).allSatisfy({ replay.logs.entry(at: $1, in: old)?.differs(from: $0) == false })
-    else { return nil }
+    let followsSnapshot = history.lines[line - 1].kind == .snapshot && from > 1 && from == old.snapshotIndex + 1
+    let newLast = from + entries.count - 1
+    guard followsSnapshot, replay.logs.lastIndex(of: old) == newLast - 1 else { return nil }
+    for (entry, index) in zip(entries, from...) {
+      guard let previous = replay.logs.entry(at: index - 1, in: old), !previous.differs(from: entry) else { return nil }
+    }
     return
       "the log seems to begin with a placeholder for the snapshot's last entry; leave it out, and print the next entry at index \(from)"
   }

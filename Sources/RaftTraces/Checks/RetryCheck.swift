@@ -15,69 +15,81 @@ struct RetryCheck {
   }
 
   private static let repeatsMin: Int = 5
+  /// Where many messages are lost or delayed, a few repeats in quick succession can be chance. So a burst needs more of them.
+  private static let burstMilliseconds: Int = 400
+  private static let burstRepeatsMin: Int = 10
 
   let replay: Replay
 
   func run(_ findings: inout Findings) {
     guard !replay.isFast else { return }
-    for node in replay.allNodes where replay[node].reported.contains([.send, .receive]) {
-      var attempts: [Attempt?] = replay.nodes.map { _ in nil }
-      for line in replay[node].lines where (line.kind == .send || line.kind == .receive) && line.position < replay.end {
-        guard let message = replay.messages.message(at: line.position) else { continue }
-        if line.kind == .receive {
-          if message.kind == .appendResponse { receive(message, &attempts[Int(message.from)]) }
-        } else if message.kind == .snapshot {
-          attempts[Int(message.to)] = nil
-        } else if message.kind == .append, let index = message.details.prevIndex, let term = message.details.term {
-          let peer: Int = Int(message.to)
-          if let old = attempts[peer], old.term < term { report(old, node, delay: .excusable, &findings) }
-          guard var attempt = attempts[peer], attempt.term >= term, attempt.index <= index else {
-            attempts[peer] = Attempt(term: term, index: index, pending: line.position)
-            continue
-          }
-          guard attempt.pending == nil, attempt.term == term else { continue }
-          (attempt.pending, attempt.firstRepeat) = (line.position, attempt.firstRepeat ?? line.position)
-          (attempt.repeats, attempt.lastRepeat) = (attempt.repeats + 1, line.position)
-          attempts[peer] = attempt
-        }
+    for node in replay.allNodes where replay[node].reported.contains([.send, .receive]) { checkRetries(of: node, &findings) }
+  }
+
+  private func checkRetries(of leader: Node, _ findings: inout Findings) {
+    var attempts = [Attempt?](repeating: nil, count: replay.nodes.count)
+    for line in replay[leader].lines where line.position < replay.end {
+      guard let message = replay.messages.message(at: line.position) else { continue }
+      switch (line.kind, message.kind) {
+      case (.receive, .appendResponse?): record(reply: message, in: &attempts[Int(message.from)])
+      case (.send, .append?): record(append: message, in: &attempts[Int(message.to)], &findings)
+      case (.send, .snapshot?): attempts[Int(message.to)] = nil
+      default: break
       }
-      let last: NodeState = replay.state(of: node, before: replay.end)
-      for case let attempt? in attempts {
-        report(attempt, node, delay: last.term ?? attempt.term == attempt.term ? .lasting : .excusable, &findings)
-      }
+    }
+    let lastTerm = replay.state(of: leader, before: replay.end).term
+    for case let attempt? in attempts {
+      report(attempt, leader, delay: lastTerm.mayBe(attempt.term) ? .lasting : .excusable, &findings)
     }
   }
 
-  private func receive(_ reply: TraceMessage, _ attempt: inout Attempt?) {
-    guard let current = attempt, replay.term(answeredBy: reply) ?? current.term == current.term else { return }
+  /// Starts a new attempt for a new term or a lower index. Otherwise, the first append after a rejection counts as a repeat.
+  private func record(append: TraceMessage, in attempt: inout Attempt?, _ findings: inout Findings) {
+    guard let index = append.details.prevIndex, let term = append.details.term else { return }
+    if let old = attempt, old.term < term { report(old, append.from, delay: .excusable, &findings) }
+    guard var current = attempt, current.term >= term, current.index <= index else {
+      attempt = Attempt(term: term, index: index, pending: append.position)
+      return
+    }
+    guard current.pending == nil, current.term == term else { return }
+    current.pending = append.position
+    current.firstRepeat = current.firstRepeat ?? append.position
+    current.lastRepeat = append.position
+    current.repeats += 1
+    attempt = current
+  }
+
+  /// An acceptance ends the attempt. A rejection counts if it answers the pending append, and is not because of a later term.
+  private func record(reply: TraceMessage, in attempt: inout Attempt?) {
+    guard let current = attempt, replay.term(answeredBy: reply).mayBe(current.term) else { return }
     if reply.details.success == true { attempt = nil }
-    guard reply.details.success == false, let pending = current.pending,
-      replay.messages.request(of: reply)?.position ?? reply.position >= pending,
-      max(reply.details.term ?? 0, replay.state(of: reply.from, before: reply.position).term ?? 0) <= current.term
-    else { return }
+    guard reply.details.success == false, let pending = current.pending, replay.reply(reply, mayAnswerFrom: pending) else { return }
+    let follower = replay.state(of: reply.from, before: reply.position)
+    if reply.details.term.isAbove(current.term) || follower.term.isAbove(current.term) { return }
     attempt?.pending = nil
     attempt?.rejection = current.rejection ?? reply
   }
 
+  /// Reports an attempt with many repeats. The follower is at fault if its log matched the append, and otherwise the leader is.
   private func report(_ attempt: Attempt, _ leader: Node, delay: Findings.Delay, _ findings: inout Findings) {
-    guard attempt.repeats >= Self.repeatsMin, let position = attempt.firstRepeat, let rejection = attempt.rejection else { return }
-    // Where many messages are lost or delayed, a few repeats in quick succession can be chance.
-    guard attempt.repeats >= 2 * Self.repeatsMin || replay.milliseconds(from: position, to: attempt.lastRepeat) ?? .max >= 400 else {
-      return
-    }
-    let (follower, certainty): (Node, Finding.Certainty) = (rejection.from, findings.certainty(ofDelay: delay))
-    let log: NodeLog = replay.state(of: follower, before: rejection.position).log
-    if let append = replay.messages.request(of: rejection), replay.log(log, matches: append) == true {
+    guard let position = attempt.firstRepeat, let rejection = attempt.rejection else { return }
+    let isBurst = replay.milliseconds(from: position, to: attempt.lastRepeat).isBelow(Self.burstMilliseconds)
+    guard attempt.repeats >= (isBurst ? Self.burstRepeatsMin : Self.repeatsMin) else { return }
+    let follower = rejection.from
+    let certainty = findings.certainty(ofDelay: delay)
+    let followerLog = replay.state(of: follower, before: rejection.position).log
+    if let append = replay.messages.request(of: rejection), replay.log(followerLog, matches: append) == true {
       return findings.add(.matchPrevious, certainty, at: rejection.position, node: follower, index: append.details.prevIndex) {
-        "\(replay.subject(follower)) rejected an append from the leader of term \(attempt.term) (\(replay.place(append.position))), although "
-          + "its log matches at index \(append.details.prevIndex ?? 0). It rejected at least \(attempt.repeats - 1) more, and accepted none."
+        "\(replay.subject(follower)) rejected an append from the leader of term \(attempt.term) (\(replay.place(append.position))), "
+          + "although its log matches at index \(append.details.prevIndex ?? 0). "
+          + "It rejected at least \(attempt.repeats - 1) more, and accepted none."
       }
     }
+    let isCompacted = attempt.index > 0 && attempt.index <= replay.state(of: leader, before: position).log.snapshotIndex
     findings.add(.lowerNextIndex, certainty, at: position, node: leader, index: attempt.index) {
       "\(replay.subject(leader)), the leader of term \(attempt.term), never tried a prevIndex below \(attempt.index) after "
         + "\(replay.name(follower)) had rejected it (\(replay.place(rejection.position))). It repeated the append \(attempt.repeats) times."
-        + (replay.state(of: leader, before: position).log.snapshotIndex >= attempt.index && attempt.index > 0
-          ? " Its own log is compacted up to there, so it must send a snapshot." : "")
+        + (isCompacted ? " Its own log is compacted up to there, so it must send a snapshot." : "")
     }
   }
 }

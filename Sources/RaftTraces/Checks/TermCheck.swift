@@ -12,12 +12,14 @@ struct TermCheck {
     let history: NodeHistory = replay[node]
     // `floor` is the lowest term that the node may legally be in. A restart may lose a term that the node never sent to anyone, so it
     // lowers `floor` to `revealed`, the highest term in a message that may have reached another node.
-    var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
+    var floor = (term: 0, line: 0)
+    var revealed = floor
     for line in history.lines.indices.dropFirst() {
-      let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
+      let state = history[line]
+      let before = history[line - 1]
       if state.incarnation != before.incarnation { floor = revealed }
       guard let term = state.term else { continue }
-      if term < floor.term && term != before.term && replay.holds(node, after: line, { $0.term ?? .max < floor.term }) {
+      if term < floor.term && term != before.term && replay.holds(node, after: line, { $0.term.isBelow(floor.term) }) {
         findings.add(.termsIncrease, at: history.lines[line].position, node: node) {
           let restart: String = history[floor.line].incarnation == state.incarnation ? "" : " after a restart"
           return "\(replay.subject(node)) went back to term \(term)\(restart), although it had reached term \(floor.term) "
@@ -25,13 +27,16 @@ struct TermCheck {
         }
       }
       if term > floor.term && (history.lines[line].isOutput || !history.reported.contains(.send)) { floor = (term, line) }
-      guard history.lines[line].kind == .send, let message = replay.message(node, at: line) else { continue }
-      // A pre-vote message does not reveal the sender's term. Any other message reveals only the term that it carries, which can be older
-      // than the node's current term if writes are asynchronous.
-      let isSilent: Bool =
-        message.kind == .preVote || message.kind == .preVoteResponse || (message.kind == nil && message.details.term == nil)
-      let shown: Int = isSilent || !history.isHeard(at: line) ? 0 : min(term, message.details.term ?? term)
-      if shown > revealed.term { revealed = (shown, line) }
+      if let shown = termRevealed(by: node, at: line), shown > revealed.term { revealed = (shown, line) }
     }
+  }
+
+  /// The term that other nodes may learn from the message sent at this line. With asynchronous writes, it can be older than the node's.
+  private func termRevealed(by node: Node, at line: Int) -> Int? {
+    let history = replay[node]
+    guard history.lines[line].kind == .send, history.isHeard(at: line), let ownTerm = history[line].term else { return nil }
+    guard let message = replay.message(node, at: line), !message.isPreVote else { return nil }
+    if let stated = message.details.term { return min(stated, ownTerm) }
+    return message.kind == nil ? nil : ownTerm
   }
 }

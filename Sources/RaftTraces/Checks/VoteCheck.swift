@@ -29,8 +29,10 @@ struct VoteCheck {
   private var lastOutput: Int = 0
 
   init(replay: Replay, elections: Elections, origins: VoteOrigins) {
-    (self.replay, self.elections) = (replay, elections)
-    (self.origins, hasHiddenPreVotes) = (origins, replay.hasHiddenPreVotes)
+    self.replay = replay
+    self.elections = elections
+    self.origins = origins
+    hasHiddenPreVotes = replay.hasHiddenPreVotes
     for message in replay.messages.messages where message.kind == .vote {
       guard let term = message.details.term, let index = message.details.lastIndex, let last = message.details.lastTerm else { continue }
       note(LogEnd(term: last, index: index), for: Campaign(node: message.from, term: term))
@@ -51,7 +53,8 @@ struct VoteCheck {
 
   mutating func run(_ findings: inout Findings) {
     for node in replay.allNodes {
-      (ballots, lastOutput) = ([:], 0)
+      ballots = [:]
+      lastOutput = 0
       let history: NodeHistory = replay[node]
       for line in history.lines.indices.dropFirst() {
         if history.lines[line].isOutput { lastOutput = line }
@@ -62,117 +65,166 @@ struct VoteCheck {
   }
 
   private mutating func checkState(_ node: Node, _ line: Int, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
+    let state = replay[node][line]
+    let before = replay[node][line - 1]
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
-    guard case .node(let candidate) = vote else {
-      guard let former = ballots[term], !former.isCleared else { return }
-      // The traced program may print the cleared vote before it prints the new term, so `termWindow` looks further ahead for a term change.
-      // If the state was just loaded after a restart, the ordinary window is enough.
-      let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
-      let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
-      let isSettled: Bool =
-        !window.isCutShort && window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
-      if isSettled && history[former.line].incarnation == state.incarnation && isHarmlessToClear(term, node, line) {
-        ballots[term]?.isCleared = true
-        findings.add(.keepVote, .warning, at: history.lines[line].position, node: node) {
-          "\(replay.subject(node)) cleared its vote in term \(term) (cast at \(replay.place(history.lines[former.line].position))) without "
-            + "entering a new term. This is harmless only as long as no other candidate of that term asks for its vote."
-        }
-      } else if isSettled || isRestoredState(node, line, lacking: former.candidate) {
-        report(former, replacedBy: nil, node, line, term: term, &findings)
-      }
-      return
+    switch vote {
+    case .nobody: checkMissingVote(node, line, term: term, &findings)
+    case .node(let candidate):
+      if !mayBeVoteOfOtherTerm(node, line, term: term) { cast(for: candidate, term: term, node, line, isGrant: false, &findings) }
     }
-    let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
-    let later: ClosedRange<Int> = line...window.lines.upperBound
-    // Ignore a vote that may belong to a different term. The traced program may have logged the vote before logging the new term, or may
-    // not have cleared the previous term's vote yet.
-    let raise: Int? = later.first { history[$0].term != term }
-    if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
-    if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
-    if origins.lineKeepingVote(of: node, in: term) == line { return }
-    if window.isCutShort && (ballots[term] != nil || vote == before.vote) { return }
-    cast(for: candidate, term: term, node, line, isGrant: false, &findings)
+  }
+
+  /// Checks a state without a vote, in a term in which the node may have voted before.
+  private mutating func checkMissingVote(_ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
+    guard let former = ballots[term], !former.isCleared else { return }
+    let history = replay[node]
+    let hasRestarted = history[former.line].incarnation != history[line].incarnation
+    // The traced program may print the cleared vote before it prints the new term, so `termWindow` looks further ahead for a term change.
+    // If the state was just loaded after a restart, the ordinary window is enough.
+    let isJustLoaded = hasRestarted && history[line - 1].vote == nil
+    let window = isJustLoaded ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
+    let staysMissing = window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
+    let isSettled = staysMissing && !window.isCutShort
+    if isSettled && !hasRestarted && isHarmlessToClear(term, node, line) {
+      ballots[term]?.isCleared = true
+      findings.add(.keepVote, .warning, at: history.lines[line].position, node: node) {
+        "\(replay.subject(node)) cleared its vote in term \(term) (cast at \(replay.place(history.lines[former.line].position))) without "
+          + "entering a new term. This is harmless only as long as no other candidate of that term asks for its vote."
+      }
+    } else if isSettled || isRestoredState(node, line, lacking: former.candidate) {
+      report(former, replacedBy: nil, node, line, term: term, &findings)
+    }
+  }
+
+  /// A program may print a vote before the new term that it belongs to, or a new term before it clears the old vote.
+  private func mayBeVoteOfOtherTerm(_ node: Node, _ line: Int, term: Int) -> Bool {
+    if origins.lineKeepingVote(of: node, in: term) == line { return true }
+    let history = replay[node]
+    let vote = history[line].vote
+    let window = replay.termWindow(of: node, from: line)
+    let restOfStep = (line...window.lines.upperBound).map { history[$0] }
+    if let nextTerm = restOfStep.first(where: { $0.term != term }), nextTerm.vote == nil || nextTerm.vote == vote { return true }
+    let isCarriedOver = vote == history[line - 1].vote
+    if window.isCutShort { return isCarriedOver || ballots[term] != nil }
+    return isCarriedOver && restOfStep.contains { $0.term == term && $0.vote != vote }
   }
 
   /// Many programs clear the vote whenever they hear from the leader. That does harm only if they then vote again, which is checked.
   private func isHarmlessToClear(_ term: Int, _ node: Node, _ line: Int) -> Bool {
-    replay.events.result != .unknown || elections[term].map { isBefore($0, node, line) } == true
+    replay.events.result != .unknown || knownLeader(of: term, node, line) != nil
   }
 
   /// Whether the line shows a state that the node loaded on restart and that is missing the node's earlier vote for `candidate`.
   private func isRestoredState(_ node: Node, _ line: Int, lacking candidate: Node) -> Bool {
     let history: NodeHistory = replay[node]
-    guard replay.isInOrder, history.reported.contains(.receive), history[line - 1].vote == nil || history[line - 1].term == nil,
-      history.nearest(.receive, from: line, direction: -1) == nil, history.nearest(.receive, from: line, direction: 1) != nil
-    else { return false }
+    guard replay.isInOrder, history.reported.contains(.receive) else { return false }
+    let isFirstState = history[line - 1].vote == nil || history[line - 1].term == nil
+    let hasReceived = history.nearest(.receive, from: line, direction: -1) != nil
+    let receivesLater = history.nearest(.receive, from: line, direction: 1) != nil
+    guard isFirstState, !hasReceived, receivesLater else { return false }
     return (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy {
       history[$0].term != history[line].term || history[$0].vote != .node(candidate)
     }
   }
 
+  /// Records the vote that a message reveals: a candidate's for itself, or a voter's for the receiver.
   private mutating func checkSend(_ node: Node, _ line: Int, _ findings: inout Findings) {
-    let state: NodeState = replay[node][line]
-    guard let message = replay.message(node, at: line), message.kind == .vote || message.kind == .voteResponse,
-      let stated = replay.term(answeredBy: message) ?? (replay.isInOrder ? state.term : nil)
-    else { return }
-    let isUnmatchedGrant: Bool = message.details.granted == true && message.kind == .voteResponse && message.requestReceivedAt == nil
-    let term: Int = (isUnmatchedGrant ? replay.staleTerm(of: message) : nil) ?? stated
-    let candidate: Node = message.kind == .vote ? node : message.to
-    let isConfirmed: Bool = state.term == term && state.vote == .node(candidate)
-    // A node can grant a pre-vote without raising its term, so count the response as a real vote only if the voter has reached that term.
-    let isInTerm: Bool =
-      state.term ?? term >= term || replay[node][replay.window(of: node, from: line).lines.upperBound].term ?? term >= term
-    let isGrant: Bool = message.kind == .voteResponse && message.details.granted == true && !hasHiddenPreVotes && isInTerm
-    guard isGrant || (isConfirmed && (message.kind == .vote || message.details.granted != false)) else { return }
+    guard let message = replay.message(node, at: line), message.kind == .vote || message.kind == .voteResponse else { return }
+    let state = replay[node][line]
+    let isRefusal = message.kind == .voteResponse && message.details.granted == false
+    guard !isRefusal, let term = electionTerm(of: message, sender: state) else { return }
+    let candidate = message.kind == .vote ? node : message.to
+    let stateShowsVote = state.term == term && state.vote == .node(candidate)
+    guard stateShowsVote || isRealGrant(message, term: term, line: line) else { return }
     cast(for: candidate, term: term, node, line, isGrant: true, &findings)
     if ballots[term]?.revealedAt == nil { ballots[term]?.revealedAt = line }
   }
 
+  /// The term of the election that a vote request or its reply belongs to.
+  private func electionTerm(of message: TraceMessage, sender: NodeState) -> Int? {
+    if message.isGrant, message.requestReceivedAt == nil, let term = replay.staleTerm(of: message) { return term }
+    if let term = replay.term(answeredBy: message) { return term }
+    return replay.isInOrder ? sender.term : nil
+  }
+
+  /// A node can grant a pre-vote without raising its term, so a grant counts as a real vote only if the voter reaches that term.
+  private func isRealGrant(_ reply: TraceMessage, term: Int, line: Int) -> Bool {
+    guard reply.isGrant, !hasHiddenPreVotes else { return false }
+    return replay[reply.from][line].term.mayBeAtLeast(term) || replay.stateAfterStep(of: reply.from, at: line).term.mayBeAtLeast(term)
+  }
+
+  /// Records a vote, and checks it against the node's earlier vote and the candidate's log.
+  ///
+  /// - Parameter isGrant: Whether a message shows the vote, rather than the node's state.
   private mutating func cast(for candidate: Node, term: Int, _ node: Node, _ line: Int, isGrant: Bool, _ findings: inout Findings) {
     if let former = ballots[term], former.candidate != candidate {
       // Some Raft implementations set `votedFor` to the leader's ID when they hear from the leader. This is not a second vote, because the
       // election is already over.
-      let isLeaderNoted: Bool = !isGrant && elections[term].map { $0.node == candidate && isBefore($0, node, line) } == true
-      if isLeaderNoted { return }
+      if !isGrant && knownLeader(of: term, node, line) == candidate { return }
       report(former, replacedBy: candidate, node, line, term: term, &findings)
       ballots[term] = nil
     }
     let ballot: Ballot = ballots[term] ?? Ballot(candidate: candidate, line: line)
     ballots[term] = ballot
-    let hasGrants: Bool = replay[node].reported.contains(.send) && replay.messages.kinds.contains(.voteResponse)
-    let isOpen: Bool = replay.events.isTotallyOrdered && replay[candidate].reported.contains(.role) && !replay.reported.contains(.gap)
-    let isBeforeElection: Bool = isOpen && elections[term].map { !isBefore($0, node, line) } ?? true
-    guard candidate != node, !ballot.isCompared, isGrant || (!hasGrants && isBeforeElection) else { return }
+    guard candidate != node, !ballot.isCompared else { return }
+    guard isGrant || stateImpliesGrant(to: candidate, term: term, node, line) else { return }
     ballots[term]?.isCompared = true
     compareLogs(ballot, term: term, node, grantedAt: line, &findings)
   }
 
-  private func isBefore(_ election: Elections.Election, _ node: Node, _ line: Int) -> Bool {
-    election.position < replay[node].lines[line].position || !replay.events.isTotallyOrdered
+  /// In a trace without vote replies, a vote in the node's state is a real one if the election was certainly still open.
+  private func stateImpliesGrant(to candidate: Node, term: Int, _ node: Node, _ line: Int) -> Bool {
+    let printsGrants = replay[node].reported.contains(.send) && replay.messages.kinds.contains(.voteResponse)
+    let showsWhenElected = replay.events.isTotallyOrdered && replay[candidate].reported.contains(.role) && !replay.reported.contains(.gap)
+    return !printsGrants && showsWhenElected && knownLeader(of: term, node, line) == nil
   }
 
+  /// The term's leader, if it may have been elected before the node's line.
+  private func knownLeader(of term: Int, _ node: Node, _ line: Int) -> Node? {
+    guard let election = elections[term] else { return nil }
+    let mayBeEarlier = election.position < replay[node].lines[line].position || !replay.events.isTotallyOrdered
+    return mayBeEarlier ? election.node : nil
+  }
+
+  /// Reports a vote that the node has lost or changed within a term.
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
-    // A node that restarts before sending its vote may legally forget that vote. Traces don't have to report restarts, so a forgotten vote
-    // does not always prove a violation.
-    let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
-    let isRestart: Bool = !isSameIncarnation && !former.isCleared && history.lines[former.line..<line].contains { $0.kind == .restart }
-    let isUnheard: Bool = isRestart && former.revealedAt.map { !history.isHeard(at: $0) } ?? false
-    // etcd/raft traces a message before it stores what the message says, and sends it afterwards.
-    if isUnheard && former.revealedAt.flatMap({ replay.message(node, at: $0) })?.details.isIDContent == true { return }
-    let certainty: Finding.Certainty = isUnheard ? .warning : isCertain ? .violation : .suspicion
-    findings.add(isRestart ? .durableVote : .oneVote, certainty, at: history.lines[line].position, node: node) {
-      func name(_ other: Node) -> String { other == node ? "itself" : replay.name(other) }
-      let now: String = candidate.map { "voted for \(name($0))" } ?? "has no vote"
-      let place: String = replay.place(history.lines[former.revealedAt ?? former.line].position)
-      return "\(replay.subject(node)) \(now) in term \(term)\(isRestart ? " after a restart" : ""), although it had voted for "
-        + "\(name(former.candidate)) in that term (\(place))."
-        + (isUnheard
-          ? " No node received the message that showed that vote. This is harmless if the test was already killing the node." : "")
+    let history = replay[node]
+    let isLostInRestart = !former.isCleared && history.lines[former.line..<line].contains { $0.kind == .restart }
+    var certainty: Finding.Certainty = isBinding(former, node, at: line) ? .violation : .suspicion
+    var remark = ""
+    if isLostInRestart, let revealed = former.revealedAt, !history.isHeard(at: revealed) {
+      // etcd/raft traces a message before it stores what the message says, and sends it afterwards.
+      if replay.message(node, at: revealed)?.details.isIDContent == true { return }
+      certainty = .warning
+      remark = " No node received the message that showed that vote. This is harmless if the test was already killing the node."
     }
+    findings.add(isLostInRestart ? .durableVote : .oneVote, certainty, at: history.lines[line].position, node: node) {
+      let now = candidate.map { "voted for \(replay.name($0, seenBy: node))" } ?? "has no vote"
+      let restart = isLostInRestart ? " after a restart" : ""
+      let place = replay.place(history.lines[former.revealedAt ?? former.line].position)
+      return "\(replay.subject(node)) \(now) in term \(term)\(restart), although it had voted for "
+        + "\(replay.name(former.candidate, seenBy: node)) in that term (\(place)).\(remark)"
+    }
+  }
+
+  /// Whether the node must still have the vote. It may forget one if it restarts before it sends anything, and a trace may omit restarts.
+  private func isBinding(_ ballot: Ballot, _ node: Node, at line: Int) -> Bool {
+    if ballot.revealedAt != nil { return true }
+    let history = replay[node]
+    guard history[ballot.line].incarnation == history[line].incarnation else { return false }
+    return !history.reported.contains(.send) || lastOutput > ballot.line
+  }
+
+  /// The line at which the node received the request that led to a vote, if that was shortly before.
+  private func requestLine(of ballot: Ballot, term: Int, _ node: Node) -> Int? {
+    var line = ballot.line
+    while let earlier = replay[node].nearest(.receive, from: line, direction: -1), earlier > ballot.line - TraceLimits.nodes {
+      line = earlier
+      guard let request = replay.message(node, at: line), request.kind == .vote else { continue }
+      if request.from == ballot.candidate && request.details.term.mayBe(term) { return line }
+    }
+    return nil
   }
 
   private func compareLogs(_ ballot: Ballot, term: Int, _ node: Node, grantedAt line: Int, _ findings: inout Findings) {
@@ -185,16 +237,7 @@ struct VoteCheck {
     // If the traced program handles messages in batches, the voter's log may have changed since it voted. So also consider the log that the
     // voter had when the vote request arrived.
     var moments: [Int] = [ballot.line, line]
-    var receive: Int? = history.nearest(.receive, from: ballot.line, direction: -1)
-    while let earlier = receive, earlier > ballot.line - TraceLimits.nodes {
-      if let request = replay.message(node, at: earlier), request.kind == .vote, request.from == ballot.candidate,
-        request.details.term ?? term == term
-      {
-        moments.append(earlier)
-        break
-      }
-      receive = history.nearest(.receive, from: earlier, direction: -1)
-    }
+    if let request = requestLine(of: ballot, term: term, node) { moments.append(request) }
     let ends: [LogEnd] = moments.compactMap { replay.end(of: history[$0].log) }
     guard ends.count == moments.count, let own = ends.min(), own > theirs, own.term < term else { return }
     findings.add(.upToDateVote, at: history.lines[ballot.line].position, node: node, index: own.index) {

@@ -4,6 +4,8 @@ import Raft
 struct VoteReplyCheck {
   /// A node that heard from a leader less than this many milliseconds ago may be guarding that leader's lease.
   private static let leaseMilliseconds: Int = 150
+  /// If this many more terms pass without a leader, the cluster is stuck.
+  private static let stuckTerms: Int = 2
 
   let replay: Replay
   let elections: Elections
@@ -12,59 +14,84 @@ struct VoteReplyCheck {
   private let lastTerm: Int
 
   init(replay: Replay, elections: Elections, origins: VoteOrigins) {
-    (self.replay, self.elections, self.origins) = (replay, elections, origins)
+    self.replay = replay
+    self.elections = elections
+    self.origins = origins
     lastTermWon = elections.all.map { $0.term }.max() ?? 0
     lastTerm = replay.allNodes.compactMap { replay.state(of: $0, before: replay.end).term }.max() ?? 0
   }
 
   /// - Parameter heard: The line at which the node last heard from a leader or led, if a lease from then may still be running.
   func check(_ exchange: Exchange, heard: Int?, _ findings: inout Findings) {
-    let (node, term, candidate): (Node, Int, Node) = (exchange.node, exchange.term, exchange.request.from)
-    let history: NodeHistory = replay[node]
-    guard exchange.reply.details.granted == false, !replay.hasHiddenPreVotes, let settled = exchange.settled,
-      history[exchange.lines.upperBound].term == term, (exchange.lines.upperBound...settled).allSatisfy({ history[$0].term == term }),
-      // A node that knows the term's leader need not vote, and one that disagrees about the membership may have other reasons.
-      elections[term]?.position ?? .max > exchange.reply.position, replay.events.isTotallyOrdered || elections[term] == nil,
-      isVoter(node, for: node, exchange), isVoter(candidate, for: node, exchange), isCampaigning(exchange.request),
-      let theirs = end(ofCandidate: exchange.request)
-    else { return }
-    let ends: [LogEnd] = exchange.lines.compactMap { replay.end(of: history[$0].log) }
-    guard ends.count == exchange.lines.count, let own = ends.max(), own <= theirs, let vote = history[exchange.lines.upperBound].vote else {
+    guard exchange.reply.details.granted == false, let settled = exchange.settled, isOpenElection(exchange) else { return }
+    let history = replay[exchange.node]
+    let staysInTerm = (exchange.replyLine...settled).allSatisfy { history[$0].term == exchange.term }
+    guard staysInTerm, let vote = history[exchange.replyLine].vote else { return }
+    guard let theirs = end(ofCandidate: exchange.request), let own = end(ofVoter: exchange), own <= theirs else { return }
+    if case .node(let other) = vote, other != exchange.request.from {
+      if history[settled].role != .candidate { checkVoteIsCurrent(exchange, votedFor: other, &findings) }
       return
     }
-    let isNewTerm: Bool = history[exchange.lines.lowerBound].term ?? term < term
-    let hasRecovered: Bool = lastTermWon >= term || (!isNewTerm && lastTerm < term + 2)
-    if case .node(let other) = vote, other != candidate {
-      guard history[settled].role != .candidate, let kept = origins.lineKeepingVote(of: node, in: term) else { return }
-      let certainty: Finding.Certainty = findings.certainty(ofDelay: hasRecovered ? .temporary : .lasting)
-      return findings.add(.clearVote, certainty, at: history.lines[kept].position, node: node) {
-        "\(replay.subject(node)) entered term \(term) and kept its vote for \(other == node ? "itself" : replay.name(other)) from an earlier "
-          + "term. It then refused to vote for \(replay.name(candidate)) (\(replay.place(exchange.reply.position)))."
-      }
-    }
-    guard (exchange.lines.lowerBound...settled).allSatisfy({ history[$0].term != term || history[$0].role ?? .follower == .follower }),
-      vote == .nobody || isNewTerm
-    else { return }
-    let sinceLeader: Int? = heard.flatMap { replay.milliseconds(from: history.lines[$0].position, to: exchange.reply.position) }
-    let delay: Findings.Delay =
-      sinceLeader ?? .max < Self.leaseMilliseconds ? .excusable : !hasRecovered ? .lasting : isNewTerm ? .temporary : .excusable
-    findings.add(.grantVote, findings.certainty(ofDelay: delay), at: exchange.reply.position, node: node) {
-      let logs: String =
-        own == theirs
-        ? "their logs are equally up to date"
-        : "the candidate's log, which \(theirs.text), is more up to date than its own, which \(own.text)"
-      return "\(replay.subject(node)) refused to vote for \(replay.name(candidate)) in term \(term), although it had not voted for another "
-        + "node, and \(logs)."
+    let linesInTerm = (exchange.requestLine...settled).filter { history[$0].term == exchange.term }
+    guard linesInTerm.allSatisfy({ history[$0].role.mayBe(.follower) }) else { return }
+    // A node that has already voted for this candidate may refuse a repeated request.
+    guard vote == .nobody || bringsNewTerm(exchange) else { return }
+    let certainty = findings.certainty(ofDelay: delay(causedBy: exchange, heard: heard))
+    findings.add(.grantVote, certainty, at: exchange.reply.position, node: exchange.node) {
+      var logs = "their logs are equally up to date"
+      if own != theirs { logs = "the candidate's log, which \(theirs.text), is more up to date than its own, which \(own.text)" }
+      return "\(replay.subject(exchange.node)) refused to vote for \(replay.name(exchange.request.from)) in term \(exchange.term), "
+        + "although it had not voted for another node, and \(logs)."
     }
   }
 
-  private func isVoter(_ member: Node, for node: Node, _ exchange: Exchange) -> Bool {
-    replay.membership(of: replay[node][exchange.lines.lowerBound])?.value.voters.contains(member) == true
+  /// Whether the request is for a real vote between two voters, in a term that has no leader yet.
+  private func isOpenElection(_ exchange: Exchange) -> Bool {
+    guard !replay.hasHiddenPreVotes, isCampaigning(exchange.request) else { return false }
+    if let election = elections[exchange.term] {
+      guard replay.events.isTotallyOrdered, election.position > exchange.reply.position else { return false }
+    }
+    guard let voters = replay.membership(of: replay[exchange.node][exchange.requestLine])?.value.voters else { return false }
+    return voters.contains(exchange.node) && voters.contains(exchange.request.from)
+  }
+
+  /// Reports a refusal that rests on a vote from an earlier term.
+  private func checkVoteIsCurrent(_ exchange: Exchange, votedFor other: Node, _ findings: inout Findings) {
+    let node = exchange.node
+    guard let kept = origins.lineKeepingVote(of: node, in: exchange.term) else { return }
+    let certainty = findings.certainty(ofDelay: isStuck(after: exchange) ? .lasting : .temporary)
+    findings.add(.clearVote, certainty, at: replay[node].lines[kept].position, node: node) {
+      "\(replay.subject(node)) entered term \(exchange.term) and kept its vote for \(replay.name(other, seenBy: node)) from an earlier "
+        + "term. It then refused to vote for \(replay.name(exchange.request.from)) (\(replay.place(exchange.reply.position)))."
+    }
+  }
+
+  private func delay(causedBy refusal: Exchange, heard: Int?) -> Findings.Delay {
+    if let heard {
+      let sinceLeader = replay.milliseconds(from: replay[refusal.node].lines[heard].position, to: refusal.reply.position)
+      if sinceLeader.isBelow(Self.leaseMilliseconds) { return .excusable }
+    }
+    if isStuck(after: refusal) { return .lasting }
+    return bringsNewTerm(refusal) ? .temporary : .excusable
+  }
+
+  /// Whether no leader follows. If the voter was already in the term, it may have had a reason, so more terms must fail too.
+  private func isStuck(after refusal: Exchange) -> Bool {
+    guard lastTermWon < refusal.term else { return false }
+    return bringsNewTerm(refusal) || lastTerm >= refusal.term + Self.stuckTerms
+  }
+
+  private func bringsNewTerm(_ exchange: Exchange) -> Bool { replay[exchange.node][exchange.requestLine].term.isBelow(exchange.term) }
+
+  /// The most up-to-date log that the voter had during the exchange, or nil if any is unknown.
+  private func end(ofVoter exchange: Exchange) -> LogEnd? {
+    let ends = exchange.lines.compactMap { replay.end(of: replay[exchange.node][$0].log) }
+    return ends.count == exchange.lines.count ? ends.max() : nil
   }
 
   /// Whether the sender is in the request's term. If not, the request is a pre-vote that has no type of its own.
   private func isCampaigning(_ request: TraceMessage) -> Bool {
-    replay.state(of: request.from, before: request.position).term ?? .max >= request.details.term ?? 0
+    replay.state(of: request.from, before: request.position).term.mayBeAtLeast(request.details.term ?? 0)
   }
 
   /// The lesser of what the request says about the candidate's log and what that log was.

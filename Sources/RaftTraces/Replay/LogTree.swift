@@ -50,6 +50,18 @@ struct LogTree: Sendable {
 
   func entry(at index: Int, in log: NodeLog) -> TraceEntry? { cell(at: index, in: log).map(entry) }
 
+  func term(at index: Int, in log: NodeLog) -> Int? { entry(at: index, in: log)?.term }
+
+  /// Whether the log is known to end before the index, or to have a different entry there.
+  func log(_ log: NodeLog, lacks expected: TraceEntry, at index: Int, comparingTerms: Bool = true) -> Bool {
+    guard let actual = entry(at: index, in: log) else { return self.log(log, lacks: index) }
+    return actual.differs(from: expected, comparingTerms: comparingTerms)
+  }
+
+  func firstIndex(of value: Symbol, from first: Int, to last: Int, in log: NodeLog) -> Int? {
+    cells(from: first, to: last, in: log).first { entry(of: $0).value == value }.map(index)
+  }
+
   /// Returns references to the log's known entries with indexes from `first` to `last`, in ascending order.
   func cells(from first: Int, to last: Int, in log: NodeLog) -> [Cell] {
     guard let tip = log.tip, var cell = cell(at: min(last, index(of: tip)), in: log) else { return [] }

@@ -22,6 +22,15 @@ struct TraceMessage: Sendable {
   /// Whether only a leader sends this kind of message.
   var isFromLeader: Bool { isAppend || kind == .snapshot }
   var isPreVote: Bool { kind == .preVote || kind == .preVoteResponse }
+  var isReply: Bool { kind?.isResponse == true }
+  var isReplyToLeader: Bool { kind == .appendResponse || kind == .heartbeatResponse }
+  var isGrant: Bool { kind == .voteResponse && details.granted == true }
+  var hasEntries: Bool { details.entryCount.isAbove(0) }
+  /// Whether a `receive` event can be matched to this message and no other.
+  var isIdentifiable: Bool { report.id != nil && !isAmbiguous }
+
+  /// Whether the message is known to be from an earlier term than the receiver's.
+  func isStale(for receiver: NodeState) -> Bool { details.term.isBelow(receiver.term ?? 0) }
 }
 
 /// The messages of a run, with each receive matched to its send.

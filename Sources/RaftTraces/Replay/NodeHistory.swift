@@ -19,6 +19,9 @@ struct NodeState: Sendable {
   var membership: Int32?
   /// Increases whenever the state becomes unknown: at a restart, and after a damaged line.
   var incarnation: Int32 = 0
+
+  /// Whether nothing that is known rules out that the node is running and leads this term.
+  func mayLead(_ term: Int) -> Bool { !isDown && role.mayBe(.leader) && self.term.mayBe(term) }
 }
 
 /// One event of a node, with the state after it.
@@ -36,6 +39,8 @@ struct NodeLine: Sendable {
   /// Whether the event sends a reply.
   var isReply: Bool = false
 
+  /// Whether the event sends a message other than a reply.
+  var isRequest: Bool { kind == .send && !isReply }
   var isOutput: Bool { kind == .send || kind == .apply }
 }
 
@@ -93,6 +98,12 @@ struct NodeHistory: Sendable {
   init(name: String, reported: Reported) { (self.name, self.reported) = (name, reported) }
 
   subscript(line: Int) -> NodeState { lines[line].state }
+
+  /// Whether the node prints nothing, and is known only from what others say.
+  var isSilent: Bool { lines.count == 1 }
+
+  /// Whether the node prints these kinds of events, and no damaged line may have hidden one.
+  func reportsEvery(_ kinds: Reported) -> Bool { reported.contains(kinds) && !reported.contains(.gap) }
 
   /// Returns the index of this node's last line at or before the given trace position.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }

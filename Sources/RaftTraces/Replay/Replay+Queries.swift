@@ -21,6 +21,9 @@ extension Replay {
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
   }
 
+  /// The node's state at the last line that may belong to the step in which it printed `line`.
+  func stateAfterStep(of node: Node, at line: Int) -> NodeState { self[node][window(of: node, from: line).lines.upperBound] }
+
   /// Like ``window(of:from:)``, but does not assume that the node's step ends when it sends a message without a term. The node may still
   /// print a new term after sending such a message.
   func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
@@ -33,6 +36,35 @@ extension Replay {
   }
 
   func message(_ node: Node, at line: Int) -> TraceMessage? { messages.message(at: nodes[Int(node)].lines[line].position) }
+
+  /// The message that the node last received before a line, if that was recently and the message is known.
+  func lastReceived(by node: Node, before line: Int) -> TraceMessage? {
+    self[node].nearest(.receive, from: line, direction: -1).flatMap { message(node, at: $0) }
+  }
+
+  /// Whether the line receives a snapshot, or a message of unknown kind.
+  func mayReceiveSnapshot(_ line: NodeLine) -> Bool {
+    guard line.kind == .receive else { return false }
+    let kind = messages.message(at: line.position)?.kind
+    return kind.mayBe(.snapshot)
+  }
+
+  func appliesSnapshot(_ line: NodeLine) -> Bool {
+    guard line.kind == .apply, case .applySnapshot = events[Int(line.position)].body else { return false }
+    return true
+  }
+
+  /// Whether the trace has every change of every commit index.
+  var reportsEveryCommit: Bool { !reported.contains(.gap) && nodes.allSatisfy { $0.reported.contains(.commit) || $0.isSilent } }
+
+  /// The highest index that any log ever reaches. It takes a pass over the whole run.
+  var highestLastIndex: Int {
+    var highest = 0
+    for history in nodes {
+      for line in history.lines { highest = max(highest, logs.lastIndex(of: line.state.log) ?? 0) }
+    }
+    return highest
+  }
 
   /// A node's state just before a position in the run.
   func state(of node: Node, before position: Int32) -> NodeState { self[node][self[node].line(at: Int(position) - 1)] }
@@ -50,6 +82,9 @@ extension Replay {
 
   /// The term of the request that a reply answers. Many programs fill in a reply's own term before they adopt the request's, or not at all.
   func term(answeredBy reply: TraceMessage) -> Int? { messages.request(of: reply)?.details.term ?? reply.details.term }
+
+  /// Whether the request that a reply answers may have been sent at or after a position.
+  func reply(_ reply: TraceMessage, mayAnswerFrom position: Int32) -> Bool { (messages.request(of: reply) ?? reply).position >= position }
 
   /// The term of a voter that grants its vote with an older term in the reply, if its state shows that the vote belongs to its new term.
   func staleTerm(of grant: TraceMessage) -> Int? {

@@ -7,6 +7,9 @@ extension Replay {
     return Int64(name) == nil ? name : "node \(name)"
   }
 
+  /// A node's name in a sentence whose subject may be the same node.
+  func name(_ node: Node, seenBy subject: Node) -> String { node == subject ? "itself" : name(node) }
+
   /// A node's name at the start of a sentence: `Node 2`. Names that are not numbers keep their case.
   func subject(_ node: Node) -> String { Int64(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
 
@@ -29,6 +32,8 @@ extension Replay {
 
   /// Formats a range of log indexes, such as `entry 5` or `entries 5 to 7`.
   static func entries(_ first: Int, _ last: Int) -> String { first >= last ? "entry \(first)" : "entries \(first) to \(last)" }
+
+  static func entries(count: Int) -> String { count == 1 ? "1 entry" : "\(count) entries" }
 
   static func shortened(_ text: String, to length: Int = valueLength) -> String {
     let scalars: [Unicode.Scalar] = Array(text.unicodeScalars.prefix(length + 1))

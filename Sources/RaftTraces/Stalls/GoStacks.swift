@@ -11,40 +11,64 @@ struct GoStacks {
     let isTester: Bool
   }
 
-  private static let linesMax: Int = 20_000
+  private struct Goroutine {
+    /// What it is doing, such as `chan send, 2 minutes`.
+    var state: String = ""
+    /// The innermost frame comes first.
+    var frames: [Frame] = []
+  }
+
+  /// A timeout prints every goroutine. In any other panic, only the first matters.
+  private static let timeoutLinesMax: Int = 20_000
+  private static let panicLinesMax: Int = 200
+  private static let lineBytesMax: Int = 400
+  private static let unblockedStates: [String] = ["running", "runnable", "sleep"]
   private static let libraries: [String] = ["runtime/", "testing/", "reflect/", "sync/", "time/", "lab_trace.go"]
   private static let testerFiles: [String] = ["_test.go", "/config.go", "/test.go", "/server.go"]
 
-  private var goroutines: [(state: String, frames: [Frame])] = []
+  private var goroutines: [Goroutine] = []
   private let isTimeout: Bool
 
   /// Returns nil unless the run's test ended in a panic.
   init?(_ events: RunEvents) {
-    let source: ParsedTrace = events.source
-    guard let start = events.result.failure.map({ Int($0) }), source.text(of: source.events[start].line).includes("panic: ") else {
-      return nil
-    }
-    isTimeout = source.text(of: source.events[start].line).includes("timed out")
+    guard let failure = events.result.failure else { return nil }
+    let source = events.source
+    let headline = source.text(of: source.events[Int(failure)].line)
+    guard headline.includes("panic: ") else { return nil }
+    isTimeout = headline.includes("timed out")
+    let linesMax = isTimeout ? Self.timeoutLinesMax : Self.panicLinesMax
+    // A frame takes two lines: the call, and then its location after a tab.
     var call: ArraySlice<UInt8> = []
-    for index in start..<min(start + (isTimeout ? Self.linesMax : 200), source.events.count) where source.events[index].node == nil {
-      let text: ArraySlice<UInt8> = source.text(of: source.events[index].line).prefix(400)
-      if let header = text.firstPosition(of: Array("goroutine ".utf8)), text.last == UInt8(ascii: ":") {
-        goroutines.append((Self.text(text[header...].drop { $0 != UInt8(ascii: "[") }.dropFirst().dropLast(2)), []))
-      } else if let tab = text.lastIndex(of: 0x09), text.includes(".go:") {
-        if goroutines.isEmpty { goroutines.append(("", [])) }
-        if !call.includes("created by ") { goroutines[goroutines.count - 1].frames.append(Self.frame(call, at: text[(tab + 1)...])) }
+    for event in source.events[Int(failure)...].prefix(linesMax) where event.node == nil {
+      let text = source.text(of: event.line).prefix(Self.lineBytesMax)
+      if let state = Self.goroutineState(inHeader: text) {
+        goroutines.append(Goroutine(state: state))
+      } else if let tab = text.lastIndex(of: UInt8(ascii: "\t")), text.includes(".go:") {
+        if goroutines.isEmpty { goroutines.append(Goroutine()) }
+        if call.includes("created by ") { continue }
+        goroutines[goroutines.count - 1].frames.append(Self.frame(call, at: text[(tab + 1)...]))
       } else {
         call = text
       }
     }
   }
 
+  /// Returns `running` for the line `goroutine 7 [running]:`, and nil for a line of another kind.
+  private static func goroutineState(inHeader line: ArraySlice<UInt8>) -> String? {
+    guard let start = line.firstPosition(of: Array("goroutine ".utf8)), line.last == UInt8(ascii: ":") else { return nil }
+    let bracketed = line[start...].drop { $0 != UInt8(ascii: "[") }
+    return text(bracketed.dropFirst().dropLast("]:".utf8.count))
+  }
+
+  /// Parses a call such as `raft.(*Raft).Start(0x1)`, and a location such as `/src/raft.go:343 +0x1d`.
   private static func frame(_ call: ArraySlice<UInt8>, at location: ArraySlice<UInt8>) -> Frame {
-    let path: [UInt8] = [UInt8(ascii: "/")] + location.prefix { $0 != 0x20 }
-    let name: ArraySlice<UInt8> = call[..<(call.lastIndex(of: UInt8(ascii: "(")) ?? call.endIndex)]
-    return Frame(
-      function: text(name.split(separator: UInt8(ascii: ".")).last ?? []), place: text(path.split(separator: UInt8(ascii: "/")).last ?? []),
-      isLibrary: libraries.contains { path.includes("/" + $0) }, isTester: testerFiles.contains(where: path.includes))
+    let arguments = call.lastIndex(of: UInt8(ascii: "(")) ?? call.endIndex
+    let function = call[..<arguments].split(separator: UInt8(ascii: ".")).last ?? []
+    let path: [UInt8] = [UInt8(ascii: "/")] + location.prefix { $0 != UInt8(ascii: " ") }
+    let place = path.split(separator: UInt8(ascii: "/")).last ?? []
+    let isLibrary = libraries.contains { path.includes("/" + $0) }
+    let isTester = testerFiles.contains(where: path.includes)
+    return Frame(function: text(function), place: text(place), isLibrary: isLibrary, isTester: isTester)
   }
 
   private static func text(_ bytes: ArraySlice<UInt8>) -> String { Replay.shortened(String(decoding: bytes, as: UTF8.self)) }
@@ -55,12 +79,13 @@ struct GoStacks {
   /// The function of the traced program in which a test that timed out has been waiting.
   var blockedCall: (function: String, place: String, state: String)? {
     guard isTimeout else { return nil }
-    for (state, frames) in goroutines where !["running", "runnable", "sleep"].contains(state) {
-      let own: [Frame] = Array(frames.filter { !$0.isLibrary }.prefix { !$0.isTester })
-      guard frames.contains(where: { $0.function == "tRunner" }), let inner = own.first, let outer = own.last,
-        !Array(inner.place.utf8).includes("labrpc"), !Array(inner.place.utf8).includes("_testmain")
-      else { continue }
-      return (outer.function, inner.place, state)
+    for goroutine in goroutines where !Self.unblockedStates.contains(goroutine.state) {
+      let runsTest = goroutine.frames.contains { $0.function == "tRunner" }
+      let programFrames = goroutine.frames.filter { !$0.isLibrary }.prefix { !$0.isTester }
+      guard runsTest, let inner = programFrames.first, let outer = programFrames.last else { continue }
+      let place = Array(inner.place.utf8)
+      if place.includes("labrpc") || place.includes("_testmain") { continue }
+      return (outer.function, inner.place, goroutine.state)
     }
     return nil
   }

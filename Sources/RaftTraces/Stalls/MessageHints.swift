@@ -2,68 +2,103 @@ import Raft
 
 /// Suggests causes for a failed test from the contents and the number of its messages.
 struct MessageHints {
-  private let stall: Stall
-  private let replay: Replay
+  /// What makes two appends repeats of each other.
+  private struct AppendKey: Hashable {
+    let to: Node
+    let term: Int
+    let prevIndex: Int
+    let hasEntries: Bool
+  }
 
-  init(_ stall: Stall) { (self.stall, replay) = (stall, stall.replay) }
+  private struct Repeats {
+    let first: TraceMessage
+    var lastPosition: Int32 = 0
+    var count: Int = 0
+  }
+
+  let stall: Stall
+  private var replay: Replay { stall.replay }
 
   func run(_ findings: inout Findings) {
     guard stall.hasFailed else { return }
-    findWrongRequest(&findings)
-    if stall.failure(mentions: "toomanyrpc") { findFlood(&findings) }
+    findings.add(firstWrongRequest())
+    if stall.failure(mentions: "toomanyrpc") { findings.add(mostRepeatedAppend()) }
   }
 
   /// Finds a request whose index and term are not those of the sender's log.
-  private func findWrongRequest(_ findings: inout Findings) {
-    let longestLog: Int = replay.nodes.map { $0.lines.reduce(0) { max($0, replay.logs.lastIndex(of: $1.state.log) ?? 0) } }.max() ?? 0
-    for message in replay.messages.messages where message.position < replay.end && (message.kind == .vote || message.kind == .append) {
-      let (state, details): (NodeState, SendReport.Details) = (replay.state(of: message.from, before: message.position), message.details)
-      guard state.term == details.term, let end = replay.end(of: state.log) else { continue }
-      if message.kind == .vote, state.role == .candidate, let index = details.lastIndex, let term = details.lastTerm,
-        end.index > 0, term != end.term || index < end.index - 1
-      {
-        return findings.add(.describeLog, .hint, at: message.position, node: message.from) {
-          "\(replay.subject(message.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
-        }
+  private func firstWrongRequest() -> Hint? {
+    let longestLog = replay.highestLastIndex
+    for message in replay.messages.messages where message.position < replay.end {
+      guard message.kind == .vote || message.kind == .append else { continue }
+      let sender = replay.state(of: message.from, before: message.position)
+      guard sender.term == message.details.term, let end = replay.end(of: sender.log) else { continue }
+      if message.kind == .vote && sender.role == .candidate {
+        if let hint = wrongLastEntry(in: message, senderEnd: end) { return hint }
+      } else if message.kind == .append && sender.role == .leader {
+        if let hint = tooManyEntries(in: message, senderEnd: end, longestLog: longestLog) { return hint }
+        if let hint = wrongPreviousEntry(in: message, senderLog: sender.log, senderEnd: end) { return hint }
       }
-      if message.kind == .append, state.role == .leader, let index = details.prevIndex, let count = details.entryCount,
-        index <= end.index, index + count > end.index,
-        // The leader may print its entries only after it has sent them.
-        replay.isInOrder || index + count > longestLog
-      {
-        return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
-          "\(replay.subject(message.from)) sent \(count) \(count == 1 ? "entry" : "entries") after index \(index), but its log \(end.text)."
-        }
-      }
-      guard message.kind == .append, state.role == .leader, replay.log(state.log, matches: message) == false, let index = details.prevIndex,
-        replay.isInOrder || index <= end.index
-      else { continue }
-      return findings.add(.describeLog, .hint, at: message.position, node: message.from, index: index) {
-        let own: String = replay.logs.entry(at: index, in: state.log)?.term.map { "that entry is from term \($0)" } ?? "its log \(end.text)"
-        return "\(replay.subject(message.from)) sent an append with prevIndex \(index) and prevTerm \(details.prevTerm ?? 0), but \(own)."
-      }
+    }
+    return nil
+  }
+
+  private func wrongLastEntry(in request: TraceMessage, senderEnd end: LogEnd) -> Hint? {
+    guard let index = request.details.lastIndex, let term = request.details.lastTerm, end.index > 0 else { return nil }
+    // An index that is one too low may just count from 0.
+    guard term != end.term || index < end.index - 1 else { return nil }
+    return Hint(.describeLog, at: request.position, node: request.from) {
+      "\(replay.subject(request.from)) asked for a vote with last index \(index) and last term \(term), but its log \(end.text)."
+    }
+  }
+
+  private func tooManyEntries(in append: TraceMessage, senderEnd end: LogEnd, longestLog: Int) -> Hint? {
+    guard let index = append.details.prevIndex, let count = append.details.entryCount else { return nil }
+    guard index <= end.index, index + count > end.index else { return nil }
+    // The leader may print its entries only after it has sent them.
+    guard replay.isInOrder || index + count > longestLog else { return nil }
+    return Hint(.describeLog, at: append.position, node: append.from, index: index) {
+      "\(replay.subject(append.from)) sent \(Replay.entries(count: count)) after index \(index), but its log \(end.text)."
+    }
+  }
+
+  private func wrongPreviousEntry(in append: TraceMessage, senderLog log: NodeLog, senderEnd end: LogEnd) -> Hint? {
+    guard let index = append.details.prevIndex, replay.log(log, matches: append) == false else { return nil }
+    guard replay.isInOrder || index <= end.index else { return nil }
+    var actual = "its log \(end.text)"
+    if let term = replay.logs.term(at: index, in: log) { actual = "that entry is from term \(term)" }
+    return Hint(.describeLog, at: append.position, node: append.from, index: index) {
+      "\(replay.subject(append.from)) sent an append with prevIndex \(index) and prevTerm \(append.details.prevTerm ?? 0), but \(actual)."
     }
   }
 
   /// Says what the leader sends most of, when a test counts messages or their bytes.
-  private func findFlood(_ findings: inout Findings) {
-    var counts: [[Int]: (count: Int, first: TraceMessage, last: Int32)] = [:]
-    for message in replay.messages.messages.suffix(20_000) where message.isAppend && message.position < replay.end {
-      let key: [Int] = [
-        Int(message.to), message.details.term ?? 0, message.details.prevIndex ?? 0, min(message.details.entryCount ?? 0, 1),
-      ]
-      counts[key] = ((counts[key]?.count ?? 0) + 1, counts[key]?.first ?? message, message.position)
+  private func mostRepeatedAppend() -> Hint? {
+    var repeated = repeatedAppends()
+    if stall.failure(mentions: "bytes") { repeated.removeAll { !$0.first.hasEntries } }
+    let highestCount = repeated.map { $0.count }.max()
+    let mostRepeated = repeated.filter { $0.count == highestCount }
+    guard let worst = mostRepeated.min(by: { $0.lastPosition < $1.lastPosition }) else { return nil }
+    let append = worst.first
+    let firstIndex = (append.details.prevIndex ?? 0) + 1
+    let contents = append.hasEntries ? "entry \(firstIndex)" : "the same heartbeat"
+    let duration = replay.milliseconds(from: append.position, to: worst.lastPosition).map { " within \($0) ms" } ?? ""
+    return Hint(.heartbeats, at: append.position, node: append.from) {
+      "\(replay.subject(append.from)) sent \(contents) to \(replay.name(append.to)) \(worst.count) times\(duration). "
+        + "It may send too often for the test."
     }
-    let countsBytes: Bool = stall.failure(mentions: "bytes")
-    let repeated: [(count: Int, first: TraceMessage, last: Int32)] = counts.values.filter {
-      $0.count > 1 && (!countsBytes || $0.first.details.entryCount ?? 0 > 0)
+  }
+
+  /// The recent appends that were sent more than once, in no particular order.
+  private func repeatedAppends() -> [Repeats] {
+    var groups: [AppendKey: Repeats] = [:]
+    for message in replay.messages.messages.suffix(Stall.recentEventsMax) where message.isAppend && message.position < replay.end {
+      let details = message.details
+      let key = AppendKey(to: message.to, term: details.term ?? 0, prevIndex: details.prevIndex ?? 0, hasEntries: message.hasEntries)
+      var repeats = groups[key] ?? Repeats(first: message)
+      repeats.count += 1
+      repeats.lastPosition = message.position
+      groups[key] = repeats
     }
-    guard let (count, first, last) = repeated.max(by: { ($0.count, $1.last) < ($1.count, $0.last) }) else { return }
-    findings.add(.heartbeats, .hint, at: first.position, node: first.from) {
-      let what: String = first.details.entryCount ?? 0 > 0 ? "entry \((first.details.prevIndex ?? 0) + 1)" : "the same heartbeat"
-      let duration: String = replay.milliseconds(from: first.position, to: last).map { " within \($0) ms" } ?? ""
-      return
-        "\(replay.subject(first.from)) sent \(what) to \(replay.name(first.to)) \(count) times\(duration). It may send too often for the test."
-    }
+    return groups.values.filter { $0.count > 1 }
   }
 }

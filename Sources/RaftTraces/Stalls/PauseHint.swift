@@ -2,47 +2,77 @@ import Raft
 
 /// Finds an election that began because the whole program stood still, as it does on an overloaded machine.
 struct PauseHint {
-  private let stall: Stall
-  private let replay: Replay
+  private struct Silence {
+    /// The position of the first event after it.
+    let end: Int32
+    let milliseconds: Int
+  }
 
-  init(_ stall: Stall) { (self.stall, replay) = (stall, stall.replay) }
+  /// After a pause, every overdue timer fires within this time, or within this many events.
+  private static let wakingMilliseconds: Int = 50
+  private static let wakingEvents: Int32 = 8
+  /// How far to look before a campaign for the pause, and after the pause for the leader's heartbeat.
+  private static let eventsBeforeMax: Int32 = 32
+  private static let eventsAfterMax: Int = 64
+  /// The heartbeat interval is estimated from the last messages. It needs a few gaps, not counting those within a burst.
+  private static let sampledMessagesMax: Int = 5000
+  private static let sampledGapsMin: Int = 4
+  private static let burstMilliseconds: Int = 5
+
+  let stall: Stall
+  private var replay: Replay { stall.replay }
 
   func run(_ findings: inout Findings) {
     guard stall.needsStableLeader, let interval = heartbeatInterval else { return }
-    for campaign in stall.recentCampaigns.suffix(200).reversed() where stall.milliseconds(since: campaign.position) ?? .max < 3000 {
-      guard let (end, length) = longestSilence(before: campaign.position), length > max(2 * interval, 150),
-        let leader = stall.elections[campaign.term - 1], leader.position < end,
-        // A leader that is merely blocked does not wake up together with its followers.
-        (end..<min(end + 64, replay.end)).contains(where: { (position: Int32) -> Bool in
-          guard let message = replay.messages.message(at: position), message.position == position else { return false }
-          return message.isAppend && message.from == leader.node && message.details.term == leader.term
-            && (position < end + 8 || replay.milliseconds(from: end, to: position) ?? .max < 50)
-        })
-      else { continue }
-      return findings.add(.pause, .hint, at: end, node: campaign.node) {
-        "No node did anything for \(length) ms before this, although leaders send about every \(interval) ms. "
-          + "\(replay.subject(campaign.node)) then started an election in term \(campaign.term). The machine may be overloaded."
-      }
+    for campaign in stall.recentCampaigns.reversed() where stall.endsSoon(after: campaign.position) {
+      if let hint = pause(before: campaign, heartbeatInterval: interval) { return findings.add(hint) }
     }
   }
 
+  private func pause(before campaign: Campaign, heartbeatInterval interval: Int) -> Hint? {
+    let ordinarySilenceMax = max(2 * interval, ElectionTimeout.shortestMilliseconds)
+    guard let silence = longestSilence(before: campaign.position), silence.milliseconds > ordinarySilenceMax else { return nil }
+    guard let leader = stall.elections[campaign.term - 1], leader.position < silence.end else { return nil }
+    // A leader that is merely blocked does not wake up together with its followers.
+    guard sendsAppend(leader, justAfter: silence) else { return nil }
+    return Hint(.pause, at: silence.end, node: campaign.node) {
+      "No node did anything for \(silence.milliseconds) ms before this, although leaders send about every \(interval) ms. "
+        + "\(replay.subject(campaign.node)) then started an election in term \(campaign.term). The machine may be overloaded."
+    }
+  }
+
+  private func sendsAppend(_ leader: Elections.Election, justAfter silence: Silence) -> Bool {
+    for position in (silence.end..<replay.end).prefix(Self.eventsAfterMax) {
+      guard let message = replay.messages.message(at: position), message.position == position else { continue }
+      guard message.isAppend, message.from == leader.node, message.details.term == leader.term else { continue }
+      if position < silence.end + Self.wakingEvents { return true }
+      if replay.milliseconds(from: silence.end, to: position).isBelow(Self.wakingMilliseconds) { return true }
+    }
+    return false
+  }
+
   /// The longest time without an event that ends at the position or just before it.
-  private func longestSilence(before position: Int32) -> (end: Int32, length: Int)? {
-    let timed: [Int32] = (max(position - 32, 0)...position).filter { replay.events[Int($0)].time != nil }
-    var longest: (end: Int32, length: Int)?
-    for (start, end) in zip(timed, timed.dropFirst()) where replay.milliseconds(from: end, to: position) ?? .max < 50 {
-      if let length = replay.milliseconds(from: start, to: end), length > longest?.length ?? 0 { longest = (end, length) }
+  private func longestSilence(before position: Int32) -> Silence? {
+    let first = max(position - Self.eventsBeforeMax, 0)
+    let timed = (first...position).filter { replay.events[Int($0)].time != nil }
+    var longest: Silence?
+    for (start, end) in zip(timed, timed.dropFirst()) {
+      guard replay.milliseconds(from: end, to: position).isBelow(Self.wakingMilliseconds) else { continue }
+      guard let length = replay.milliseconds(from: start, to: end), length > (longest?.milliseconds ?? 0) else { continue }
+      longest = Silence(end: end, milliseconds: length)
     }
     return longest
   }
 
   /// The median time between a leader's heartbeats, in milliseconds.
   private var heartbeatInterval: Int? {
-    var (latest, gaps): ([[Int]: Int32], [Int]) = ([:], [])
-    for message in replay.messages.messages.suffix(5000) where message.isAppend && message.details.entryCount ?? 0 == 0 {
-      let previous: Int32? = latest.updateValue(message.position, forKey: [Int(message.from), Int(message.to), message.details.term ?? 0])
-      if let gap = previous.flatMap({ replay.milliseconds(from: $0, to: message.position) }), gap > 5 { gaps.append(gap) }
+    var latest: [Route: Int32] = [:]
+    var gaps: [Int] = []
+    for message in replay.messages.messages.suffix(Self.sampledMessagesMax) where message.isAppend && !message.hasEntries {
+      guard let previous = latest.updateValue(message.position, forKey: Route(of: message)) else { continue }
+      if let gap = replay.milliseconds(from: previous, to: message.position), gap > Self.burstMilliseconds { gaps.append(gap) }
     }
-    return gaps.count < 4 ? nil : gaps.sorted()[gaps.count / 2]
+    guard gaps.count >= Self.sampledGapsMin else { return nil }
+    return gaps.sorted()[gaps.count / 2]
   }
 }

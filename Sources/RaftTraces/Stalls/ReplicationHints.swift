@@ -1,228 +1,213 @@
 import Raft
 
-/// Suggests why entries are not replicated, committed or applied at the end of a run.
+/// Suggests why entries are not replicated or committed at the end of a run.
 struct ReplicationHints {
   /// An append or snapshot of the last leader, and the reply that the leader received.
   private struct Round {
     let request: TraceMessage
     let reply: TraceMessage
+    /// The position at which the reply arrived.
     let end: Int32
+
+    var isAccepted: Bool { reply.details.success == true }
+    var isRejected: Bool { reply.details.success == false }
   }
 
-  private let stall: Stall
-  private let replay: Replay
-  /// How many round trips must pass without progress.
-  private let patience: Int
+  /// How a leader lowered its prevIndex for one follower.
+  private struct BackUp {
+    let first: TraceMessage
+    let firstIndex: Int
+    var lowestIndex: Int
+    /// How often it went down by exactly one.
+    var singleSteps: Int = 0
+  }
 
-  init(_ stall: Stall) { (self.stall, replay, patience) = (stall, stall.replay, stall.hasFailed ? 3 : 7) }
+  /// A leader commits well within this time of the reply that completes a majority.
+  private static let commitMilliseconds: Int = 500
+  /// Round trips within a shorter time may all have been in flight together.
+  private static let idleMilliseconds: Int = 300
+  /// A repair of a log is slow if it takes this many round trips.
+  private static let slowRounds: Int = 10
+  /// How many appends it takes to show that a leader limits their size.
+  private static let sampledAppendsMin: Int = 5
+  /// How far from the end to look for a slow repair. A lab's test waits about ten seconds for one.
+  private static let backUpMilliseconds: Int = 15_000
+  private static let backUpMessagesMax: Int = 50_000
+
+  let stall: Stall
+  private var replay: Replay { stall.replay }
 
   func run(_ findings: inout Findings) {
-    for node in replay.allNodes where !stall.state(of: node).isDown {
-      findUnapplied(node, &findings)
-      findUnanswered(node, &findings)
-    }
     guard !replay.isFast else { return }
-    if stall.hasFailed { findSlowBackUp(&findings) }
-    guard let leader = stall.leader, let term = stall.state(of: leader).term, let election = stall.elections[term] else { return }
-    var rounds: [[Round]] = replay.nodes.map { _ in [] }
-    var sent: [TraceMessage?] = replay.nodes.map { _ in nil }
-    for line in replay[leader].lines[election.line...max(stall.lastLine(of: leader), election.line)].suffix(20_000) {
+    if stall.hasFailed { findings.add(slowBackUp()) }
+    guard let leader = stall.leader, let election = stall.elections[stall.state(of: leader).term] else { return }
+    let roundsByNode = rounds(of: leader, since: election)
+    findings.add(uncommittedEntry(of: leader, term: election.term, roundsByNode))
+    for follower in stall.runningNodes where follower != leader {
+      let rounds = roundsByNode[Int(follower)]
+      findings.add(laggingLog(of: follower, behind: leader, rounds))
+      if stall.hasFailed { findings.add(slowCatchUp(of: follower, behind: leader, rounds)) }
+      findings.add(laggingCommit(of: follower, behind: leader, rounds))
+    }
+  }
+
+  /// The round trips of the leader's term, for each node. A reply whose request is unknown is taken to answer the latest one.
+  private func rounds(of leader: Node, since election: Elections.Election) -> [[Round]] {
+    var rounds = [[Round]](repeating: [], count: replay.nodes.count)
+    var latestRequests: [Node: TraceMessage] = [:]
+    let lastLine = max(stall.lastLine(of: leader), election.line)
+    for line in replay[leader].lines[election.line...lastLine].suffix(Stall.recentEventsMax) {
       guard let message = replay.messages.message(at: line.position) else { continue }
-      if line.kind == .send && message.isFromLeader { sent[Int(message.to)] = message }
-      guard line.kind == .receive, message.kind == .appendResponse || message.kind == .heartbeatResponse,
-        let request = replay.messages.request(of: message) ?? sent[Int(message.from)], request.details.term ?? term == term,
-        message.details.term ?? term <= term
-      else { continue }
+      if line.kind == .send && message.isFromLeader { latestRequests[message.to] = message }
+      guard line.kind == .receive, message.isReplyToLeader else { continue }
+      guard let request = replay.messages.request(of: message) ?? latestRequests[message.from] else { continue }
+      guard request.details.term.mayBe(election.term), !message.details.term.isAbove(election.term) else { continue }
       rounds[Int(message.from)].append(Round(request: request, reply: message, end: line.position))
     }
-    findUncommitted(leader, term: term, rounds, &findings)
-    for node in replay.allNodes where node != leader && !stall.state(of: node).isDown {
-      findLaggingLog(of: node, leader, rounds[Int(node)], &findings)
-      if stall.hasFailed { findSlowCatchUp(of: node, leader, rounds[Int(node)], &findings) }
-      findLaggingCommit(of: node, leader, rounds[Int(node)], &findings)
-    }
+    return rounds
   }
 
   /// Whether a log has the leader's entry at an index. False if that is unknown.
-  private func log(_ log: NodeLog, has index: Int, of leader: NodeLog) -> Bool {
-    index <= log.snapshotIndex || replay.logs.entry(at: index, in: log)?.term ?? -1 == replay.logs.entry(at: index, in: leader)?.term ?? -2
+  private func log(_ log: NodeLog, has index: Int, of leaderLog: NodeLog) -> Bool {
+    if index <= log.snapshotIndex { return true }
+    guard let term = replay.logs.term(at: index, in: log) else { return false }
+    return term == replay.logs.term(at: index, in: leaderLog)
   }
 
-  /// The position from which a condition has held for a node until the end.
-  private func since(_ node: Node, _ condition: (NodeState) -> Bool) -> Int32 {
-    let (history, last): (NodeHistory, Int) = (replay[node], stall.lastLine(of: node))
-    return history.lines[min(((0...last).last { !condition(history[$0]) } ?? 0) + 1, last)].position
+  /// Whether round trips without progress are enough, and go back far enough, to show a stall.
+  private func showStall(_ idle: [Round]) -> Bool {
+    guard let first = idle.first, idle.count >= stall.idleRoundsMin else { return false }
+    return stall.milliseconds(since: first.end).mayBeAbove(Self.idleMilliseconds)
   }
 
-  private func findUncommitted(_ leader: Node, term: Int, _ rounds: [[Round]], _ findings: inout Findings) {
-    let state: NodeState = stall.state(of: leader)
-    guard let commit = state.commit, let voters = replay.membership(of: state)?.value,
-      let cell = replay.logs.cells(from: commit + 1, to: .max, in: state.log).first(where: { replay.logs.entry(of: $0).term == term })
-    else { return }
-    let index: Int = replay.logs.index(of: cell)
-    let acknowledged: [Int32?] = rounds.map {
-      $0.first { $0.reply.details.success == true && $0.request.details.endIndex ?? 0 >= index }?.end
-    }
-    let times: [Int32] = acknowledged.compactMap { $0 }.sorted()
-    guard let position = times.first(where: { time in voters.hasQuorum { $0 == leader || acknowledged[Int($0)] ?? .max <= time } }),
-      rounds.contains(where: { $0.count { $0.request.position > position } >= patience })
-        || (stall.hasFailed && stall.milliseconds(since: position) ?? 0 > 500)
-    else { return }
-    findings.add(.advanceCommit, .hint, at: position, node: leader, index: index) {
-      "\(replay.subject(leader)), the leader of term \(term), now knows that a majority has entry \(index), which is from that term. But its "
-        + "commit index stays at \(commit). It may update matchIndex wrongly, or not count itself."
+  /// Finds an entry of the leader's term that a majority has acknowledged, but that stays uncommitted.
+  private func uncommittedEntry(of leader: Node, term: Int, _ roundsByNode: [[Round]]) -> Hint? {
+    let state = stall.state(of: leader)
+    guard let commit = state.commit else { return nil }
+    let uncommitted = replay.logs.cells(from: commit + 1, to: .max, in: state.log)
+    guard let cell = uncommitted.first(where: { replay.logs.entry(of: $0).term == term }) else { return nil }
+    let index = replay.logs.index(of: cell)
+    guard let position = positionOfMajority(for: index, leader: leader, roundsByNode) else { return nil }
+    let laterRoundCounts = roundsByNode.map { rounds in rounds.count { $0.request.position > position } }
+    let failedMuchLater = stall.hasFailed && stall.milliseconds(since: position).isAbove(Self.commitMilliseconds)
+    guard failedMuchLater || laterRoundCounts.max().isAtLeast(stall.idleRoundsMin) else { return nil }
+    return Hint(.advanceCommit, at: position, node: leader, index: index) {
+      "\(replay.subject(leader)), the leader of term \(term), now knows that a majority has entry \(index), which is from that term. "
+        + "But its commit index stays at \(commit). It may update matchIndex wrongly, or not count itself."
     }
   }
 
-  private func findLaggingLog(of node: Node, _ leader: Node, _ rounds: [Round], _ findings: inout Findings) {
-    let (own, full): (NodeLog, NodeLog) = (stall.state(of: node).log, stall.state(of: leader).log)
-    guard let ownEnd = replay.end(of: own), let fullEnd = replay.end(of: full), fullEnd.index > 0, !log(own, has: fullEnd.index, of: full)
-    else {
-      return
+  /// The position at which the leader received the acknowledgement that completed a majority for an index.
+  private func positionOfMajority(for index: Int, leader: Node, _ roundsByNode: [[Round]]) -> Int32? {
+    guard let membership = replay.membership(of: stall.state(of: leader))?.value else { return nil }
+    let acknowledgements = roundsByNode.compactMap { rounds in
+      rounds.first { $0.isAccepted && $0.request.details.endIndex.isAtLeast(index) }
     }
-    let missing: Int = min(ownEnd.index + 1, fullEnd.index)
-    let start: Int32 = max(since(node) { $0.log.tip == own.tip }, since(leader) { !replay.logs.log($0.log, lacks: missing) })
-    let idle: [Round] = rounds.filter { $0.request.position > start }
-    guard let first = idle.first, let last = idle.last, idle.count >= patience, stall.milliseconds(since: first.end) ?? .max > 300 else {
-      return
+    var holders: Set<Node> = [leader]
+    for round in acknowledgements.sorted(by: { $0.end < $1.end }) {
+      holders.insert(round.reply.from)
+      if membership.hasQuorum({ holders.contains($0) }) { return round.end }
     }
-    let text: String
-    if last.request.kind == .snapshot {
-      text = "The leader keeps sending it a snapshot."
-    } else if last.reply.details.success == false {
+    return nil
+  }
+
+  /// Finds a follower that keeps answering the leader, while its log stays behind and does not change.
+  private func laggingLog(of follower: Node, behind leader: Node, _ rounds: [Round]) -> Hint? {
+    let followerLog = stall.state(of: follower).log
+    let leaderLog = stall.state(of: leader).log
+    guard let followerEnd = replay.end(of: followerLog), let leaderEnd = replay.end(of: leaderLog) else { return nil }
+    if log(followerLog, has: leaderEnd.index, of: leaderLog) { return nil }
+    let missing = min(followerEnd.index + 1, leaderEnd.index)
+    let unchangedSince = stall.position(since: follower) { $0.log.tip == followerLog.tip }
+    let availableSince = stall.position(since: leader) { !replay.logs.log($0.log, lacks: missing) }
+    let idle = rounds.filter { $0.request.position > max(unchangedSince, availableSince) }
+    guard showStall(idle), let reason = reasonForLag(idle) else { return nil }
+    return Hint(.catchUp, at: idle[0].request.position, node: leader, index: missing) {
+      "\(replay.subject(follower)) answered the leader \(idle.count) more times without catching up: "
+        + "its log \(followerEnd.text), and the leader's \(leaderEnd.text). \(reason)"
+    }
+  }
+
+  private func reasonForLag(_ idle: [Round]) -> String? {
+    guard let first = idle.first, let last = idle.last else { return nil }
+    if last.request.kind == .snapshot { return "The leader keeps sending it a snapshot." }
+    if last.isRejected {
       // A leader that is still backing up has not failed yet.
-      guard stall.hasFailed else { return }
-      text =
-        "It rejects the leader's appends, whose prevIndex went from \(first.request.details.prevIndex ?? 0) to \(last.request.details.prevIndex ?? 0)."
-    } else if idle.allSatisfy({ $0.request.kind == .heartbeat || $0.request.details.entryCount == 0 }) {
-      text = "The leader sends it only empty appends, so its nextIndex may be too high."
-    } else {
-      text = "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
+      guard stall.hasFailed else { return nil }
+      let firstIndex = first.request.details.prevIndex ?? 0
+      let lastIndex = last.request.details.prevIndex ?? 0
+      return "It rejects the leader's appends, whose prevIndex went from \(firstIndex) to \(lastIndex)."
     }
-    findings.add(.catchUp, .hint, at: first.request.position, node: leader, index: missing) {
-      "\(replay.subject(node)) answered the leader \(idle.count) more times without catching up: its log \(ownEnd.text), and the leader's "
-        + "\(fullEnd.text). \(text)"
+    if idle.allSatisfy({ $0.request.kind == .heartbeat || $0.request.details.entryCount == 0 }) {
+      return "The leader sends it only empty appends, so its nextIndex may be too high."
     }
+    return "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
   }
 
   /// Finds a follower that makes progress, but gets so few entries per append that it is still far behind at the end.
-  private func findSlowCatchUp(of node: Node, _ leader: Node, _ rounds: [Round], _ findings: inout Findings) {
-    let accepted: [Round] = rounds.filter { $0.reply.details.success == true && $0.request.details.entryCount ?? 0 > 0 }
-    guard accepted.count >= 5, let first = accepted.first, let most = accepted.compactMap({ $0.request.details.entryCount }).max(),
-      let own = replay.logs.lastIndex(of: stall.state(of: node).log), own > first.request.details.endIndex ?? .max,
-      let full = replay.logs.lastIndex(of: replay.state(of: leader, before: accepted[accepted.count - 1].request.position).log),
-      full - own > 10 * most
-    else { return }
-    findings.add(.catchUp, .hint, at: first.request.position, node: leader, index: own + 1) {
-      "\(replay.subject(leader)) sends \(replay.name(node)) at most \(most) \(most == 1 ? "entry" : "entries") per append, so that it is "
-        + "still \(full - own) entries behind at the end. That may be too slow for the test."
+  private func slowCatchUp(of follower: Node, behind leader: Node, _ rounds: [Round]) -> Hint? {
+    let appends = rounds.filter { $0.isAccepted && $0.request.hasEntries }.map { $0.request }
+    guard appends.count >= Self.sampledAppendsMin, let first = appends.first, let last = appends.last else { return nil }
+    guard let followerLast = replay.logs.lastIndex(of: stall.state(of: follower).log) else { return nil }
+    guard let leaderLast = replay.logs.lastIndex(of: replay.state(of: leader, before: last.position).log) else { return nil }
+    let hasProgressed = first.details.endIndex.isBelow(followerLast)
+    let largestAppend = appends.compactMap { $0.details.entryCount }.max() ?? 0
+    let lag = leaderLast - followerLast
+    guard hasProgressed, lag > Self.slowRounds * largestAppend else { return nil }
+    return Hint(.catchUp, at: first.position, node: leader, index: followerLast + 1) {
+      "\(replay.subject(leader)) sends \(replay.name(follower)) at most \(Replay.entries(count: largestAppend)) per append, "
+        + "so that it is still \(lag) entries behind at the end. That may be too slow for the test."
     }
   }
 
-  private func findLaggingCommit(of node: Node, _ leader: Node, _ rounds: [Round], _ findings: inout Findings) {
-    let (own, full): (NodeState, NodeState) = (stall.state(of: node), stall.state(of: leader))
-    guard let commit = own.commit, commit < full.commit ?? 0, log(own.log, has: commit + 1, of: full.log), commit >= own.log.snapshotIndex
-    else {
-      return
+  /// Finds a follower that has a committed entry and keeps accepting appends, but does not commit the entry.
+  private func laggingCommit(of follower: Node, behind leader: Node, _ rounds: [Round]) -> Hint? {
+    let state = stall.state(of: follower)
+    let leaderState = stall.state(of: leader)
+    guard let commit = state.commit, let leaderCommit = leaderState.commit, commit < leaderCommit else { return nil }
+    let next = commit + 1
+    guard next > state.log.snapshotIndex, log(state.log, has: next, of: leaderState.log) else { return nil }
+    let committedSince = stall.position(since: leader) { $0.commit.isAtLeast(next) }
+    let storedSince = stall.position(since: follower) { $0.commit == commit && !replay.logs.log($0.log, lacks: next) }
+    let start = max(committedSince, storedSince)
+    let idle = rounds.filter { $0.request.position > start && $0.request.isAppend && !$0.isRejected }
+    guard showStall(idle) else { return nil }
+    let symptom = "The commit index of \(replay.name(follower)) stays at \(commit) through \(idle.count) appends"
+    if let ignored = idle.first(where: { $0.request.details.commit.isAtLeast(next) }) {
+      return Hint(.advanceCommit, at: ignored.reply.position, node: follower, index: next) {
+        "\(symptom), although the append that it accepted here says \(ignored.request.details.commit ?? 0)."
+      }
     }
-    let start: Int32 = max(
-      since(leader) { $0.commit ?? 0 > commit }, since(node) { $0.commit == commit && !replay.logs.log($0.log, lacks: commit + 1) })
-    let idle: [Round] = rounds.filter { $0.request.position > start && $0.request.isAppend && $0.reply.details.success != false }
-    guard let first = idle.first, idle.count >= patience, stall.milliseconds(since: first.end) ?? .max > 300 else { return }
-    let told: Round? = idle.first { $0.request.details.commit ?? 0 > commit }
-    findings.add(.advanceCommit, .hint, at: (told?.reply ?? first.request).position, node: told == nil ? leader : node, index: commit + 1) {
-      let cause: String =
-        told.map { "although the append that it accepted here says \($0.request.details.commit ?? 0)" }
-        ?? "because the leader's appends don't carry its commit index of \(full.commit ?? 0)"
-      return "The commit index of \(replay.name(node)) stays at \(commit) through \(idle.count) appends, \(cause)."
-    }
-  }
-
-  private func findUnapplied(_ node: Node, _ findings: inout Findings) {
-    let (history, state): (NodeHistory, NodeState) = (replay[node], stall.state(of: node))
-    let highest: Int? = replay.nodes.compactMap { $0.lines.last { $0.kind == .apply }?.state.applied }.max()
-    let done: Int = lastAppliedEntry(of: node) ?? (state.incarnation == 0 ? 0 : state.log.snapshotIndex)
-    let applied: Int =
-      highest == nil || history.lines.contains(where: { $0.kind == .apply && isSnapshot($0) }) ? done : max(done, state.log.snapshotIndex)
-    // After a restart, a durable state machine needs no entry again.
-    guard let commit = state.commit, commit > applied, highest != nil || stall.hasFailed,
-      state.applied != nil || state.incarnation == 0 || stall.hasFailed
-    else { return }
-    // The first entry of a term may be a no-op, which is never applied.
-    let index: Int? = (applied + 1...min(commit, applied + 64)).first { (index: Int) -> Bool in
-      let entry: TraceEntry? = replay.logs.entry(at: index, in: state.log)
-      let hasCommand: Bool = entry?.value.map { !Array(replay.text($0).utf8).letters.includes("noop") } ?? false
-      return index < highest ?? 0 && index > applied + 1 || index == highest || (stall.hasFailed && hasCommand)
-        || entry?.term ?? -1 == replay.logs.entry(at: index - 1, in: state.log)?.term
-    }
-    guard let index else { return }
-    let position: Int32 = since(node) { $0.commit ?? 0 >= index && $0.applied == state.applied }
-    let lines: Int = stall.lastLine(of: node) - history.line(at: Int(position))
-    guard stall.milliseconds(since: position).map({ $0 > 500 }) ?? (lines >= 3 * patience) else { return }
-    findings.add(.keepApplying, .hint, at: position, node: node, index: index) {
-      "\(replay.subject(node)) has committed index \(commit), but never applies entry \(index)."
-        + (highest == nil ? " The trace has no apply event at all." : "")
+    return Hint(.advanceCommit, at: idle[0].request.position, node: leader, index: next) {
+      "\(symptom), because the leader's appends don't carry its commit index of \(leaderCommit)."
     }
   }
 
-  /// The log index of what the node last applied. A program that leaves no-ops out of its numbering prints a lower one.
-  private func lastAppliedEntry(of node: Node) -> Int? {
-    let state: NodeState = stall.state(of: node)
-    guard let applied = state.applied, let line = replay[node].lines[...stall.lastLine(of: node)].last(where: { $0.kind == .apply }),
-      case .apply(_, let value?) = replay.events[Int(line.position)].body
-    else { return state.applied }
-    let cells: [LogTree.Cell] = replay.logs.cells(from: applied, to: state.commit ?? applied, in: state.log)
-    return cells.first { replay.logs.entry(of: $0).value == value }.map(replay.logs.index) ?? applied
-  }
-
-  private func isSnapshot(_ line: NodeLine) -> Bool {
-    if case .applySnapshot = replay.events[Int(line.position)].body { true } else { false }
-  }
-
-  private func findUnanswered(_ node: Node, _ findings: inout Findings) {
-    let history: NodeHistory = replay[node]
-    guard replay.nodes.contains(where: { $0.lines.contains { $0.isReply } }), history.reported.contains(.send) else { return }
-    let last: Int = stall.lastLine(of: node)
-    let active: Int =
-      (0...last).last { history.lines[$0].kind != .receive && (history.lines[$0].kind != .send || history.lines[$0].isReply) } ?? 0
-    let waiting: [Int] = (active..<last + 1).filter { (line: Int) -> Bool in
-      guard history.lines[line].kind == .receive, let request = replay.message(node, at: line) else { return false }
-      return (request.isFromLeader || request.kind == .vote && history[line].role != .leader)
-        && request.details.term ?? .max >= history[line].term ?? 0
+  /// Finds a leader that backs up by one entry per round trip over most of a long conflict.
+  private func slowBackUp() -> Hint? {
+    let slow = recentBackUps().filter { backUp in
+      let distance = backUp.firstIndex - backUp.lowestIndex
+      return backUp.singleSteps >= Self.slowRounds && 2 * backUp.singleSteps > distance
     }
-    let start: Int32 = history.lines[waiting.first ?? active].position
-    // The lab's emitter prints a note about a lock that is never released.
-    let note: Symbol? = (max(history.lines[active].position, 0)..<replay.end).lazy.compactMap { (position: Int32) -> Symbol? in
-      let event: ParsedEvent = replay.events[Int(position)]
-      guard replay.node(of: event) == node, case .note(let text?) = event.body else { return nil }
-      return replay.events.source.symbols.bytes(of: text).includes("held the lock") ? text : nil
-    }.first
-    let isLong: Bool = stall.milliseconds(since: start).map { $0 > 1000 && waiting.count > 1 } ?? (waiting.count >= patience + 3)
-    guard start >= 0, isLong || (note != nil && stall.hasFailed) else { return }
-    findings.add(.answerRequests, .hint, at: start, node: node) {
-      let silence: String = waiting.isEmpty ? "did nothing after this" : "answered none of the \(waiting.count) requests from here on"
-      return "\(replay.subject(node)) \(silence), so it may be deadlocked." + (note.map { " It \(replay.text($0, length: 120))." } ?? "")
+    guard let worst = slow.max(by: { ($0.singleSteps, $0.first.position) < ($1.singleSteps, $1.first.position) }) else { return nil }
+    return Hint(.catchUp, at: worst.first.position, node: worst.first.from) {
+      "\(replay.subject(worst.first.from)) backed up one entry per round trip for \(replay.name(worst.first.to)), "
+        + "\(worst.singleSteps) times, from index \(worst.firstIndex) to \(worst.lowestIndex). That may be too slow for the test."
     }
   }
 
-  /// Finds a leader that backs up by one entry per round trip over a long conflict.
-  private func findSlowBackUp(_ findings: inout Findings) {
-    var lowest: [[Int]: (index: Int, steps: Int, first: TraceMessage)] = [:]
-    for message in replay.messages.messages.reversed().prefix(while: { stall.milliseconds(since: $0.position) ?? 0 < 15_000 }).prefix(
-      50_000
-    ).reversed() {
-      guard message.kind == .append, message.position < replay.end, let index = message.details.prevIndex else { continue }
-      let key: [Int] = [Int(message.from), Int(message.to), message.details.term ?? 0]
-      let known: (index: Int, steps: Int, first: TraceMessage) = lowest[key] ?? (index, 0, message)
-      lowest[key] = (min(index, known.index), known.steps + (index == known.index - 1 ? 1 : 0), known.first)
+  /// One for each leader, follower and term near the end of the test, in no particular order.
+  private func recentBackUps() -> [BackUp] {
+    let newestFirst = replay.messages.messages.suffix(Self.backUpMessagesMax).reversed()
+    let recent = newestFirst.prefix { stall.milliseconds(since: $0.position).mayBeBelow(Self.backUpMilliseconds) }
+    var backUps: [Route: BackUp] = [:]
+    for message in recent.reversed() where message.kind == .append && message.position < replay.end {
+      guard let index = message.details.prevIndex else { continue }
+      var backUp = backUps[Route(of: message)] ?? BackUp(first: message, firstIndex: index, lowestIndex: index)
+      if index == backUp.lowestIndex - 1 { backUp.singleSteps += 1 }
+      backUp.lowestIndex = min(backUp.lowestIndex, index)
+      backUps[Route(of: message)] = backUp
     }
-    let slow: [(index: Int, steps: Int, first: TraceMessage)] = lowest.values.filter {
-      $0.steps >= 10 && 2 * $0.steps > ($0.first.details.prevIndex ?? 0) - $0.index
-    }
-    guard let worst = slow.max(by: { ($0.steps, $0.first.position) < ($1.steps, $1.first.position) }) else { return }
-    findings.add(.catchUp, .hint, at: worst.first.position, node: worst.first.from) {
-      "\(replay.subject(worst.first.from)) backed up one entry per round trip for \(replay.name(worst.first.to)), \(worst.steps) times, from "
-        + "index \(worst.first.details.prevIndex ?? 0) to \(worst.index). That may be too slow for the test."
-    }
+    return Array(backUps.values)
   }
 }

@@ -21,7 +21,7 @@ public struct TraceRun: Sendable {
     var found: Findings = Findings(replay)
     let elections: Elections = Elections(replay, &found)
     let commits: Commits = Commits(replay, &found)
-    elections.checkQuorums(replay, &found)
+    ElectionQuorumCheck(replay: replay).run(elections, &found)
     commits.checkLeaders(elections, replay, &found)
     TermCheck(replay: replay).run(&found)
     let origins: VoteOrigins = VoteOrigins(replay)
