@@ -51,6 +51,7 @@ struct ElectionQuorumCheck {
     if grants.contains(ballot) || grants.contains(ballotOfUnknownTerm) { return true }
     if refusals.contains(ballot) { return false }
     if election.term == partlyTracedTerm { return true }
+    if replay.mayHaveAnsweredUnseen(voter, to: election.node, before: election.line) { return true }
     // The reply may be missing from the trace, or carry an old term.
     if replay[voter].reported.contains(.vote) { return stateShowsVote(of: voter, in: election) }
     return receivedUnknownMessage(during: election)

@@ -21,6 +21,7 @@ struct Exchange {
     guard history.lines[line].isReply, let reply = replay.message(node, at: line), let received = reply.requestReceivedAt,
       let request = replay.messages.request(of: reply), let term = request.details.term, !request.isPreVote, !reply.isPreVote
     else { return nil }
+    if request.isToSelf { return nil }
     let first: Int = history.line(at: Int(received))
     guard first < line, line - first < Self.linesMax, history[first].incarnation == history[line].incarnation else { return nil }
     self.node = node

@@ -118,6 +118,7 @@ struct LeaderCommitCheck {
       let history = replay[voter]
       let state = history[history.line(at: Int(position))]
       if state.isDown && history.changesLogWhenDown { return true }
+      if replay.mayHaveAnsweredUnseen(voter, to: node, before: line) { return true }
       return history.reported.contains(.gap) || replay.end(of: state.log) == nil
     }
     guard let verdict = replay.quorum(of: node, around: line, mayHaveStored), !verdict.isReached else { return }

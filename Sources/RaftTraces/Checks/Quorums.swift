@@ -36,6 +36,19 @@ extension Replay {
     return QuorumVerdict(isReached: isReached, certainty: .warning, text: text + doubt)
   }
 
+  /// Whether a voter may have answered the leader without printing that. A killed node stops printing, but its handlers may still run.
+  /// The sign of that is a voter that prints nothing more, and a leader that then receives a message that nobody sent.
+  func mayHaveAnsweredUnseen(_ voter: Node, to leader: Node, before line: Int) -> Bool {
+    let history = self[voter]
+    let last = history.line(at: Int(self[leader].lines[line].position))
+    let nextKind = history.lines[(last + 1)...].first?.kind
+    guard nextKind == nil || nextKind == .crash || nextKind == .restart else { return false }
+    // The crash may be printed some time after the node has stopped printing.
+    let lastOwn = history.lines[last].kind == .crash ? last - 1 : last
+    let recent = self[leader].lines[..<line].suffix(Self.nearbyLines).filter { $0.position > history.lines[lastOwn].position }
+    return recent.contains { $0.kind == .receive && messages.message(at: $0.position) == nil }
+  }
+
   /// False if the other node has not appeared in the trace yet, or if the leader has stopped sending to it.
   private func seemsMember(_ other: Node, to leader: Node, at line: Int) -> Bool {
     guard other != leader else { return true }

@@ -23,14 +23,20 @@ struct RetryCheck {
 
   func run(_ findings: inout Findings) {
     guard !replay.isFast else { return }
-    for node in replay.allNodes where replay[node].reported.contains([.send, .receive]) { checkRetries(of: node, &findings) }
+    for node in replay.allNodes where replay[node].reported.contains([.send, .receive]) {
+      checkRetries(of: node, skippingHeartbeats: false, &findings)
+      // A leader may send heartbeats that don't depend on nextIndex. Their acceptance would hide that it is stuck.
+      checkRetries(of: node, skippingHeartbeats: true, &findings)
+    }
   }
 
-  private func checkRetries(of leader: Node, _ findings: inout Findings) {
+  private func checkRetries(of leader: Node, skippingHeartbeats: Bool, _ findings: inout Findings) {
     var attempts = [Attempt?](repeating: nil, count: replay.nodes.count)
     for line in replay[leader].lines where line.position < replay.end {
-      guard let message = replay.messages.message(at: line.position) else { continue }
+      guard let message = replay.messages.message(at: line.position), !message.isToSelf else { continue }
+      if skippingHeartbeats && isHeartbeatOrItsAcceptance(message) { continue }
       switch (line.kind, message.kind) {
+      case (.receive, .appendResponse?) where skippingHeartbeats && mayAnswerProbe(message): attempts[Int(message.from)] = nil
       case (.receive, .appendResponse?): record(reply: message, in: &attempts[Int(message.from)])
       case (.send, .append?): record(append: message, in: &attempts[Int(message.to)], &findings)
       case (.send, .snapshot?): attempts[Int(message.to)] = nil
@@ -42,6 +48,14 @@ struct RetryCheck {
       report(attempt, leader, delay: lastTerm.mayBe(attempt.term) ? .lasting : .excusable, &findings)
     }
   }
+
+  private func isHeartbeatOrItsAcceptance(_ message: TraceMessage) -> Bool {
+    let append = message.details.success == true ? replay.messages.request(of: message) : message
+    return append?.kind == .append && append?.details.entryCount == 0
+  }
+
+  /// Whether a reply may answer an empty append. A leader whose empty appends are rejected may be using them to back up.
+  private func mayAnswerProbe(_ reply: TraceMessage) -> Bool { replay.messages.request(of: reply)?.hasEntries != true }
 
   /// Starts a new attempt for a new term or a lower index. Otherwise, the first append after a rejection counts as a repeat.
   private func record(append: TraceMessage, in attempt: inout Attempt?, _ findings: inout Findings) {

@@ -5,6 +5,8 @@ struct VoteCheck {
   private struct Ballot {
     let candidate: Node
     let line: Int
+    /// The last line that showed the vote. If that follows a restart, the vote survived it.
+    var lastSeenAt: Int
     /// The line at which the node first sent a message that revealed this vote, if it has.
     var revealedAt: Int?
     var isCompared: Bool = false
@@ -79,7 +81,7 @@ struct VoteCheck {
   private mutating func checkMissingVote(_ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     guard let former = ballots[term], !former.isCleared else { return }
     let history = replay[node]
-    let hasRestarted = history[former.line].incarnation != history[line].incarnation
+    let hasRestarted = history[former.lastSeenAt].incarnation != history[line].incarnation
     // The traced program may print the cleared vote before it prints the new term, so `termWindow` looks further ahead for a term change.
     // If the state was just loaded after a restart, the ordinary window is enough.
     let isJustLoaded = hasRestarted && history[line - 1].vote == nil
@@ -165,7 +167,8 @@ struct VoteCheck {
       report(former, replacedBy: candidate, node, line, term: term, &findings)
       ballots[term] = nil
     }
-    let ballot: Ballot = ballots[term] ?? Ballot(candidate: candidate, line: line)
+    var ballot = ballots[term] ?? Ballot(candidate: candidate, line: line, lastSeenAt: line)
+    ballot.lastSeenAt = line
     ballots[term] = ballot
     guard candidate != node, !ballot.isCompared else { return }
     guard isGrant || stateImpliesGrant(to: candidate, term: term, node, line) else { return }
@@ -190,7 +193,7 @@ struct VoteCheck {
   /// Reports a vote that the node has lost or changed within a term.
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history = replay[node]
-    let isLostInRestart = !former.isCleared && history.lines[former.line..<line].contains { $0.kind == .restart }
+    let isLostInRestart = !former.isCleared && history.lines[former.lastSeenAt..<line].contains { $0.kind == .restart }
     var certainty: Finding.Certainty = isBinding(former, node, at: line) ? .violation : .suspicion
     var remark = ""
     if isLostInRestart, let revealed = former.revealedAt, !history.isHeard(at: revealed) {

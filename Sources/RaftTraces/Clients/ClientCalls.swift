@@ -8,6 +8,8 @@ struct ClientCalls: Sendable {
     var end: Int?
     /// The value that a get returned: nil if unknown, or `.some(nil)` if the key did not exist.
     var result: Symbol??
+    /// For a get, a return that says `"ok": false` but names no error, and the value that it would have read.
+    var doubtfulReturn: (position: Int, value: Symbol?)?
   }
 
   private var calls: [Call] = []
@@ -34,7 +36,22 @@ struct ClientCalls: Sendable {
       // If the calls come from several files, report a non-linearizable history only as a warning, because the processes' clocks may
       // disagree.
       check(replay, certainty: isOneFile ? .violation : .warning, &findings)
+      if culprits.isEmpty { checkDoubtfulReturns(replay, &findings) }
     }
+  }
+
+  /// Warns if the history is linearizable only because gets with `"ok": false` count as failed.
+  private func checkDoubtfulReturns(_ replay: Replay, _ findings: inout Findings) {
+    let doubtful = calls.indices.filter { calls[$0].end == nil && calls[$0].doubtfulReturn != nil }
+    if doubtful.isEmpty { return }
+    var answered = self
+    for number in doubtful {
+      answered.calls[number].end = calls[number].doubtfulReturn?.position
+      answered.calls[number].result = .some(calls[number].doubtfulReturn?.value)
+    }
+    let remark =
+      " This takes a get that returns \"ok\": false as answered. If it failed, print an \"error\"; if the key was missing, leave out \"ok\"."
+    answered.check(replay, certainty: .warning, remark: remark, &findings)
   }
 
   /// Pairs each `call` event with its `return` event. Returns false if a call is missing from the trace.
@@ -57,7 +74,9 @@ struct ClientCalls: Sendable {
           if waiting.isEmpty && !answered.contains(report.id) { isWhole = false }
           continue
         }
-        let isMiss: Bool = report.isKeyMissing && Self.kind(of: calls[number], replay.events.source.symbols) == .get
+        let isGet = Self.kind(of: calls[number], replay.events.source.symbols) == .get
+        if isGet && report.isNotOK && !report.hasError { calls[number].doubtfulReturn = (position, report.value ?? nil) }
+        let isMiss = isGet && report.isKeyMissing
         guard !report.hasFailed || isMiss else { continue }
         (calls[number].end, calls[number].result) = (position, isMiss ? .some(nil) : report.value)
         answered.insert(report.id)
@@ -70,7 +89,7 @@ struct ClientCalls: Sendable {
     return isWhole
   }
 
-  private mutating func check(_ replay: Replay, certainty: Finding.Certainty, _ findings: inout Findings) {
+  private mutating func check(_ replay: Replay, certainty: Finding.Certainty, remark: String = "", _ findings: inout Findings) {
     let symbols: SymbolTable = replay.events.source.symbols
     var (histories, unknown): ([Int32: [KeyOperation]], Set<Int32>) = ([:], [])
     var kinds: [Symbol?: KeyOperation.Kind] = [:]
@@ -102,7 +121,7 @@ struct ClientCalls: Sendable {
         return "\(Self.text(of: call, replay)) (called at \(replay.place(Int32(call.start))), \(end))"
       }
       let more: String = earliest.count > shown.count ? "\(earliest.count - shown.count) earlier ones; " : ""
-      return "These client operations cannot be linearized: \(more)\(shown.joined(separator: "; "))."
+      return "These client operations cannot be linearized: \(more)\(shown.joined(separator: "; ")).\(remark)"
     }
   }
 

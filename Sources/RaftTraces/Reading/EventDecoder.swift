@@ -190,7 +190,7 @@ enum EventDecoder {
       id: try fields.require(.id, symbols.intern(.id, of: fields)), client: symbols.intern(.client, of: fields),
       operation: symbols.intern(.op, of: fields), key: symbols.intern(.key, of: fields),
       value: fields.raw(.value).map { _ in symbols.intern(.value, of: fields) },
-      hasFailed: hasError || fields.flag(.ok) == false || fields.flag(.success) == false,
+      hasError: hasError, isNotOK: fields.flag(.ok) == false || fields.flag(.success) == false,
       isKeyMissing: ["nokey", "nosuchkey", "keynotfound"].contains(where: error.letters.includes))
   }
 }

@@ -144,7 +144,11 @@ struct ClientReport: Sendable {
   var key: Symbol?
   /// The value written or read: nil if the event omits it, or `.some(nil)` if the event reports it as `null`.
   var value: Symbol??
-  var hasFailed: Bool
+  var hasError: Bool
+  /// Whether `ok` or `success` is false. For a get without an error, that may also mean that the key does not exist.
+  var isNotOK: Bool
   /// Whether the error says that the key does not exist, which for a get is a result.
   var isKeyMissing: Bool
+
+  var hasFailed: Bool { hasError || isNotOK }
 }

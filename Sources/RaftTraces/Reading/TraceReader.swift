@@ -21,6 +21,9 @@ public struct TraceReader: Sendable {
   private var splitters: [LineSplitter]
   private var records: [OutputRecords]
   private(set) var mistakes: PrintingMistakes = PrintingMistakes()
+  private(set) var resetPerNode = ResetPerNode()
+  /// The error for the first event that is in another encoding than the start of its file.
+  private(set) var encodingProblem: String?
   private var byteCount: Int = 0
   private var etcd: EtcdDecoder = EtcdDecoder()
   private var line: SourceLine = SourceLine()
@@ -71,6 +74,9 @@ public struct TraceReader: Sendable {
     // An object without a marker may follow a prefix from a logger, CI or a container.
     let bare: Int? =
       scanner[first] == UInt8(ascii: "{") ? first : bytes.firstObject(before: marked ?? bytes.count)
+    if marked == nil, bare == nil, encodingProblem == nil, EncodingChange.hasGarbledEvent(bytes) {
+      encodingProblem = "\(source.files[file]):\(number): \(EncodingChange.problem)"
+    }
     guard bytes.count <= TraceLimits.lineBytes else {
       line = source.store(scanner.slice(0, 200), file: file, number: number)
       let error: LineError = LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB", isGarbled: true)
@@ -220,6 +226,7 @@ public struct TraceReader: Sendable {
     case .note, .reset, .gap: break
     default: eventCount += 1
     }
+    resetPerNode.record(event)
     source.events.append(event)
   }
 

@@ -25,6 +25,8 @@ struct TraceMessage: Sendable {
   var isReply: Bool { kind?.isResponse == true }
   var isReplyToLeader: Bool { kind == .appendResponse || kind == .heartbeatResponse }
   var isGrant: Bool { kind == .voteResponse && details.granted == true }
+  /// Some programs broadcast to every node, the sender included. No rule says how a node must answer itself.
+  var isToSelf: Bool { from == to }
   var hasEntries: Bool { details.entryCount.isAbove(0) }
   /// Whether a `receive` event can be matched to this message and no other.
   var isIdentifiable: Bool { report.id != nil && !isAmbiguous }

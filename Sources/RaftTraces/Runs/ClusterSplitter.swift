@@ -22,6 +22,8 @@ struct ClusterSplitter {
 
   private let source: ParsedTrace
   private let order: [Int32]
+  /// The term in which the program's nodes start. The splitter counts terms from there.
+  private let initialTerm: Int
   private var nodes: [Symbol: Known] = [:]
   private var highestTerm: Int = 0
   private var printsTermZero: Bool = false
@@ -29,16 +31,33 @@ struct ClusterSplitter {
   private var bootsWithRestart: Bool = false
   private var wasAllDown: Bool = false
 
-  private init(_ order: [Int32], _ source: ParsedTrace) { (self.order, self.source) = (order, source) }
+  private init(_ order: [Int32], _ source: ParsedTrace, initialTerm: Int) {
+    self.order = order
+    self.source = source
+    self.initialTerm = initialTerm
+  }
+
+  /// Whether no node is ever in term 0, and several are followers in term 1 before any has campaigned.
+  private static func startsInTermOne(_ order: [Int32], _ source: ParsedTrace) -> Bool {
+    var followers: Set<Symbol?> = []
+    for index in order {
+      let event = source.events[Int(index)]
+      guard let term = event.term else { continue }
+      guard term == 1, case .state(let report) = event.body, report.role == .follower else { break }
+      followers.insert(event.node)
+    }
+    return followers.count > 1 && !order.contains { source.events[Int($0)].term == 0 }
+  }
 
   static func split(_ section: Segment, _ source: ParsedTrace) -> [Segment] {
-    var splitter: ClusterSplitter = ClusterSplitter(section.order, source)
+    let initialTerm = startsInTermOne(section.order, source) ? 1 : 0
+    var splitter = ClusterSplitter(section.order, source, initialTerm: initialTerm)
     var starts: [Int] = [0]
     for position in section.order.indices {
       if splitter.beginsCluster(at: position, after: starts[starts.count - 1]) {
         starts.append(splitter.start(before: position, after: starts[starts.count - 1]))
         let bootsWithRestart: Bool = splitter.bootsWithRestart
-        splitter = ClusterSplitter(section.order, source)
+        splitter = ClusterSplitter(section.order, source, initialTerm: initialTerm)
         splitter.bootsWithRestart = bootsWithRestart
       }
       splitter.record(splitter.event(position))
@@ -52,7 +71,14 @@ struct ClusterSplitter {
     }
   }
 
-  private func event(_ position: Int) -> ParsedEvent { source.events[Int(order[position])] }
+  private func event(_ position: Int) -> ParsedEvent {
+    var event = source.events[Int(order[position])]
+    if initialTerm > 0, case .state(var report) = event.body, let term = report.term {
+      report.term = term - initialTerm
+      event.body = .state(report)
+    }
+    return event
+  }
 
   private mutating func record(_ event: ParsedEvent) {
     guard let node = event.node else { return }

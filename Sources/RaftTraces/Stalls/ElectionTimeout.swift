@@ -105,7 +105,9 @@ struct ElectionTimeout {
     guard gaps.count >= appendsMin, let longest = gaps.max() else { return nil }
     let total = gaps.reduce(0, +)
     guard longest < Self.shortestMilliseconds, total > Self.shortestMilliseconds else { return nil }
-    let text = "although the leader's appends had reached it at least every \(longest) ms."
+    let areSnapshots = arrivals.suffix(appendsMin).allSatisfy { replay.messages.message(at: $0)?.kind == .snapshot }
+    let requests = areSnapshots ? "snapshots" : "appends"
+    let text = "although the leader's \(requests) had reached it at least every \(longest) ms."
     return Cause(rule: .electionTimer, text: text + " They seem not to reset its timer, or its timeout is too short.")
   }
 
@@ -144,7 +146,8 @@ struct ElectionTimeout {
     let interval = gaps(between: arrivals).max() ?? Self.momentMilliseconds
     guard silence <= min(interval, Self.shortestMilliseconds) else { return nil }
     let leader = replay.name(request.from)
-    let text = "only \(silence) ms after the leader, \(leader), had sent it an append. Appends seem not to reset its timer."
+    let sent = request.kind == .snapshot ? "a snapshot. Snapshots" : "an append. Appends"
+    let text = "only \(silence) ms after the leader, \(leader), had sent it \(sent) seem not to reset its timer."
     return Cause(rule: .electionTimer, text: text)
   }
 

@@ -39,7 +39,10 @@ struct ReplicationHints {
 
   func run(_ findings: inout Findings) {
     guard !replay.isFast else { return }
-    if stall.hasFailed { findings.add(slowBackUp()) }
+    if stall.hasFailed {
+      findings.add(slowBackUp())
+      for node in stall.runningNodes { findings.add(repeatedSnapshot(to: node)) }
+    }
     guard let leader = stall.leader, let election = stall.elections[stall.state(of: leader).term] else { return }
     let roundsByNode = rounds(of: leader, since: election)
     findings.add(uncommittedEntry(of: leader, term: election.term, roundsByNode))
@@ -142,6 +145,27 @@ struct ReplicationHints {
       return "The leader sends it only empty appends, so its nextIndex may be too high."
     }
     return "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
+  }
+
+  /// Finds a follower whose log ends at its snapshot, because a leader sends that snapshot again after each acknowledgement.
+  private func repeatedSnapshot(to follower: Node) -> Hint? {
+    let log = stall.state(of: follower).log
+    let index = log.snapshotIndex
+    guard index > 0, replay.logs.lastIndex(of: log) == index else { return nil }
+    var acknowledgedAt: [Route: Int32] = [:]
+    var repeats: [TraceMessage] = []
+    for line in stall.lines(of: follower).suffix(Stall.recentEventsMax) where line.isReply && line.state.log.snapshotIndex == index {
+      guard let reply = replay.messages.message(at: line.position), let request = replay.messages.request(of: reply) else { continue }
+      guard request.kind == .snapshot, request.details.lastIndex.mayBe(index), !request.isStale(for: line.state) else { continue }
+      let leaderLast = replay.logs.lastIndex(of: replay.state(of: request.from, before: request.position).log)
+      if leaderLast.isAbove(index) && acknowledgedAt[Route(of: request)].isBelow(request.position) { repeats.append(request) }
+      if let received = reply.receivedAt { acknowledgedAt[Route(of: request)] = received }
+    }
+    guard let first = repeats.first, repeats.count >= stall.idleRoundsMin else { return nil }
+    return Hint(.catchUp, at: first.position, node: first.from, index: index + 1) {
+      "\(replay.subject(first.from)) sent \(replay.name(follower)) the snapshot up to index \(index) again after it had been acknowledged, "
+        + "instead of entry \(index + 1). That happened \(repeats.count) times. It seems not to advance nextIndex after a snapshot."
+    }
   }
 
   /// Finds a follower that makes progress, but gets so few entries per append that it is still far behind at the end.

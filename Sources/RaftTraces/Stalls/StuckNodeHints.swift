@@ -109,7 +109,7 @@ struct StuckNodeHints {
   /// Whether the line receives a request that a correct node answers. It may ignore a stale one, and a leader may ignore a candidate.
   private func needsAnswer(_ line: NodeLine) -> Bool {
     guard line.kind == .receive, let request = replay.messages.message(at: line.position) else { return false }
-    if request.isStale(for: line.state) { return false }
+    if request.isToSelf || request.isStale(for: line.state) { return false }
     if request.kind == .vote { return line.state.role != .leader }
     return request.isFromLeader
   }

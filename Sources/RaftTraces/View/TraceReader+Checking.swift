@@ -15,7 +15,7 @@ extension TraceReader {
     var reader: TraceReader = TraceReader(files: [""])
     do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return true }
     reader.finish()
-    return reader.eventCount + reader.damagedCount > 0
+    return reader.eventCount + reader.damagedCount > 0 || reader.encodingProblem != nil
   }
 
   /// Checks the trace that has been read so far.
@@ -26,7 +26,8 @@ extension TraceReader {
   public func checked(isComplete: Bool) throws(TraceError) -> (runs: [TraceRun], warnings: [String]) {
     var reader: TraceReader = self
     if isComplete { for file in source.files.indices { reader.finish(file: file) } }
-    if let problem = reader.mistakes.numbering { throw TraceError(problem) }
+    if let problem = reader.encodingProblem ?? reader.mistakes.numbering { throw TraceError(problem) }
+    if let line = reader.resetPerNode.line { throw TraceError("\(reader.source.place(of: line)): \(ResetPerNode.problem)") }
     let runs: [TraceRun] = try reader.runs(isComplete: isComplete)
     for run in runs { if let problem = run.misreading { throw TraceError(problem) } }
     if isComplete, runs.allSatisfy({ $0.firstViolation == nil }), let problem = reader.mistakes.unchecked { throw TraceError(problem) }
