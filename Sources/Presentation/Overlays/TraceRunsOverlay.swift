@@ -13,7 +13,7 @@ struct TraceRunsOverlay: ListComponent {
   init(_ trace: TraceSource) {
     rows = trace.runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
       let verdict: StyledText =
-        run.firstViolation.map { StyledText("breaks \($0.rule.rawValue)", .error) }
+        run.violatedRule(at: run.stepCount).map { StyledText("breaks \($0.rawValue)", .error) }
         ?? (run.hasFailed ? StyledText("test failed", .error) : StyledText("no violation", .dim))
       return StyledText("\(number + 1)  " + (run.title ?? run.location(of: 1).file).padded(toColumns: 32, ellipsis: "…") + "  ") + verdict
     }

@@ -81,8 +81,9 @@ struct DurabilityCheck {
     }
     findings.add(.durableLog, promise.isExact ? .warning : .suspicion, at: history.lines[line].position, node: node, index: promise.index) {
       let deed: String = promise.isExact ? promise.deed : "had that entry when it accepted an append"
-      return
-        "\(replay.subject(node)) has no entry \(promise.index) after a restart, although it \(deed) (\(replay.place(promise.position)))."
+      let remark = promise.isExact ? " It failed to save its log, or to load it." : ""
+      return "\(replay.subject(node)) has no entry \(promise.index) after a restart, although it \(deed) "
+        + "(\(replay.place(promise.position))).\(remark)"
     }
   }
 

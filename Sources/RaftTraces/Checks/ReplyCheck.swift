@@ -162,7 +162,7 @@ struct ReplyCheck {
       let own = replay.logs.term(at: index, in: log).map { "its own is from term \($0)" } ?? "it has no entry there"
       let term = append.details.prevTerm.map { " of term \($0)" } ?? ""
       return "\(replay.subject(exchange.node)) accepted an append that must follow entry \(index)\(term) "
-        + "(\(replay.place(append.position))), although \(own)."
+        + "(\(replay.place(append.position))), although \(own). It failed to reject the append."
     }
   }
 
@@ -183,8 +183,9 @@ struct ReplyCheck {
     let certainty = findings.certainty(ofDelay: hasStoredSome ? .excusable : .temporary)
     findings.add(.storeEntries, certainty, at: exchange.reply.position, node: exchange.node, index: end) {
       let own = replay.logs.entry(at: end, in: log).map { "has \(replay.describe($0))" } ?? "has no entry"
-      return "\(replay.subject(exchange.node)) accepted an append that ends with \(replay.describe(sent)) at index \(end) "
-        + "(\(replay.place(exchange.request.position))), but its log \(own) there."
+      let duty = replay.logs.log(log, lacks: end) ? "store a new entry" : "replace a conflicting entry"
+      return "\(replay.subject(exchange.node)) failed to \(duty). It accepted an append that ends with \(replay.describe(sent)) "
+        + "at index \(end) (\(replay.place(exchange.request.position))), but its log \(own) there."
     }
   }
 }

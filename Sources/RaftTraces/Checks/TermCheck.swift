@@ -21,9 +21,11 @@ struct TermCheck {
       guard let term = state.term else { continue }
       if term < floor.term && term != before.term && replay.holds(node, after: line, { $0.term.isBelow(floor.term) }) {
         findings.add(.termsIncrease, at: history.lines[line].position, node: node) {
-          let restart: String = history[floor.line].incarnation == state.incarnation ? "" : " after a restart"
+          let hasRestarted = history[floor.line].incarnation != state.incarnation
+          let restart = hasRestarted ? " after a restart" : ""
+          let remark = hasRestarted ? " It failed to save its term, or to load it." : ""
           return "\(replay.subject(node)) went back to term \(term)\(restart), although it had reached term \(floor.term) "
-            + "(\(replay.place(history.lines[floor.line].position)))."
+            + "(\(replay.place(history.lines[floor.line].position))).\(remark)"
         }
       }
       if term > floor.term && (history.lines[line].isOutput || !history.reported.contains(.send)) { floor = (term, line) }

@@ -195,7 +195,8 @@ struct VoteCheck {
     let history = replay[node]
     let isLostInRestart = !former.isCleared && history.lines[former.lastSeenAt..<line].contains { $0.kind == .restart }
     var certainty: Finding.Certainty = isBinding(former, node, at: line) ? .violation : .suspicion
-    var remark = ""
+    var remark = isLostInRestart && certainty == .violation ? " It failed to save its vote, or to load it." : ""
+    if former.isCleared { remark = " It failed to keep that vote: it cleared it without entering a new term." }
     if isLostInRestart, let revealed = former.revealedAt, !history.isHeard(at: revealed) {
       // etcd/raft traces a message before it stores what the message says, and sends it afterwards.
       if replay.message(node, at: revealed)?.details.isIDContent == true { return }

@@ -19,6 +19,13 @@ struct RunEvents: RandomAccessCollection, Sendable {
   var startIndex: Int { 0 }
   var endIndex: Int { order.count }
   subscript(position: Int) -> ParsedEvent { source.events[Int(order[position])] }
+
+  /// Whether the line that explains the test's failure has one of these lowercase words. Spaces don't count.
+  func failure(mentions words: [String]) -> Bool {
+    guard let index = result.failure else { return false }
+    let letters = Array(source.text(of: source.events[Int(index)].line)).letters
+    return words.contains(where: letters.includes)
+  }
 }
 
 extension RunEvents {

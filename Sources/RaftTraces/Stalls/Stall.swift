@@ -130,10 +130,5 @@ struct Stall {
   func endsSoon(after position: Int32) -> Bool { milliseconds(since: position).isBelow(Self.reactionMilliseconds) }
 
   /// Whether the line that explains the failure has one of these lowercase words. Spaces don't count.
-  func failure(mentions words: String...) -> Bool {
-    guard let index = replay.events.result.failure else { return false }
-    let source = replay.events.source
-    let letters = Array(source.text(of: source.events[Int(index)].line)).letters
-    return words.contains(where: letters.includes)
-  }
+  func failure(mentions words: String...) -> Bool { replay.events.failure(mentions: words) }
 }

@@ -25,10 +25,10 @@ public struct TraceReport {
 
   /// Returns the report for one run.
   ///
-  /// - Parameter step: The number of an event whose violations are listed first, even if they are not the earliest.
+  /// - Parameter step: The number of an event whose violations are listed first, even before the main finding.
   public static func lines(of run: TraceRun, leadingWith step: Int? = nil) -> [String] {
-    let current: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation && $0 != run.firstViolation }
-    let isLater: Bool = step != run.firstViolation?.step
+    let current: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation && $0 != run.mainFinding }
+    let isLater: Bool = step != run.mainFinding?.step
     return (isLater ? current.flatMap { details(of: $0, in: run) + [""] } : []) + [summary(of: run)] + findingLines(of: run)
       + coverageLines(of: run)
   }
@@ -48,16 +48,22 @@ public struct TraceReport {
         lines += ["", heading] + findings.flatMap { isDetailed ? details(of: $0, in: run) : [headline(of: $0, in: run)] }
       }
     }
-    let violations: [Finding] = run.findings.filter { $0.certainty == .violation }
-    add("First step that breaks a rule:", Array(violations.prefix(1)), isDetailed: true)
-    add(
-      "A possible earlier violation (the trace does not report enough to be sure):", run.findings.filter { $0.certainty == .suspicion },
-      isDetailed: true)
-    add("Later violations, possibly caused by the first:", Array(violations.dropFirst()), isDetailed: false)
-    add(
-      "Hints (no rule is broken, but this may be why the cluster is stuck):", run.findings.filter { $0.certainty == .hint },
-      isDetailed: true)
-    add("Warnings:", run.findings.filter { $0.certainty == .warning }, isDetailed: true)
+    // A main finding that would not come first by its kind and position gets a heading of its own.
+    let isReordered = run.mainFinding != (run.firstViolation ?? run.firstHint)
+    let cause = isReordered ? run.mainFinding : nil
+    func others(_ certainty: Finding.Certainty) -> [Finding] { run.findings.filter { $0.certainty == certainty && $0 != cause } }
+    let suspicionHeading = "A possible earlier violation (the trace does not report enough to be sure):"
+    if let cause {
+      add("Likely cause of \(run.trouble):", [cause], isDetailed: true)
+      add(cause.certainty == .violation ? "Other violations:" : "Violations:", others(.violation), isDetailed: false)
+      add(suspicionHeading, others(.suspicion), isDetailed: true)
+    } else {
+      add("First step that breaks a rule:", Array(others(.violation).prefix(1)), isDetailed: true)
+      add(suspicionHeading, others(.suspicion), isDetailed: true)
+      add("Later violations, possibly caused by the first:", Array(others(.violation).dropFirst()), isDetailed: false)
+    }
+    add("Hints (no rule is broken, but this may be why the cluster is stuck):", others(.hint), isDetailed: true)
+    add("Warnings:", others(.warning), isDetailed: true)
     if let (file, line, text) = run.failure { lines += ["", "The test failed:", oneLine("\(file):\(line): \(text)")] }
     if !run.stallSummary.isEmpty { lines += ["", "Since the last commit:"] + run.stallSummary.map { "  " + oneLine($0) } }
     return lines.isEmpty ? [] : lines + [""]
@@ -102,6 +108,7 @@ public struct TraceReport {
         ("rule", JSONText.string(finding.rule.rawValue)), ("certainty", JSONText.string(finding.certainty.rawValue)),
         ("file", JSONText.string(file)), ("line", "\(line)"), ("event", "\(finding.step)"), ("text", JSONText.string(finding.text)),
         ("statement", JSONText.string(finding.rule.statement)), ("lesson", JSONText.string(finding.rule.lesson)),
+        ("main", "\(finding == run.mainFinding)"),
       ])
     }
     let skipped: [String] = run.skippedChecks.map {

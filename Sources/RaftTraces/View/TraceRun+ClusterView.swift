@@ -42,7 +42,7 @@ extension TraceRun {
     view.lastIndex = lastIndex(at: step)
     view.term = Term(states.filter { !$0.isDown }.compactMap { $0.term }.max() ?? 0)
     view.fastTrack = replay.isFast ? .open : .unsupported
-    view.violatedProperty = firstViolation.flatMap { $0.step <= step ? $0.rule.rawValue : nil }
+    view.violatedProperty = violatedRule(at: step)?.rawValue
     view.columns = range.map { (index: Int) -> LogColumn in
       var column: LogColumn = LogColumn(index: LogIndex(index))
       // A trace does not say on which track Fast Raft committed an entry.

@@ -139,7 +139,7 @@ extension TraceRun {
     guard step > 0 else { return Headline(.neutral, "This is the start of the run.") }
     let own: [Finding] = findings.filter { $0.step == step }
     if step == failureStep, own.isEmpty, let failure { return Headline(.fault, "The test failed:", failure.text) }
-    if let finding = own.first(where: { $0.certainty == .violation }) ?? own.first {
+    if let finding = own.first(where: { $0 == mainFinding }) ?? own.first(where: { $0.certainty == .violation }) ?? own.first {
       let verb: String = finding.certainty == .violation ? "Breaks" : finding.certainty == .hint ? "Hint about" : "May break"
       let lead: String = "\(verb) \(finding.rule.rawValue) at \(replay.place(Int32(step - 1))):"
       return Headline(finding.certainty == .violation ? .violation : .fault, lead, TraceReport.oneLine(finding.text))

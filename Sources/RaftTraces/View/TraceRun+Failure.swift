@@ -27,11 +27,25 @@ extension TraceRun {
   }
 
   /// The event that most needs attention.
-  public var openingStep: Int { firstViolation?.step ?? failureStep ?? firstHint?.step ?? stepCount }
+  public var openingStep: Int {
+    if firstViolation == nil, let failureStep { return failureStep }
+    return mainFinding?.step ?? stepCount
+  }
+
+  /// The rule to name as violated after an event: that of the main finding once it has occurred, and before that the first.
+  public func violatedRule(at step: Int) -> TraceRule? {
+    if let main = mainFinding, main.certainty == .violation, main.step <= step { return main.rule }
+    return firstViolation.flatMap { $0.step <= step ? $0.rule : nil }
+  }
+
+  /// What the main finding is the likely cause of.
+  var trouble: String { hasFailed ? "the test's failure" : "the first violation" }
 
   /// A sentence that says why the run opens at ``openingStep``, unless that is simply its end.
   public var openingNotice: String? {
-    if firstViolation != nil { return "This is the first step that violates a rule." }
+    if firstViolation != nil {
+      return mainFinding == firstViolation ? "This is the first step that violates a rule." : "This is the likely cause of \(trouble)."
+    }
     if hasFailed { return firstHint == nil ? "The test failed here." : "The test failed here, and the report has a hint." }
     return firstHint.map { _ in "The cluster stalls from here on." }
   }

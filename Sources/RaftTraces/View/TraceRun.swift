@@ -9,6 +9,8 @@ public struct TraceRun: Sendable {
   private let calls: ClientCalls
   /// The earliest finding for each rule, in the order in which the findings occur in the run.
   public let findings: [Finding]
+  /// The finding that best explains the test's failure or, without one, the first violation or the stall.
+  public let mainFinding: Finding?
   /// The run's elections, crashes, restarts, new commits and violations, in order. Their descriptions omit the node's name.
   public let milestones: [SequenceNote]
   /// What happened after the last commit, as sentences. Empty unless the test failed or the run has a hint.
@@ -43,6 +45,7 @@ public struct TraceRun: Sendable {
     RetryCheck(replay: replay).run(&found)
     stallSummary = Stall.explain(replay, elections, &found)
     (self.replay, self.elections, self.commits, findings) = (replay, elections, commits, found.sorted)
+    mainFinding = Diagnosis(replay: replay, findings: findings).mainFinding
     milestones = Self.milestones(replay, elections, findings)
     let misreadings: Misreadings = Misreadings(replay: replay)
     misreading = misreadings.mismatchedNames ?? findings.first { $0.certainty == .violation }.flatMap(misreadings.explanation)

@@ -19,8 +19,8 @@ struct OpenCommand: ParsableCommand {
       The exit status is 1 if there is a mismatch or a safety violation.
 
       Any other file is read as a trace: the output of a program that prints lines such as @raft {"node": 1, "event": "state", "term": 2}, \
-      or a state trace of etcd/raft. Give one file, one file per node, or - for standard input. The screen opens at the first step that \
-      breaks a rule of Raft, and updates as the file grows. With --check, the exit status is 0 if no rule is broken, 1 if one is, and 2 if \
+      or a state trace of etcd/raft. Give one file, one file per node, or - for standard input. The screen opens at the likely cause of \
+      any failure, and updates as the file grows. With --check, the exit status is 0 if no rule is broken, 1 if one is, and 2 if \
       the input is unusable. Traces.md in the documentation describes the events.
       """)
 
