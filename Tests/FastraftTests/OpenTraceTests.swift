@@ -102,9 +102,8 @@ struct OpenTraceTests {
       func (rf *Raft) AppendEntries(args *Args, reply *Reply) { rf.change(func() { rf.log = args.Entries; *reply = Reply{1, true} }) }
 
       func Make(me int, applyCh chan ApplyMsg) *Raft {
-        rf := &Raft{role: "follower", term: 1}
+        rf := &Raft{role: "follower", term: 1, applyCh: applyCh}
         defer rf.trace([]*End{{network, 0}, {network, 1}}, me, &applyCh)()
-        rf.applyCh = applyCh
         return rf
       }
 
@@ -127,6 +126,50 @@ struct OpenTraceTests {
     ] {
       #expect(check.output.contains(words), "\(result) \(check)")
     }
+  }
+
+  @Test("The lab's emitter follows nodes that are processes", .enabled(if: program("go") != nil, "go is not installed"))
+  func labProcesses() throws {
+    let files = try TemporaryFiles()
+    try files.write(
+      try SourceTree.text("Documentation/emitters/lab_trace.go").replacing("package raft", with: "package main"), to: "trace.go")
+    try files.write(
+      """
+      package main
+
+      import ("os"; "os/exec"; "strconv"; "strings")
+
+      type Raft struct { mu TracedMutex; peers []*TracedEnd; log []struct{ Term int } }
+      type End struct{}
+
+      func (*End) Call(string, interface{}, interface{}) bool { return false }
+
+      func (rf *Raft) traceState() TraceState { return TraceState{Role: "follower", Vote: -1, Log: rf.log, HasPlaceholder: true} }
+
+      func main() {
+        if len(os.Args) == 1 {
+          for _, arguments := range []string{"0 first a b", "1 first c d", "0 first e f", "0 second g h"} {
+            node := exec.Command(os.Args[0], strings.Fields(arguments)...)
+            node.Stdout = os.Stdout
+            traceMust(node.Run())
+          }
+          return
+        }
+        me, _ := strconv.Atoi(os.Args[1])
+        rf, applied := &Raft{}, make(chan int)
+        rf.trace([]*End{{}, {}}, me, &applied)()
+        rf.mu.Lock()
+        rf.mu.Unlock()
+        rf.peers[1-me].Call("Raft.RequestVote", &struct{ Term int }{}, nil)
+      }
+      """, to: "main.go")
+    let result = try runGo(in: files)
+    try #require(result.status == 0, "\(result)")
+    let lifetimes = result.output.matches(of: /"event":"(reset|crash|restart)","node":0/).map(\.1)
+    #expect(lifetimes.starts(with: ["reset", "crash", "restart"]) && lifetimes.count { $0 == "reset" } == 2)
+    let sends = result.output.matches(of: /"id":(\d+).*"time":([\d.]+)/)
+    let times = sends.compactMap { Double($0.2) }
+    #expect(Set(sends.map(\.1)).count == 4 && times == times.sorted())
   }
 
   @Test(
