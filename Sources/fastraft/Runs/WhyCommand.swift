@@ -18,6 +18,8 @@ struct WhyCommand: ParsableCommand {
       event 41. With --not, explains why something has not happened by that event, and what would make it happen. The subjects are "commit \
       3" (index 3 commits), "elect 2" (S2 is elected), "read 1" (read 1 is answered), "lag 3" (S3 catches up) and "fast" (the fast track \
       opens). If you omit the number, fastraft picks the most likely index, node or read.
+
+      If a line of the scenario fails, fastraft reports it, answers about the run up to that line, and exits with status 1.
       """)
 
   @Argument(
@@ -48,16 +50,23 @@ struct WhyCommand: ParsableCommand {
   var json = false
 
   func run() throws {
-    // Ignore any failed expectation in the scenario, because that is often what the user wants explained.
-    var run = try Start(file: file, settings: ClusterSettings()).run
+    let start = try Start(file: file, settings: ClusterSettings())
+    // Answer even if a line failed, because that failure is often what the user wants explained.
+    let isToken = file.hasPrefix("fastraft1.")
+    if let problem = start.problem { Output.warn([isToken ? problem : "\(problem); the answer is about the run up to this line"]) }
+    var run = start.run
     // By default, explain the first violation. With `--not`, start at the end of the run even if there was a violation.
     run.seek(to: not == nil ? run.cluster.violations.first?.event ?? run.eventCount : run.eventCount)
     let answer: WhyAnswer
     do throws(CommandFailure) { answer = try self.answer(&run) } catch {
       throw Failure(message: "why: \(error.message)", status: 64)
     }
-    if json { return try Output.document(WhyExport.json(of: answer)) }
-    for line in answer.lines { try Output.line(line) }
+    if json {
+      try Output.document(WhyExport.json(of: answer))
+    } else {
+      for line in answer.lines { try Output.line(line) }
+    }
+    if start.problem != nil && !isToken { throw ExitCode(1) }
   }
 
   private func answer(_ run: inout Run) throws(CommandFailure) -> WhyAnswer {

@@ -70,12 +70,16 @@ struct OnwardCommand: ParsableCommand {
     var settings = scenario.settings
     settings.mutants += `break`.compactMap(Mutant.named).filter { !settings.mutants.contains($0) }
     var run = Run(settings: settings)
+    var warnings: [String] = []
     for step in scenario.steps {
-      if step.command.expectation != nil { continue }
       do { try run.perform(step.command) } catch {
-        throw Failure.unusable("\(file):\(step.line): \(error.message); expected a command that is possible here")
+        let problem = "\(file):\(step.line): \(error.message)"
+        guard step.command.expectation != nil else { throw Failure.unusable("\(problem); expected a command that is possible here") }
+        // A rule that --break disables may well change the outcome.
+        warnings.append("\(problem); the search ignores this expectation")
       }
     }
+    Output.warn(warnings)
     let event = at ?? run.eventCount
     guard (0...run.eventCount).contains(event) else {
       throw Failure(message: "onward: there is no event \(event); expected --at from 0 to \(run.eventCount)", status: 64)

@@ -19,6 +19,7 @@ extension FullStateTrace {
         // Fail if the scenario stopped early, because a partial trace would give a misleading verdict. Continue if it stopped at a safety
         // violation, because TLC can explain that.
         if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
+        Output.warn(["\(failure.description); only the run up to this line is validated"])
       }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }
     }
