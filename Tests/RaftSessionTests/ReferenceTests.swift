@@ -7,6 +7,11 @@ import TextFormats
 /// To update the page: `FASTRAFT_RECORD=1 swift test --filter ReferenceTests`.
 @Suite("The scenario reference is generated from the tables that the parser uses") struct ReferenceTests {
   private static let path = "Documentation/Scenarios.md"
+  /// The arguments whose grammar the page states once, above the commands.
+  private static let arguments = [
+    ("MESSAGE", "NUMBER | FROM>TO [KIND] [INDEX] [nth N] | all [but] [KIND] [INDEX] [from NODE] [to NODE]"),
+    ("LINKS", "NODE NODE | NODE>NODE … | NODE-NODE …"),
+  ]
 
   private static func table(_ rows: [[String]]) -> String {
     let all = [rows[0], rows[0].map { _ in "---" }] + rows.dropFirst()
@@ -15,7 +20,8 @@ import TextFormats
 
   private static var sections: [(name: String, rows: [[String]])] {
     let commands = Verbs.all.map { verb in
-      let usage = verb.name == "expect" ? "expect EXPECTATION" : verb.usage
+      var usage = verb.name == "expect" ? "expect EXPECTATION" : verb.usage
+      for (name, grammar) in arguments { usage.replace(grammar, with: name) }
       return ["`\(usage)`", verb.help, Verbs.synonyms[verb.name, default: []].map { "`\($0)`" }.joined(separator: ", ")]
     }
     let limits = [

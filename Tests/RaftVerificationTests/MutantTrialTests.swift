@@ -1,6 +1,7 @@
 import Raft
 import RaftSimulation
 import RaftVerification
+import TestSupport
 import Testing
 
 @Suite("Detecting mutants") struct MutantTrialTests {
@@ -13,6 +14,17 @@ import Testing
     ] as [(String, String?)])
   func scenarios(name: String, scenario: String?) throws {
     #expect(MutantTrial.scenarios(try #require(Mutant.named(name))) == scenario)
+  }
+
+  @Test("The manual explains every mutant number that it uses") func key() throws {
+    let page = try SourceTree.text("Documentation/Verification.md")
+    let numbers = Set(page.matches(of: /\bM\d+[a-z]?/).map { String($0.output) })
+    #expect(numbers.contains("M4"))
+    for number in numbers {
+      let mutant = try #require(Mutant.named(number))
+      let hasRow = page.contains("| \(number) | \(mutant.rule) | \(mutant.title) |")
+      #expect(hasRow, "\(number)")
+    }
   }
 
   @Test("A search reports the violated property and the length of the shortest schedule") func searches() throws {

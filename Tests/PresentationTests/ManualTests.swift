@@ -1,0 +1,71 @@
+import Foundation
+import Presentation
+import RaftSession
+import TerminalUI
+import Testing
+import UserFiles
+
+@Suite("The manual matches the screen") struct ManualTests {
+  private static let size = Size(width: 120, height: 36)
+  private static let margin = 18
+
+  /// Each label points at the first row that has its anchor text, from the nearer side.
+  private static let labels: [(anchor: String, lines: [String])] = [
+    ("fastraft", ["Status", "term, leader"]), ("safe", ["Safety checks"]),
+    ("follower │", ["Nodes", "role, term and", "election timer"]), ("x t1", ["Logs", "a row per node,", "a block per", "entry"]),
+    ("delay 1 ", ["Messages", "time runs down"]), ("equal votes", ["Votes", "who voted, and", "what is missing"]),
+    ("S1 chooses", ["This event"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
+  ]
+
+  private func open(_ name: String) throws -> ScreenDriver {
+    let scenario = try #require(BuiltInScenario.named(name)).scenario()
+    return ScreenDriver(ClusterScreen(run: Start(scenario: scenario, file: name).run))
+  }
+
+  private func labelled(_ screen: CellBuffer) throws -> CellBuffer {
+    var picture = CellBuffer(size: Size(width: Self.size.width + 2 * Self.margin, height: Self.size.height))
+    picture.put(screen, at: Point(x: Self.margin, y: 0))
+    let rows = screen.picture().components(separatedBy: "\n")
+    for (anchor, lines) in Self.labels {
+      let row = try #require(rows.firstIndex { $0.contains(anchor) }, "the screen does not show \(anchor)")
+      let isLeft = rows[row].prefix(Self.size.width / 2).contains(anchor)
+      let arrowColumn = isLeft ? Self.margin - 2 : Self.margin + Self.size.width
+      picture.write(isLeft ? "→" : "←", Style(.key), row: row, column: arrowColumn, in: picture.bounds)
+      for (offset, line) in lines.enumerated() {
+        let column = isLeft ? arrowColumn - 1 - line.count : arrowColumn + 2
+        picture.write(line, Style(offset == 0 ? .key : .dim), row: row + offset, column: column, in: picture.bounds)
+      }
+    }
+    return picture
+  }
+
+  @Test("the labelled picture is what the program shows") func picture() throws {
+    let driver = try open("leader-dies-after-fast-commit")
+    driver.type("32g")
+    let picture = try labelled(driver.application.frame(size: Self.size, glyphs: .unicode))
+    let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
+    let svg = SVGExport.text(of: picture, theme: theme, ground: .dark, title: "The parts of fastraft's screen")
+    let file = Recording.root.appendingPathComponent("Documentation/screen.svg")
+    if Recording.isOn { try Data(svg.utf8).write(to: file) }
+    #expect(try String(contentsOf: file, encoding: .utf8) == svg, "screen.svg is outdated; FASTRAFT_RECORD=1 regenerates it")
+  }
+
+  @Test("the keys in \"Debugging a recovery\" do what it says") func recovery() throws {
+    let driver = try open("leader-dies-after-fast-commit")
+    driver.type("43g")
+    #expect(driver.block(1, 2) == "xt1✓" && driver.block(5, 2) == "(x)")
+    driver.type("L")
+    #expect(driver.block(5, 2) == "[xt2]")
+    driver.type("R")
+    #expect(driver.shows("3 of 3 reports"))
+    driver.type("qw")
+    #expect(driver.shows("49.2"))
+    driver.type("q43g:campaign 2\nL")
+    #expect(driver.block(2, 2) == "[xt2]")
+    driver.type("B")
+    #expect(driver.shows("from event 43"))
+    let broken = try open("break-m8")
+    broken.type("R")
+    #expect(broken.shows("no voter reported an entry"))
+  }
+}
