@@ -275,7 +275,7 @@ private struct Pointer {
     #expect(pointer.picture() != end)
   }
 
-  @Test("a click anywhere, at any moment and size, is safe")
+  @Test("a click anywhere, at any moment and size, leaves a screen that still takes commands")
   func anywhere() throws {
     for keys in ["", "?", "c", "T", "M", ":de", "F", "v", "I", "w", "B"] {
       for size in [Size(width: 80, height: 24), Size(width: 30, height: 8)] {
@@ -285,7 +285,11 @@ private struct Pointer {
         for y in stride(from: 0, to: size.height, by: 5) {
           for x in stride(from: y % 7, to: size.width, by: 29) { pointer.press(Point(x: x, y: y)) }
         }
-        _ = pointer.picture()
+        #expect(pointer.picture().contains { $0.isLetter })
+        _ = driver.picture(120, 36)
+        driver.press(.escape, .escape, .escape)
+        driver.command("goto 3")
+        #expect(driver.application.run.cursor == 3, "after \(keys) at \(size)")
       }
     }
   }

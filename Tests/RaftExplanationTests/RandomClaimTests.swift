@@ -37,7 +37,9 @@ struct RandomRun {
         "fast yields proposals=1", "fast tuned window=2", "classic inflight=1 message=0", "fast uncommitted=20 volatile",
         "fast tuned slow-disks leads-when-removed", "classic bootstrap slow-disks", "fast tuned checkquorum lease-reads learners=1",
       ]
-      settings = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(optional[Int(seed) % optional.count])") ?? settings
+      let parsed = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(optional[Int(seed) % optional.count])")
+      #expect(parsed != nil)
+      settings = parsed ?? settings
     case .joint: settings.learnerCount = 1
     case .slowDisks: settings.hasSlowDisks = true
     case .timedLeases:

@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test("A crash before the write loses it, a crash after the write loses the messages") func crashPoints() throws {
-    _ = try play(BuiltInScenario.named("crash-before-vote")?.text ?? "")
+    _ = try play(#require(BuiltInScenario.named("crash-before-vote")).text)
   }
 
   @Test("A restarted node resumes from its applied index, or from the snapshot", arguments: ["", "volatile"])

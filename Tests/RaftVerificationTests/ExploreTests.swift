@@ -8,7 +8,7 @@ struct ExploreTests {
   private let small = ExplorationBounds(userIndexMax: 2, indexMax: 4, termMax: 3, crashesMax: 0, compactionsMax: 0)
 
   private func explore(_ bounds: ExplorationBounds, _ names: [String] = [], statesMax: Int = 100_000) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named))
+    var explorer = Explorer(bounds: bounds, mutants: Mutant.all(named: names))
     explorer.explore(states: statesMax)
     return explorer.report
   }

@@ -8,7 +8,7 @@ struct SeveralCoresTests {
   private func explore(
     _ bounds: ExplorationBounds, _ names: [String], coreCount: Int, statesMax: Int? = nil, slice: Int = .max
   ) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named), coreCount: coreCount)
+    var explorer = Explorer(bounds: bounds, mutants: Mutant.all(named: names), coreCount: coreCount)
     while explorer.explore(states: slice, statesMax: statesMax) { if let statesMax, explorer.report.states >= statesMax { break } }
     return explorer.report
   }

@@ -9,7 +9,7 @@ import Testing
 @Suite("Pending writes and crashes")
 struct SlowDiskTests {
   /// The mutant that disables R18.
-  private static let withoutRule = ["M26"].compactMap(Mutant.named)
+  private static var withoutRule: [Mutant] { Mutant.all(named: ["M26"]) }
 
   private func bounds(classic: Bool, values: Int = 1, terms: Int = 2, crashes: Int = 1) -> ExplorationBounds {
     var bounds = ExplorationBounds(

@@ -9,7 +9,7 @@ struct ValueExchangeTests {
   private func explore(
     _ bounds: ExplorationBounds, _ names: [String] = [], swapsValues: Bool = true, prefix: [ScheduleStep] = []
   ) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named), swapsValues: swapsValues, prefix: prefix)
+    var explorer = Explorer(bounds: bounds, mutants: Mutant.all(named: names), swapsValues: swapsValues, prefix: prefix)
     explorer.explore(states: .max, statesMax: 20_000)
     var report = explorer.report
     // This count depends on node IDs, so exclude it from comparisons.

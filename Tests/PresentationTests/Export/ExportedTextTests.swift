@@ -93,6 +93,7 @@ import Testing
       #expect(Set(reader.elements.map(\.name)).isSubset(of: ["svg", "title", "g", "rect", "path", "circle", "text", "tspan"]))
     }
     let text = screen.picture(.text, of: nil, size: size, glyphs: .unicode, theme: theme) ?? ""
+    #expect(text.contains("fastraft"))
     #expect(PlainText.sanitized(text, isDocument: true).utf8.elementsEqual(text.utf8))
     let cast = ScreenFilm(screen, size: size, glyphs: .unicode, theme: theme).recording(of: run.cursor...run.cursor).text
     let objects = try lines(cast).map { try JSONSerialization.jsonObject(with: $0) }

@@ -22,7 +22,9 @@ import Testing
     ]
     for order in orders {
       for line in [order, "settle"] {
-        if let command = try? Command.parse(line) { _ = try? run.perform(command) }
+        let command = try? Command.parse(line)
+        #expect(command != nil, "\(line)")
+        if let command { _ = try? run.perform(command) }
       }
     }
     return (run, schedule.inputs.contains { if case .duplicate = $0 { true } else { false } })
