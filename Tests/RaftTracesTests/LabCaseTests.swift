@@ -26,6 +26,18 @@ struct LabCaseTests {
     try Script("\(campaign); 0 is leader 2 0").expect(["election-quorum"])
   }
 
+  @Test("etcd/raft may lose a term before its Ready, unless the request arrived", arguments: [false, true])
+  func crashBeforeReady(hasArrived: Bool) throws {
+    func event(_ name: String, node: Int = 1, term: Int) -> String {
+      let message = name.hasSuffix("Request") ? #","msg":{"type":"MsgVote","term":2,"from":"1","to":"2"}"# : ""
+      return #"{"event":{"name":"\#(name)","nid":"\#(node)","state":{"term":\#(term)}\#(message)}}"# + "\n"
+    }
+    var text = event("InitState", term: 0) + event("InitState", node: 2, term: 0) + event("SendRequestVoteRequest", term: 2)
+    if hasArrived { text += event("ReceiveRequestVoteRequest", node: 2, term: 0) }
+    text += event("InitState", term: 0) + event("BecomeFollower", term: 1)
+    #expect(try TraceReader.runs(in: text).map(\.firstViolation?.rule) == [hasArrived ? .termsIncrease : nil])
+  }
+
   @Test("Clusters that start in term 1 are told apart") func termOne() throws {
     let cluster = "0 is follower 1 -1; 1 is follower 1 -1; 2 is follower 1 -1; elect 0 2"
     #expect(try Script("\(cluster); \(cluster)").runs().map(\.findings) == [[], []])

@@ -46,9 +46,9 @@ extension Replay {
         ranges.append(start..<max(line, start))
         start = line
       } else if history.lines[line].kind == .send, let message = message(node, at: line) {
-        // etcd/raft traces a message when it queues it, and often sends an identical one after the restart.
-        let isClear: Bool = !message.isAmbiguous || message.details.isIDContent
-        let isKnown: Bool = self[message.to].reported.contains(.receive) && message.report.id != nil && isClear
+        // etcd/raft traces a message when it queues it, so a crash may lose it unsent. It also traces every message that arrives.
+        let isEtcd = message.details.isIDContent
+        let isKnown = isEtcd || (self[message.to].reported.contains(.receive) && message.isIdentifiable)
         if !isKnown || message.receivedAt != nil { start = line + 1 }
       }
     }
