@@ -19,8 +19,11 @@ extension WebScreen {
     case .mouse(let isOn): isMouseOn = isOn
     case .save(let path, let text), .replace(let path, let text): download(path, text)
     case .picture(let path, let format, let part):
-      let size: Size = size ?? Size(width: 80, height: 24)
-      if let text = screen.picture(format, of: part, size: size, glyphs: .unicode, theme: appearance.theme) { download(path, text) }
+      // A file has no HTML beside it, so it gets the terminal's screen, with the lesson's text.
+      screen.hostShowsLessonCard = false
+      let text: String? = screen.picture(format, of: part, size: pictureSize, glyphs: .unicode, theme: appearance.theme)
+      screen.hostShowsLessonCard = true
+      if let text { download(path, text) }
     case .saveProgress(let text): effects.append(.saveProgress(text))
     case .copy(let text): effects.append(.copy(text))
     case .fault: screen.report(problem: "Real nodes need the terminal program.")
@@ -32,6 +35,14 @@ extension WebScreen {
         effects.append(.chooseFile)
       }
     }
+  }
+
+  /// The size of an exported screen: at least a usual terminal's, and on the stage with room for the card.
+  private var pictureSize: Size {
+    let smallest = Size(width: 80, height: 24)
+    let shown: Size = size ?? smallest
+    let cardRows: Int = screen.isOnStage ? 10 : 0
+    return Size(width: max(shown.width, smallest.width), height: max(shown.height + cardRows, smallest.height))
   }
 
   /// Downloads a file. The browser chooses the folder.

@@ -135,6 +135,22 @@ import WebScreen
     #expect(try page.link().hasPrefix("fastraft.html#fastraft1."))
   }
 
+  @Test func anExportedStageHasTheLessonsText() throws {
+    let page = try PageDriver(columns: 44, rows: 18)
+    try page.send("link", "lesson/figure-8/3")
+    let title = try #require(page.card["title"] as? String)
+    try page.send("command", "export text page.txt")
+    #expect(try #require(page.effects("download").first)[1].contains(title))
+  }
+
+  @Test func presenterModeShowsKeysOnTheStage() throws {
+    let page = try PageDriver()
+    try page.send("link", "lesson/figure-8")
+    try page.send("action", "present")
+    try page.press("Enter")
+    #expect(page.text.split(separator: "\n").last?.contains("Enter") == true)
+  }
+
   @Test func malformedRequestsAreRefused() {
     var screen = WebScreen()
     for bytes in [[], [1], [255, 255, 255, 255, 0], [1, 0, 0, 0, 120, 1, 0, 0, 0, 48]] as [[UInt8]] {

@@ -13,6 +13,8 @@ const SIDE_BY_SIDE = { columns: 70, rows: 12 };
 const ROOMY_STAGES = [{ columns: 80, rows: 16 }, { columns: 44, rows: 22 }];
 /** An upright tablet gets this many columns, so that its pictures are stacked and large. */
 const UPRIGHT_COLUMNS = 64;
+/** A laptop gets this many, so that its nodes have room for their boxes. */
+const WIDE_COLUMNS = 112;
 /** An area counts as upright from this ratio of height to width. */
 const UPRIGHT_RATIO = 0.7;
 
@@ -64,7 +66,8 @@ export function chooseGrid(area, { layout, canStack }, textSize) {
   const large = textSize * STAGE_WIDTH * area.scale;
   const isUpright = area.height > area.width * UPRIGHT_RATIO;
   const isNarrow = area.width < ALL_PANES.columns * READABLE_WIDTH * area.scale;
-  if (layout === "stage") return stageGrid(area, isUpright ? Math.max(large, area.width / UPRIGHT_COLUMNS) : large);
+  if (layout === "stage" && isUpright) return stageGrid(area, Math.max(large, area.width / UPRIGHT_COLUMNS));
+  if (layout === "stage") return stageGrid(area, Math.min(large, Math.max(area.width / WIDE_COLUMNS, USUAL_WIDTH * area.scale)));
   if (layout === "contents") return fit(area, STACKED, large, isUpright ? LIST_HEIGHT : USUAL_HEIGHT);
   if (canStack && isUpright && isNarrow) return fit(area, STACKED_PANES, COMPACT_WIDTH * area.scale);
   return layout === "presenter" ? fit(area, ALL_PANES, large) : panesGrid(area, USUAL_WIDTH * area.scale);

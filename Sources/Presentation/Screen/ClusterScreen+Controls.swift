@@ -31,8 +31,7 @@ extension ClusterScreen {
   /// Draws the last line: the keys of the topmost overlay, or of the main screen.
   func drawFooter(_ context: RenderContext, on canvas: inout Canvas) {
     let help = KeyHintSpec(.help, label: "help")
-    // On a stage whose host shows the buttons, the last line belongs to notices and prompts.
-    if isOnStage && hostShowsLessonCard { return }
+    if HostedScreen(self).hidesFooter { return }
     if let top = stack.last { return canvas.drawKeyBar(of: top) }
     guard let rect = context.ui.layout?.hints else { return }
     if presenter.isOn {

@@ -18,6 +18,12 @@ package struct HostedScreen {
     return !screen.stack.contains { $0.isFullScreen }
   }
 
+  /// On the page's stage, the last line belongs to notices and prompts. Presenter mode shows its keys there while the line is free.
+  var hidesFooter: Bool {
+    let showsKeys: Bool = isPresenting && screen.notice == nil && screen.stack.isEmpty
+    return screen.isOnStage && screen.hostShowsLessonCard && !showsKeys
+  }
+
   /// The link to the lesson's page. Nil in a terminal, and if the reader has reached a state that the link would not show.
   var linkToLessonPage: String? {
     guard let address = screen.pageAddress, let lesson = screen.lesson, case .lesson(let name)? = screen.origin else { return nil }

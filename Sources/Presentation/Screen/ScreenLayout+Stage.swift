@@ -46,6 +46,7 @@ extension ScreenLayout {
       hints = free.takeBottom(1)
     }
     notice = free.takeBottom(1)
+    if page.cardRows == nil { hints = notice }
     if let rows = page.cardRows { self[.lesson] = Self.takeCard(wanting: rows, from: &free, page) }
     if size.width < Self.sideBySideWidthMin {
       stack(page.pictures, in: free, tableRows: page.tableRows)
