@@ -12,7 +12,7 @@ extension ClusterScreen {
       return isReadOnly ? refuseCommand() : perform(line: line)
     }
     // Pass the argument as typed, because a file name can contain consecutive spaces.
-    if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("Usage: \(verb.usage)   \(verb.help)") }
+    if !verb.perform(&self, ScreenVerb.trimmed(line[name.endIndex...])) { problem("Usage: \(verb.usage)   \(verb.help)") }
   }
 
   private mutating func refuseCommand() {
@@ -87,8 +87,4 @@ extension ClusterScreen {
 
   /// Records that the executable has applied a theme.
   public mutating func adopted(theme: String) { preferences.themeName = theme }
-}
-
-extension Substring {
-  fileprivate var trimmingSpaces: String { String(drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()) }
 }

@@ -225,13 +225,3 @@ extension ClusterScreen {
     inSimulation { $0.perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
   }
 }
-
-extension KeyEvent {
-  /// Whether the user pressed a key, as opposed to using the mouse or resizing the terminal.
-  fileprivate var isTyped: Bool {
-    switch self {
-    case .mouse, .resize: false
-    default: true
-    }
-  }
-}

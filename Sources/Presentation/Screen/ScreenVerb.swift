@@ -32,6 +32,8 @@ package struct ScreenVerb: Sendable {
 
   var name: String { String(usage.prefix { $0 != " " }) }
 
+  static func trimmed(_ text: Substring) -> String { String(text.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()) }
+
   /// Removes shell-style quotes from a file name.
   static func path(_ text: String) -> String {
     guard text.count > 1, let first = text.first, first == text.last, first == "\"" || first == "'" else { return text }
