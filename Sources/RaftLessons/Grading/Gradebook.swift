@@ -1,3 +1,4 @@
+import RaftSession
 import RaftSimulation
 
 /// The marks of a class. The terminal and the web page both grade with it.
