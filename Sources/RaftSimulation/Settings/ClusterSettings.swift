@@ -27,8 +27,10 @@ public struct ClusterSettings: Hashable, Sendable {
   /// message to message.
   public var jitterMicroseconds: UInt64 = 4_000
   /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
-  /// `latencyMicroseconds`. Scenario files do not store it.
+  /// `latencyMicroseconds`. Scenario files store it as round trips, so they need it to be symmetric.
   package var latencyMatrix: [[UInt64]] = []
+  /// The name of each initial voter's site, with S1's first. Empty if the nodes have no sites.
+  package var siteNames: [String] = []
   /// Whether a message that is sent to a node while it is down is always lost. If not, it still arrives if the node restarts before the
   /// first tick after the message is due.
   public var dropsWhenDown: Bool = false
