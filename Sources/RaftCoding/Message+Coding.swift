@@ -30,6 +30,10 @@ extension Message: WireValue {
     static let hintPart: UInt64 = 106
     static let hintPartCount: UInt64 = 107
     static let acceptsVotesByID: UInt64 = 108
+    static let wantsDirectCommit: UInt64 = 109
+    static let isCopy: UInt64 = 110
+    static let released: UInt64 = 111
+    static let waiting: UInt64 = 112
   }
 
   /// The size in bytes of the encoded fields.
@@ -48,6 +52,8 @@ extension Message: WireValue {
     size.field(Field.fastPath, fastPath)
     size.field(Field.fastCommit, fastCommit)
     size.field(Field.acceptsVotesByID, acceptsVotesByID)
+    size.field(Field.wantsDirectCommit, wantsDirectCommit)
+    size.field(Field.isCopy, isCopy)
     return size.count + (hasAttachments ? attachedByteCount : 0)
   }
 
@@ -62,6 +68,10 @@ extension Message: WireValue {
     size.field(Field.slotSequence, slotSequence)
     size.field(Field.hintPart, UInt64(hintPart))
     size.field(Field.hintPartCount, UInt64(hintPartCount))
+    if let release {
+      size.fieldAlways(Field.released, release.index)
+      for node in release.waiting { size.fieldAlways(Field.waiting, node.value) }
+    }
     return size.count
   }
 
@@ -88,6 +98,12 @@ extension Message: WireValue {
     writer.field(Field.fastCommit, fastCommit)
     if hasAttachments { writeFastAttachments(to: &writer) }
     writer.field(Field.acceptsVotesByID, acceptsVotesByID)
+    writer.field(Field.wantsDirectCommit, wantsDirectCommit)
+    writer.field(Field.isCopy, isCopy)
+    if hasAttachments, let release {
+      writer.fieldAlways(Field.released, release.index)
+      for node in release.waiting { writer.fieldAlways(Field.waiting, node.value) }
+    }
   }
 
   private func writeFastAttachments(to writer: inout WireWriter) {
@@ -119,6 +135,8 @@ extension Message: WireValue {
       case Field.fastPath: fastPath = try field.boolean(of: "a message")
       case Field.fastCommit: fastCommit = try field.number(of: "a message")
       case Field.acceptsVotesByID: acceptsVotesByID = try field.boolean(of: "a message")
+      case Field.wantsDirectCommit: wantsDirectCommit = try field.boolean(of: "a message")
+      case Field.isCopy: isCopy = try field.boolean(of: "a message")
       default: try attached.take(field, reader)
       }
     }

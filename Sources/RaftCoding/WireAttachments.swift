@@ -13,6 +13,8 @@ struct WireAttachments {
   private var slotSequence: UInt64 = 0
   private var hintPart: UInt32 = 0
   private var hintPartCount: UInt32 = 0
+  private var released: LogIndex?
+  private var waiting: [NodeID] = []
 
   /// Decodes a field, skipping it if it is unknown.
   mutating func take(_ field: WireReader.Field, _ reader: WireReader) throws(CodingError) {
@@ -32,6 +34,11 @@ struct WireAttachments {
     case Message.Field.slotSequence: slotSequence = try field.number(of: "a message")
     case Message.Field.hintPart: hintPart = try Self.part(try field.number(of: "a message"))
     case Message.Field.hintPartCount: hintPartCount = try Self.part(try field.number(of: "a message"))
+    case Message.Field.released: released = try field.number(of: "a message")
+    case Message.Field.waiting:
+      let limit: Int = reader.limits.membersMax
+      if waiting.count >= limit { throw .limitExceeded("members", limit: limit) }
+      waiting.append(try NodeID(field.number(of: "a message")))
     default: break
     }
   }
@@ -48,6 +55,7 @@ struct WireAttachments {
     if slotSequence != 0 { message.slotSequence = slotSequence }
     if hintPart != 0 { message.hintPart = hintPart }
     if hintPartCount != 0 { message.hintPartCount = hintPartCount }
+    if let released { message.release = DirectRelease(index: released, waiting: NodeIDSet(waiting)) }
   }
 
   private static func part(_ number: UInt64) throws(CodingError) -> UInt32 {

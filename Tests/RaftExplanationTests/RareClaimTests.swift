@@ -51,6 +51,7 @@ import Testing
       (.takes([.readIndex(context: [1])]), .readAsked, .worked),
       (.takes([.reportUnreachable(1)]), .unreachable(1), .unreachable(3)),
       (.takes([.suspendFastProposals(true)]), .fastProposalsSwitched(false), .fastProposalsSwitched(true)),
+      (.takes([.suspendDirectCommits(true)]), .directCommitsSwitched(false), .directCommitsSwitched(true)),
       (.takes([.ready, .advance]), .worked, .lost(count: 1, to: 2)),
       (.faultApplied("heal", links: nil), .faultApplied("heal"), .faultApplied("cut 1 2")),
       (.ends("it stopped"), .ends(reason: "it stopped"), .ends(reason: "it crashed")),

@@ -65,5 +65,8 @@ extension Leadership {
     if pendingConfIndex <= log.applied { pendingConfIndex = 0 }
     if fast.noop <= log.committed { fast.noop = 0 }
     if fast.barrier <= log.committed { fast.barrier = 0 }
+    if direct.released <= log.knownCommit { direct.released = 0 }
+    // Only rejections depend on this, and their recipients are modeled outside the node.
+    fast.newestDecided = []
   }
 }

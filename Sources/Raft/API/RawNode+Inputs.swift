@@ -18,6 +18,7 @@ extension RawNode {
     case .forgetLeader: try? forgetLeader()
     case .readIndex(let context): readIndex(context: context)
     case .suspendFastProposals(let suspends): fastProposalsSuspended = suspends
+    case .suspendDirectCommits(let suspends): directCommitsSuspended = suspends
     case .ready: return ready()
     case .advance: advance()
     case .compacted, .snapshotRead: break

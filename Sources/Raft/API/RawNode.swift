@@ -372,6 +372,17 @@ extension RawNode {
     }
   }
 
+  /// Whether new proposals do without direct commits (``Config/commitsDirectly``), for example because the network is so fast that the
+  /// copies cost more than they save. The node still sends copies to other proposers.
+  public var directCommitsSuspended: Bool {
+    get { replica.direct.isSuspended }
+    set {
+      guard replica.config.commitsDirectly else { return }
+      replica.direct.isSuspended = newValue
+      noteInput(.suspendDirectCommits(newValue))
+    }
+  }
+
   /// Whether the application has been given a configuration change that it has not finished applying.
   ///
   /// While this is true, hold back or drop messages of kind ``MessageKind/snapshot``. A snapshot replaces the membership at once, so the
@@ -384,6 +395,7 @@ extension RawNode {
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public mutating func takeDecisions() -> [Decision] {
     defer { replica.decisions = [] }
+    replica.directSteps = []
     return replica.decisions
   }
 }

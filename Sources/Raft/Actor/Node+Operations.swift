@@ -90,6 +90,9 @@ extension Node {
   /// Sets whether new proposals are forced onto the classic track. The node still votes on other nodes' fast proposals (rule R17).
   public func suspendFastProposals(_ suspends: Bool) { change { $0.fastProposalsSuspended = suspends } }
 
+  /// Stops or resumes asking for direct commits; see ``RawNode/directCommitsSuspended``.
+  public func suspendDirectCommits(_ suspends: Bool) { change { $0.directCommitsSuspended = suspends } }
+
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public func takeDecisions() -> [Decision] { raw.takeDecisions() }
 

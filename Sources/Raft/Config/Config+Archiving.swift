@@ -48,6 +48,7 @@ extension Config: StateArchivable {
     visit(&hasRedactedPayloads)
     visit(&boundsProposals)
     visit(&usesTimedLeases)
+    visit(&commitsDirectly)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

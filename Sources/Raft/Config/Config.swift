@@ -112,6 +112,12 @@ public struct Config: Hashable, Sendable {
   /// Nodes with different settings or older versions can be mixed, but the limit on a proposal's lifetime holds only once every node has
   /// this setting. See <doc:TheFastTrack>.
   public var boundsProposals: Bool = false
+  /// Fast track: whether a follower learns that its proposal is committed straight from the voters, which copy their acknowledgements and
+  /// votes to it (rule E6). That saves up to a round trip. It costs more messages, and a read waits for such writes to commit.
+  ///
+  /// With ``tune()``, it also keeps transfers, compactions and a full log from losing or reviving a proposal (rule E7). Nodes with different
+  /// settings or older versions can be mixed. It has no effect without ``enableFastPath``. See <doc:DirectCommits>.
+  public var commitsDirectly: Bool = false
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
@@ -183,6 +189,7 @@ extension Config {
     try require(fastBackOffTicksMax > 0, "fastBackOffTicksMax", "must be greater than 0")
     try require(fastProposalsMax > 0, "fastProposalsMax", "must be greater than 0")
     var config = self
+    if !enableFastPath { config.commitsDirectly = false }
     // Use a limit of at least 1 byte, which delivers one entry at a time. A limit of 0 would block every entry.
     if committedSizePerReadyMax == 0 { config.committedSizePerReadyMax = max(sizePerMessageMax, 1) }
     if uncommittedEntriesSizeMax == 0 { config.uncommittedEntriesSizeMax = .max }

@@ -15,12 +15,25 @@ package struct FastLeadership: Hashable, Sendable {
   package var undecided = UndecidedClock()
   /// Whether the fast track was open at the last check, used to detect transitions.
   var wasOpen = false
+  /// For each proposer, the highest content ID that this leader has decided. It is kept only for rule E7.3, sorted by proposer.
+  var newestDecided: [ContentID] = []
 
   init(noop: LogIndex) { self.noop = noop }
 
   /// Whether the leader's own no-op is classically committed (rules R3, R14.1, R16).
   @inline(__always)
   func isNoopCommitted(_ committed: LogIndex) -> Bool { committed >= noop }
+
+  mutating func noteDecided(_ content: ContentID) {
+    if let position: Int = newestDecided.firstIndex(where: { $0.node == content.node }) {
+      newestDecided[position] = max(newestDecided[position], content)
+    } else {
+      newestDecided.append(content)
+      newestDecided.sort()
+    }
+  }
+
+  func mayHaveDecided(_ content: ContentID) -> Bool { newestDecided.contains { $0.node == content.node && $0 >= content } }
 }
 
 extension FastLeadership: StateEncodable {
@@ -30,6 +43,7 @@ extension FastLeadership: StateEncodable {
     encoder.encode(possibleEntries)
     encoder.encode(wantedThrough)
     encoder.encode(undecided)
+    if !newestDecided.isEmpty { encoder.encode(newestDecided) }
   }
 }
 

@@ -7,6 +7,8 @@ package struct PossibleEntries: Hashable, Sendable {
     package fileprivate(set) var votes: [Vote] = []
     /// One entry for each value that received a vote. The entry has no payload if none of those votes carried one (rule E2).
     package fileprivate(set) var values: [Entry] = []
+    /// The ticks for which the index has been undecided. They are counted only for rule E7.1.
+    fileprivate var age: Int = 0
 
     init(index: LogIndex, votersMax: Int = 0) {
       self.index = index
@@ -99,6 +101,21 @@ package struct PossibleEntries: Hashable, Sendable {
     return counted[position].count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats)
   }
 
+  /// Ages the tallies above `last` by one tick. Discards those that are `ticksMax` ticks old, and returns their indexes.
+  mutating func age(above last: LogIndex, ticksMax: Int) -> [LogIndex] {
+    var expired: [LogIndex] = []
+    for position in counted.position(of: last + 1)..<counted.count {
+      counted[position].age += 1
+      if counted[position].age >= ticksMax { expired.append(counted[position].index) }
+    }
+    if !expired.isEmpty { counted.removeAll { $0.age >= ticksMax } }
+    return expired
+  }
+
+  mutating func serializeAges(through archive: inout some StateArchive) {
+    for position in counted.indices { archive.serialize(natural: &counted[position].age) }
+  }
+
   /// Discards the tallies up to `index`, which are no longer needed to decide or commit.
   mutating func forget(through index: LogIndex) {
     guard !counted.isEmpty, counted[0].index <= index else { return }
@@ -117,6 +134,7 @@ extension PossibleEntries.Tally: StateEncodable {
     encoder.encode(index)
     encoder.encode(unordered: encoder.known(votes) { $0.voter })
     encoder.encode(unordered: values)
+    if age > 0 && !encoder.omits(.clocks) { encoder.encode(age) }
   }
 }
 

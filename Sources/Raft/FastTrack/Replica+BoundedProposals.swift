@@ -20,7 +20,13 @@ extension Replica {
   /// ``Config/disableProposalForwarding`` does not apply, because the node has already accepted these proposals and sent them to its peers.
   private mutating func submitClassic(_ entries: [Entry]) -> ProposalReceipt? {
     guard var leadership: Boxed<Leadership> = takeLeadership() else {
-      send(Message(kind: .propose, to: leader, from: id, entries: entries))
+      var message = Message(kind: .propose, to: leader, from: id, entries: entries)
+      message.wantsDirectCommit = asksForDirectCommits
+      if guardsProposalEndings {
+        let age: Int = proposer.lost.prefix(entries.count).reduce(0) { max($0, $1.age) }
+        message.handoverTicks = UInt64(max(proposalLifetime - age, 0))
+      }
+      send(message)
       if config.yieldsUnderContention { proposer.contention.noteForwarded(entries.count) }
       return .forwarded(leader: leader)
     }
@@ -32,8 +38,9 @@ extension Replica {
   /// Ages the node's slots and proposals by one tick. A proposal that is still open after two election timeouts expires (rule E4).
   mutating func tickLifetimes() {
     slots.fresh.tick()
+    ageHeldHandovers()
     guard proposer.pendingCount > 0 else { return }
-    let ageMax: Int = broken.contains(.proposalsNeverExpire) ? .max : 2 * config.electionTicks
+    let ageMax: Int = broken.contains(.proposalsNeverExpire) ? .max : proposalLifetime
     for expired in proposer.age(ticksMax: ageMax) {
       if broken.contains(.expiredProposalHandedOver) && expired.lostAt == nil {
         proposer.addLost(FastProposer.Pending(entry: expired.entry))

@@ -5,6 +5,7 @@ extension Replica {
     guard fastPath else { return }
     if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
     if message.reject { return handleFastRejection(message) }
+    if countsAsCopy(message) { return countVotes(inCopy: message) }
     guard role == .leader else {
       record(.ignored(message, .notLeader(term)))
       return
@@ -92,6 +93,7 @@ extension Replica {
     if log.fast != fastBefore {
       resolveProposals()
       releasePostponedReads(&leadership)
+      if config.commitsDirectly { finishReleasedEntries(&leadership) }
     }
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
   }
@@ -121,7 +123,8 @@ extension Replica {
   private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
     guard let first: LogIndex = tracksFreshness ? slots.fresh.firstIndex : slots.firstIndex else { return false }
     let index: LogIndex = log.lastIndex + 1
-    guard first == index ? config.appendsEagerly : config.avoidsStalls else { return false }
+    let isEager: Bool = config.appendsEagerly || isAwaitedDirectly(at: index, &leadership)
+    guard first == index ? isEager : config.avoidsStalls else { return false }
     return decide(at: index, cause: .eager, &leadership)
   }
 
@@ -187,6 +190,8 @@ extension Replica {
           votes: choice.votes - (own.isNone ? 0 : 1), ownSlot: own, voters: tracker.voterNodes.count, cause: cause))
     }
     appendStamped([entry], tracedAs: .decide)
+    if guardsProposalEndings { leadership.fast.noteDecided(entry.content) }
+    if leadership.direct.askers.contains(entry.content.node) { releaseLastEntry(to: entry.content.node, &leadership) }
     return true
   }
 

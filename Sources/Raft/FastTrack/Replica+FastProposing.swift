@@ -16,7 +16,9 @@ extension Replica {
     }
     let count = entries.count
     guard var leadership = takeLeadership() else {
-      try step(Message(kind: .propose, from: id, entries: entries))
+      var message = Message(kind: .propose, from: id, entries: entries)
+      message.wantsDirectCommit = asksForDirectCommits
+      try step(message)
       return .forwarded(leader: leader)
     }
     defer { restoreLeadership(leadership) }
@@ -98,7 +100,8 @@ extension Replica {
 
   /// Sends consecutive entries to every node, including this one.
   private mutating func broadcastProposal(_ entries: [Entry]) {
-    let message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
+    var message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
+    message.wantsDirectCommit = asksForDirectCommits
     for node in tracker.progress.ids where node != id {
       var copy = message
       copy.to = node
@@ -161,6 +164,7 @@ extension Replica {
   private mutating func sendToLeaderOnly(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
     message.context = FastProposer.leaderOnlyContext
+    message.wantsDirectCommit = asksForDirectCommits
     send(message)
   }
 
@@ -202,6 +206,7 @@ extension Replica {
     }
     guard committed > 0, message.entries.allSatisfy({ $0.index == message.index }) else { return }
     let winner: ContentID? = message.entries.first?.content
+    if winner == nil && message.index <= committed && !isLastResort(message) { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
       guard proposer.inFlight[position].entry.index == message.index else { continue }
       if message.index <= committed {
@@ -219,6 +224,7 @@ extension Replica {
   /// Determines a proposal's outcome once this node's own log or snapshot has a committed entry at the proposal's index.
   private mutating func resolve(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
     let index: LogIndex = proposer.inFlight[position].entry.index
+    if index < first && looksBeyondCompaction { return }
     if index < first { return resolve(position, winner: nil) }
     // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
     if let winner: Entry = reader.entry(at: index, in: &log) { resolve(position, winner: winner.content) }

@@ -17,9 +17,14 @@ extension Replica {
     var held: ClosedRange<LogIndex>?
     var wantedThrough: LogIndex?
     var overStaleSlots: [Entry] = []
+    let isAwaited: Bool = config.commitsDirectly && message.wantsDirectCommit
+    var awaited: [LogIndex] = []
     for position in message.entries.indices {
       let index = message.entries[position].index
       switch fillSlot(with: message.entries[position], from: message.from, acceptsDigests: message.acceptsVotesByID) {
+      case .stored:
+        if isAwaited { awaited.append(index) }
+        fallthrough
       case .held: held = (held?.lowerBound ?? index)...index
       case .beyondWindow(let last): wantedThrough = last
       case .staleAtLeader: overStaleSlots.append(message.entries[position])
@@ -34,7 +39,9 @@ extension Replica {
         voteForSlots(from: held.lowerBound, through: held.upperBound)
       }
     }
+    if !awaited.isEmpty { copyVotes(at: awaited, to: message.from) }
     withLeadership { replica, leadership in
+      if replica.config.commitsDirectly { replica.noteAsker(of: message, &leadership) }
       if let wantedThrough { leadership.fast.wantedThrough = wantedThrough }
       for proposal in overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
       if message.context == FastProposer.leaderOnlyContext { replica.decideLeaderOnlyProposal(&leadership) }
@@ -76,7 +83,7 @@ extension Replica {
     refreshSlot(at: entry.index)
     if traces(.full), let own: Entry = slots.entry(at: entry.index) { trace(.insert, in: .full, .entries([own])) }
     record(.slotFilled(index: entry.index, content: entry.content, proposer: proposer, lastLeaderTerm: lastTerm, term: term))
-    return .held
+    return .stored
   }
 
   /// Rejects a fast proposal, reporting the entry that occupies the proposal's target index and the next free index (rule L5). The proposer
@@ -85,7 +92,9 @@ extension Replica {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
     let omitsPayload: Bool = config.votesByContentID && acceptsDigests
-    let existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
+    var existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
+    // An entry with no content ID stands for "another value" (rule E7.3).
+    if existing.isEmpty && knowsCompactedLoss(of: entry) { existing = [Entry(index: entry.index)] }
     let free = max(log.lastIndex, slots.lastIndex) + 1
     var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
     // Rule E3: if a rejection reports the index as committed but carries no entry, the proposer assumes that the entry was compacted. So
@@ -152,7 +161,9 @@ extension Replica {
 
 /// The result of trying to store a proposed entry as a self-approved entry.
 private enum SlotOutcome {
-  /// The node has a self-approved entry at the index, so it can vote. The entry is either this proposal or an earlier one.
+  /// The node has just stored the proposal, so it can vote.
+  case stored
+  /// The node already had a self-approved entry at the index, so it can vote. The entry is either this proposal or an earlier one.
   case held
   /// The node is the leader, and has a stale self-approved entry with another value at the index (rule E5).
   case staleAtLeader

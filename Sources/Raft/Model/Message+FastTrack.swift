@@ -10,12 +10,20 @@ extension Message {
   /// with no `rejectHint`, whereas the rejection of a proposal always suggests a free index.
   package var isPayloadRequest: Bool { kind == .fastVote && reject && rejectHint == 0 }
 
+  /// In a classic proposal, for how many more ticks a node may hold it (rule E7.2). It is 0 unless the proposal is a handover.
+  package var handoverTicks: UInt64 {
+    get { index }
+    set { index = newValue }
+  }
+
   /// Returns the message as a classic node would have sent it. This removes the fast commit index, the content IDs, and any entries
   /// attached to a vote response for recovery.
   func withoutFastTrack() -> Message {
     var plain = self
     plain.fastPath = false
     plain.acceptsVotesByID = false
+    plain.wantsDirectCommit = false
+    if release != nil { plain.release = nil }
     plain.fastCommit = 0
     if hintPartCount != 0 || hintPart != 0 {
       plain.hintPart = 0

@@ -12,6 +12,10 @@ public struct Message: Hashable, Sendable {
   /// Whether the sender understands entries that carry ``Entry/payloadDigest`` instead of a payload (rule E2). A transport must carry both
   /// this flag and the digest, or neither.
   public var acceptsVotesByID: Bool = false
+  /// In a classic or fast proposal, whether the proposer asks for copies of the acknowledgements and votes (rule E6.1).
+  public var wantsDirectCommit: Bool = false
+  /// Whether this acknowledgement or fast vote is a copy for the proposer (rule E6.2).
+  public var isCopy: Bool = false
   /// The recipient.
   public var to: NodeID
   /// The sender, or zero for a message that the application passes to its own node.
@@ -22,6 +26,7 @@ public struct Message: Hashable, Sendable {
   public var logTerm: Term
   /// Depending on the kind: the index preceding the entries, the last acknowledged index, or the target index of a fast proposal.
   /// With ``Config/usesTimedLeases``, a heartbeat carries the leader's tick count here, and its response the tick at which the lease ends.
+  /// With ``Config/commitsDirectly``, a handover carries the ticks until its proposal expires.
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
@@ -126,6 +131,12 @@ extension Message {
     set { attachments = attached.with(hintPartCount: newValue) }
   }
 
+  /// In an append, the leader's permission to commit its entries directly (rule E6.1).
+  public var release: DirectRelease? {
+    get { attachments?.release }
+    set { attachments = attached.with(release: .some(newValue)) }
+  }
+
   /// The hard state to persist for a ``MessageKind/storageAppend``, or nil if it is unchanged.
   public var hardState: HardState? {
     let state = HardState(term: term, vote: vote, commit: commit, incarnation: incarnation)
@@ -148,6 +159,8 @@ extension Message: StateEncodable {
     encoder.encode(reject)
     encoder.encode(fastPath)
     if acceptsVotesByID { encoder.encode("votes by ID") }
+    if wantsDirectCommit { encoder.encode("direct") }
+    if isCopy { encoder.encode("copy") }
     encoder.encode(to)
     encoder.encode(from)
     encoder.encode(term)

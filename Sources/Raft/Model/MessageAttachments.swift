@@ -9,12 +9,13 @@ final class MessageAttachments: Hashable, Sendable {
   let slotSequence: UInt64
   let hintPart: UInt32
   let hintPartCount: UInt32
+  let release: DirectRelease?
 
   static let none = MessageAttachments()
 
   init(
     snapshot: Snapshot? = nil, context: [UInt8] = [], responses: [Message] = [], vote: NodeID = noNode, incarnation: UInt64 = 0,
-    slotWrites: [SlotWrite] = [], slotSequence: UInt64 = 0, hintPart: UInt32 = 0, hintPartCount: UInt32 = 0
+    slotWrites: [SlotWrite] = [], slotSequence: UInt64 = 0, hintPart: UInt32 = 0, hintPartCount: UInt32 = 0, release: DirectRelease? = nil
   ) {
     self.snapshot = snapshot
     self.context = context
@@ -25,19 +26,21 @@ final class MessageAttachments: Hashable, Sendable {
     self.slotSequence = slotSequence
     self.hintPart = hintPart
     self.hintPartCount = hintPartCount
+    self.release = release
   }
 
   /// Returns a copy with the given fields replaced. Returns nil if every field of the copy is empty, so that a message whose attachments
   /// were cleared equals a message that never had any.
   func with(
     snapshot: Snapshot?? = nil, context: [UInt8]? = nil, responses: [Message]? = nil, vote: NodeID? = nil, incarnation: UInt64? = nil,
-    slotWrites: [SlotWrite]? = nil, slotSequence: UInt64? = nil, hintPart: UInt32? = nil, hintPartCount: UInt32? = nil
+    slotWrites: [SlotWrite]? = nil, slotSequence: UInt64? = nil, hintPart: UInt32? = nil, hintPartCount: UInt32? = nil,
+    release: DirectRelease?? = nil
   ) -> MessageAttachments? {
     let copy = MessageAttachments(
       snapshot: snapshot ?? self.snapshot, context: context ?? self.context, responses: responses ?? self.responses,
       vote: vote ?? self.vote, incarnation: incarnation ?? self.incarnation, slotWrites: slotWrites ?? self.slotWrites,
       slotSequence: slotSequence ?? self.slotSequence, hintPart: hintPart ?? self.hintPart,
-      hintPartCount: hintPartCount ?? self.hintPartCount)
+      hintPartCount: hintPartCount ?? self.hintPartCount, release: release ?? self.release)
     return copy == .none ? nil : copy
   }
 
@@ -46,6 +49,7 @@ final class MessageAttachments: Hashable, Sendable {
     return left.snapshot == right.snapshot && left.context == right.context && left.responses == right.responses
       && left.vote == right.vote && left.incarnation == right.incarnation && left.slotWrites == right.slotWrites
       && left.slotSequence == right.slotSequence && left.hintPart == right.hintPart && left.hintPartCount == right.hintPartCount
+      && left.release == right.release
   }
 
   func hash(into hasher: inout Hasher) {
@@ -58,6 +62,7 @@ final class MessageAttachments: Hashable, Sendable {
     hasher.combine(slotSequence)
     hasher.combine(hintPart)
     hasher.combine(hintPartCount)
+    hasher.combine(release)
   }
 }
 
@@ -72,5 +77,6 @@ extension MessageAttachments: StateEncodable {
     if !encoder.omits(.counts) { encoder.encode(slotSequence) }
     encoder.encode(Int(hintPart))
     encoder.encode(Int(hintPartCount))
+    if let release { encoder.encode(release) }
   }
 }

@@ -16,6 +16,7 @@ package struct Leadership: Hashable, Sendable {
   /// snapshot is outdated because a member joined after it was taken.
   var snapshotOutgrown: LogIndex = 0
   package var fast: FastLeadership
+  package var direct = DirectLeadership()
 
   init(pendingConfIndex: LogIndex, noop: LogIndex) {
     self.pendingConfIndex = pendingConfIndex
@@ -41,6 +42,7 @@ extension Leadership: StateEncodable {
     encoder.encode(readOnly)
     encoder.encode(fast)
     if lease != TimedLease() { encoder.encode(lease) }
+    if direct != DirectLeadership() { encoder.encode(direct) }
     if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
   }
 }

@@ -25,7 +25,7 @@ struct MessageMerger {
   private static func isMergeable(_ message: borrowing Message) -> Bool {
     let kind: MessageKind = message.kind
     return (kind == .append || kind == .appendResponse || kind == .fastProposal || kind == .fastVote) && !message.reject
-      && !message.hasAttachments
+      && (!message.hasAttachments || message.release != nil)
   }
 
   /// Merges later messages into the one at `head`, stopping at the first that cannot be merged. Each absorbed message is replaced by a
@@ -52,11 +52,13 @@ struct MessageMerger {
   /// - Returns: False if the entries in `later` don't follow those in `message`. In that case `message` is unchanged.
   @inline(__always)
   private static func absorb(_ later: Message, into message: inout Message) -> Bool {
+    guard later.isCopy == message.isCopy, later.wantsDirectCommit == message.wantsDirectCommit else { return false }
     switch message.kind {
     case .append:
       guard later.index == message.index + LogIndex(message.entries.count) else { return false }
       concatenate(later.entries, to: &message.entries)
       (message.commit, message.fastCommit) = (later.commit, later.fastCommit)
+      if let release: DirectRelease = later.release { message.release = message.release?.merged(with: release) ?? release }
     case .appendResponse: message.index = max(message.index, later.index)
     case .fastProposal:
       guard later.entries[0].index > message.entries[message.entries.count - 1].index else { return false }

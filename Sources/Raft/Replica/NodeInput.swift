@@ -28,6 +28,8 @@ package enum NodeInput: Hashable, Sendable {
   case readIndex(context: [UInt8])
   /// See ``RawNode/fastProposalsSuspended``.
   case suspendFastProposals(Bool)
+  /// See ``RawNode/directCommitsSuspended``.
+  case suspendDirectCommits(Bool)
   /// See ``RawNode/ready()``.
   case ready
   /// See ``RawNode/advance()``.

@@ -22,7 +22,8 @@ extension Replica {
       hup(.transfer)
     case .readIndex: forward(message, or: "dropping index reading msg")
     case .readIndexResponse: takeReadIndex(message)
-    case .hup, .beat, .appendResponse, .vote, .voteResponse, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .preVote,
+    case .appendResponse: if countsAsCopy(message) { countAcknowledgement(in: message) }
+    case .hup, .beat, .vote, .voteResponse, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .preVote,
       .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse, .fastProposal, .fastVote:
       break
     }
@@ -84,6 +85,7 @@ extension Replica {
     response.index = makePromise(for: message)
     send(response)
     voteForHeldSlots()
+    if config.commitsDirectly { commitDirectly() }
   }
 
   /// Clamps the leader's fast commit index to `lastMatching`, the last index at which the follower's log is known to match the leader's
@@ -133,6 +135,8 @@ extension Replica {
       return
     }
     let lastNew = message.index + LogIndex(message.entries.count)
+    let release: DirectRelease? = config.commitsDirectly ? message.release : nil
+    let isNew: Bool = release != nil && log.termOrZero(at: lastNew) != term
     try append(message.entries, lastNew: lastNew, from: message.from)
     record(.appendAccepted(leader: message.from, previous: previous, last: lastNew, entries: message.entries.count))
     learnCommitIndexes(message, lastMatching: lastNew)
@@ -140,6 +144,8 @@ extension Replica {
       Message(
         kind: .appendResponse, to: message.from, index: broken.contains(.acknowledgesBeyondMatch) ? log.lastIndex : lastNew))
     voteForHeldSlots()
+    if let release { take(release, lastNew: lastNew, isNew: isNew) }
+    if config.commitsDirectly { commitDirectly() }
   }
 
   /// Whether the log contains an entry with this index and term.

@@ -4,7 +4,7 @@ extension Replica {
     switch message.kind {
     case .beat: broadcastHeartbeat(leadership)
     case .checkQuorum: checkQuorumIsActive()
-    case .propose: try handleProposal(message.entries, &leadership)
+    case .propose: try handleProposal(message.entries, awaitedBy: message.wantsDirectCommit ? message.from : noNode, &leadership)
     case .readIndex: handleReadRequest(message, &leadership)
     case .forgetLeader: break
     default:
@@ -31,7 +31,11 @@ extension Replica {
   }
 
   /// Decides any pending fast-track indexes (rule L3), and then appends the proposed entries.
-  mutating func handleProposal(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) {
+  ///
+  /// - Parameter waiter: The follower that asks to commit the entries directly, if any.
+  mutating func handleProposal(_ entries: consuming [Entry], awaitedBy waiter: NodeID = noNode, _ leadership: inout Leadership)
+    throws(RaftError)
+  {
     guard tracker.progress.position(of: id) != nil else { throw .proposalDropped(.removed) }
     if leadership.transferee != noNode && !broken.contains(.proposalsDuringTransfer) {
       let transferee = leadership.transferee.hexadecimalName
@@ -50,6 +54,7 @@ extension Replica {
       if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
+    if config.commitsDirectly && waiter != noNode { releaseLastEntry(to: waiter, &leadership) }
     broadcastAppend(&leadership)
   }
 

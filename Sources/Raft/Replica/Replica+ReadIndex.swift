@@ -27,11 +27,12 @@ extension Replica {
   private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
-    let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
+    let commit: LogIndex = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
+    let index: LogIndex = readIndex(atLeast: commit, &leadership)
     trace(.read, in: .full, .index(index))
     let hasLease: Bool = config.usesTimedLeases ? holdsLease(leadership.lease) : config.readOnlyOption == .leaseBased
     if isOnlyVoter || hasLease || broken.contains(.readsUnconfirmed) {
-      respond(to: message, index: index)
+      respondOnceCommitted(to: message, index: index, &leadership)
       return
     }
     leadership.readOnly.add(message, index: index)
@@ -59,10 +60,10 @@ extension Replica {
     let own = id
     var confirmed = tracker.config.voters.committedIndex { $0 == own ? .max : readOnly.acknowledged(by: $0) }
     if broken.contains(.oneAnswerConfirmsReads) { confirmed = max(confirmed, readOnly.acknowledged(by: message.from)) }
-    for read in leadership.readOnly.release(through: confirmed) { respond(to: read.request, index: read.index) }
+    for read in leadership.readOnly.release(through: confirmed) { respondOnceCommitted(to: read.request, index: read.index, &leadership) }
   }
 
-  private mutating func respond(to request: Message, index: LogIndex) {
+  mutating func respond(to request: Message, index: LogIndex) {
     trace(.answerRead, in: .full, .index(index))
     record(.readIndexed(index: index, from: request.from == noNode ? id : request.from))
     if request.from == noNode || request.from == id {

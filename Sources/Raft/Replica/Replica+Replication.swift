@@ -43,10 +43,13 @@ extension Replica {
       }
     }
     if batch.entries.isEmpty && !evenIfEmpty { return false }
-    send(
-      Message(
-        kind: .append, to: tracker.progress.ids[position], logTerm: batch.previousTerm, index: next - 1, entries: batch.entries,
-        commit: log.committed, fastCommit: log.fast))
+    var message = Message(
+      kind: .append, to: tracker.progress.ids[position], logTerm: batch.previousTerm, index: next - 1, entries: batch.entries,
+      commit: log.committed, fastCommit: log.fast)
+    if leadership.direct.released >= next {
+      message.release = leadership.direct.release(from: next, through: message.index + LogIndex(batch.entries.count))
+    }
+    send(consume message)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)
     tracker.progress[at: position].sentFast(log.fast)
@@ -168,6 +171,7 @@ extension Replica {
       record(.committedClassic(from: from, to: index, count: count { tracker.progress.hasMatched(index, $0) ? true : nil }))
     }
     resolveProposals()
+    if config.commitsDirectly { finishReleasedEntries(&leadership) }
     noteFastTrackState(&leadership)
     return true
   }

@@ -7,6 +7,7 @@ extension Replica {
       proposer.taken = 0
       proposer.contention.discardForwarded()
       slots.fresh = FreshSlots()
+      direct.evidence = DirectEvidence()
     }
     leader = noNode
     leaderAcceptsVotesByID = false

@@ -23,15 +23,22 @@ extension Replica {
       handleVoteRequest(message)
     case .fastProposal: handleFastProposal(message)
     case .fastVote: handleFastVote(message)
-    default:
-      switch role {
-      case .leader: try withLeadership { (replica, leadership) throws(RaftError) in try replica.stepLeader(message, &leadership) }
-      case .candidate, .preCandidate: try stepCandidate(message)
-      case .follower: try stepFollower(message)
-      }
+    case .propose where mayHold(message): submitOrHold(message)
+    default: try stepByRole(message)
     }
     // Append nothing after a proposal, because its receipt is computed from the end of the log.
-    if !proposer.lost.isEmpty && message.kind != .propose { handOverLostProposals() }
+    if message.kind == .propose { return }
+    if !proposer.lost.isEmpty { handOverLostProposals() }
+    if !direct.heldHandovers.isEmpty { submitHeldHandovers() }
+  }
+
+  @inline(__always)
+  mutating func stepByRole(_ message: Message) throws(RaftError) {
+    switch role {
+    case .leader: try withLeadership { (replica, leadership) throws(RaftError) in try replica.stepLeader(message, &leadership) }
+    case .candidate, .preCandidate: try stepCandidate(message)
+    case .follower: try stepFollower(message)
+    }
   }
 
   /// Returns whether a vote request must be ignored because of the leader's lease. A node that has heard from a leader within the minimum
@@ -143,6 +150,8 @@ extension Replica {
     // resets the count of bytes being applied to zero without recomputing the batch's size.
     let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
     log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
+    // The node may have been waiting to apply a configuration change (rule E6.3).
+    if config.commitsDirectly { commitDirectly() }
     withLeadership { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)
@@ -205,6 +214,7 @@ extension Replica {
       leadership.heartbeatElapsed = 0
       broadcastHeartbeat(leadership)
     }
+    if guardsProposalEndings { ageVotes(&leadership) }
     if fastPath { tickUndecided(&leadership) }
   }
 

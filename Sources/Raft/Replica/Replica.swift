@@ -33,6 +33,8 @@ package struct Replica: Sendable {
   package internal(set) var tracker: ProgressTracker
   /// This node's in-flight fast proposals.
   package var proposer: FastProposer
+  /// Unused without ``Config/commitsDirectly``.
+  package internal(set) var direct = DirectState()
   package internal(set) var isLearner = false
 
   /// Whether this node and its leader both have ``Config/votesByContentID`` enabled (rule E2).
@@ -71,6 +73,9 @@ package struct Replica: Sendable {
   /// The reason the node halted, or nil if it is running.
   package internal(set) var haltReason: String?
   var decisions: [Decision] = []
+  /// The steps recorded beside ``decisions``, and cleared with them.
+  package internal(set) var directSteps: [RecordedDirectStep] = []
+  package internal(set) var directCommit = DirectCommitMark()
   var logger: (any RaftLogger)?
   var traceLogger: (any TraceLogger)?
   /// The recorder of the node's inputs, if any.
@@ -311,6 +316,7 @@ extension Replica: StateEncodable {
     encoder.encode(proposer)
     encoder.encode(isLearner)
     if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
+    if direct != DirectState() { encoder.encode(direct) }
     // A `lastVoteTarget` from an earlier term is equivalent to nil, since it can never match again.
     encoder.encode(lastVoteTarget?.term == term ? lastVoteTarget : nil)
     encoder.encode(messages)
@@ -357,6 +363,7 @@ extension Replica: StateArchivable {
     if config.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
     if config.boundsProposals { serializeLifetimes(through: &archive) }
     if config.usesTimedLeases { serializeLease(through: &archive) }
+    if config.commitsDirectly { serializeDirectCommits(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -10,6 +10,11 @@ extension Message {
     if reject { count += 2 }
     if fastPath { count += 2 }
     if acceptsVotesByID { count += 3 }
+    if wantsDirectCommit { count += 3 }
+    if isCopy { count += 3 }
+    if let release {
+      for number in [release.index] + release.waiting.map({ $0.value }) { count += 2 + Self.length(number) }
+    }
     if !context.isEmpty { count += 1 + Self.length(UInt64(context.count)) + context.count }
     for entry in entries {
       let size = Int(entry.sizeInBytes) + Self.byteCount(of: entry.content) + (entry.lacksPayload ? 7 : 0)

@@ -6,7 +6,7 @@ extension NodeInput {
     case bootstrap = 1
     case tick, tickQuiesced, campaign, propose, proposeConfChange, applyConfChange, step, reportUnreachable, snapshotArrived
     case snapshotFailed, transferLeader, forgetLeader, readIndex, suspendFastProposals, resumeFastProposals, ready, advance, compacted
-    case snapshotRead
+    case snapshotRead, suspendDirectCommits, resumeDirectCommits
   }
 
   func write(to writer: inout RecordWriter) {
@@ -36,6 +36,7 @@ extension NodeInput {
       writer.write(Code.readIndex)
       writer.write(payload: context)
     case .suspendFastProposals(let suspends): writer.write(suspends ? Code.suspendFastProposals : .resumeFastProposals)
+    case .suspendDirectCommits(let suspends): writer.write(suspends ? Code.suspendDirectCommits : .resumeDirectCommits)
     case .ready: writer.write(Code.ready)
     case .advance: writer.write(Code.advance)
     case .compacted(let firstIndex): writer.write(Code.compacted, firstIndex)
@@ -77,6 +78,7 @@ extension NodeInput {
     case .forgetLeader: self = .forgetLeader
     case .readIndex: self = .readIndex(context: reader.payload())
     case .suspendFastProposals, .resumeFastProposals: self = .suspendFastProposals(code == .suspendFastProposals)
+    case .suspendDirectCommits, .resumeDirectCommits: self = .suspendDirectCommits(code == .suspendDirectCommits)
     case .ready: self = .ready
     case .advance: self = .advance
     case .compacted: self = .compacted(firstIndex: reader.number())

@@ -96,9 +96,10 @@ extension Cluster {
     nodes[position].observed.commit = commit
     nodes[position].observed.fast = fast
     let reach = min(max(commit, fast), log.lastIndex)
+    let acknowledged: LogIndex = max(commit, inspect(position) { $0.replica.directCommit.acknowledged } ?? 0)
     var index = max(before.knownCommit + 1, log.firstIndex)
     while index <= reach {
-      if let entry = log.entry(at: index) { noteCommitted(entry, track: index <= commit ? .classic : .fast, at: position) }
+      if let entry = log.entry(at: index) { noteCommitted(entry, track: index <= acknowledged ? .classic : .fast, at: position) }
       index += 1
     }
   }
@@ -107,7 +108,9 @@ extension Cluster {
     let id = nodes[position].id
     let term = nodes[position].raft?.replica.term ?? entry.term
     check(.committed(id, entry, term: term))
-    if commits.note(entry, track: track, node: id, event: eventCount, cause: cause) {
+    let isDirect: Bool = inspect(position) { $0.replica.directCommit.index >= entry.index } == true
+    let isLeader: Bool = inspect(position) { $0.replica.role == .leader } == true
+    if commits.note(entry, track: track, node: id, isLeader: isLeader, isDirect: isDirect, event: eventCount, cause: cause) {
       draft.mark(track == .fast ? .commitFast : .commitClassic)
     } else if let before = commits[entry.index], !entry.hasSameValue(as: before.entry) {
       draft.add(.committedConflictingValue(id, entry.index, EntryValue(entry)))

@@ -76,7 +76,7 @@ extension Cluster {
     let holdsAll = log.lastPosition == last && log.committed == last.index
     // A paused application cannot catch up until it is explicitly resumed, so do not wait for it.
     let hasApplied = node.isApplicationHeld || node.application.appliedIndex == last.index && node.reads.isEmpty
-    return knowsLeader && holdsAll && hasApplied && raft.replica.proposer.pending.isEmpty
+    return knowsLeader && holdsAll && hasApplied && raft.replica.proposer.pending.isEmpty && raft.replica.direct.heldHandovers.isEmpty
   }
 
   /// A number that grows as the cluster makes progress: the sum of every node's applied index, classic commit index and fast commit index.

@@ -96,6 +96,7 @@ extension Cluster {
     case .propose(let payloads): draft.add(.recorded(id, .proposed(payloads.map { EntryValue(Entry(data: $0)) })))
     case .proposeConfChange(let change): draft.add(.recorded(id, .proposedChange(Self.value(of: change))))
     case .suspendFastProposals(let suspends): draft.add(.recorded(id, .fastProposalsSwitched(!suspends)))
+    case .suspendDirectCommits(let suspends): draft.add(.recorded(id, .directCommitsSwitched(!suspends)))
     case .readIndex: draft.add(.recorded(id, .readAsked))
     case .transferLeader(let successor): draft.add(.transferAsked(from: id, to: successor))
     case .forgetLeader: draft.add(.forgetAsked(id))

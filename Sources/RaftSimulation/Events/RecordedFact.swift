@@ -28,6 +28,8 @@ public enum RecordedFact: Hashable, Sendable {
   case unreachable(NodeID)
   /// The application enabled or suspended new fast proposals.
   case fastProposalsSwitched(Bool)
+  /// The node started (true) or stopped (false) asking for direct commits.
+  case directCommitsSwitched(Bool)
   /// The node read its snapshot at this index in order to send it.
   case snapshotRead(LogIndex)
   /// The node's disk or application finished pending work.

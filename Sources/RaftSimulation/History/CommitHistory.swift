@@ -50,12 +50,13 @@ public struct CommitHistory: Sendable {
   }
 
   /// Records that a node knows the entry is committed. Returns true if it is the first node to know.
-  mutating func note(_ entry: Entry, track: CommitTrack, node: NodeID, event: Int, cause: Cause) -> Bool {
+  mutating func note(_ entry: Entry, track: CommitTrack, node: NodeID, isLeader: Bool, isDirect: Bool, event: Int, cause: Cause) -> Bool {
     if let position = position(of: entry.index) {
       let request = records[position].request
       let delays = request != nil && request == cause.request ? cause.delay : nil
       if !records[position].delaysAtNodes.contains(where: { $0.node == node }) {
         records[position].delaysAtNodes.append(CommitRecord.NodeDelay(node: node, delays: delays))
+        if isLeader && records[position].isDirect && records[position].delaysAtLeader == nil { records[position].delaysAtLeader = delays }
       }
       return false
     }
@@ -64,8 +65,8 @@ public struct CommitHistory: Sendable {
     let delays = request != nil && request == cause.request ? cause.delay : nil
     records.append(
       CommitRecord(
-        index: entry.index, entry: entry, track: track, committedBy: node, event: event, request: request, delaysAtLeader: delays,
-        delaysAtNodes: [CommitRecord.NodeDelay(node: node, delays: delays)]))
+        index: entry.index, entry: entry, track: track, committedBy: node, isDirect: isDirect, event: event, request: request,
+        delaysAtLeader: isDirect ? nil : delays, delaysAtNodes: [CommitRecord.NodeDelay(node: node, delays: delays)]))
     return true
   }
 }

@@ -7,6 +7,8 @@ public struct CommitRecord: Hashable, Sendable {
   public var entry: Entry
   public var track: CommitTrack
   public var committedBy: NodeID
+  /// Whether ``committedBy`` is a proposer that counted for itself, before the leader knew (rule E6).
+  public var isDirect: Bool = false
   /// The number of the event in which the index was first committed.
   public var event: Int
   /// The votes or acknowledgements that the leader counted, separately for each half of a joint configuration. Nil if the node learned of
@@ -14,7 +16,8 @@ public struct CommitRecord: Hashable, Sendable {
   public var count: QuorumCount?
   /// The client request that proposed the value, if any.
   public var request: RequestID?
-  /// The number of message delays from proposal to commit. Nil if the commit was triggered by a message unrelated to the proposal.
+  /// The number of message delays from proposal to the leader's commit. Nil if that was triggered by a message unrelated to the proposal
+  /// or, after a direct commit, has not happened yet.
   public var delaysAtLeader: Int?
   /// The number of message delays from the proposal until each node learned of the commit.
   public var delaysAtNodes: [NodeDelay] = []

@@ -13,6 +13,8 @@ public struct NodeSetting: Hashable, Sendable {
     case inflightBytes
     /// The uncommitted log size above which proposals are dropped (`Config.uncommittedEntriesSizeMax`), or 0 for no limit.
     case uncommittedBytes
+    /// Whether direct commits are enabled (`Config.commitsDirectly`): 1 or 0.
+    case direct
   }
 
   public var name: Name
@@ -29,18 +31,18 @@ extension NodeSetting {
   package var word: String { Self.words[Int(name.rawValue)] }
 
   /// The keyword for each setting in the command language, in the order of the `Name` cases.
-  package static let words = ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted"]
+  package static let words = ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted", "direct"]
 
   /// The setting as written in a command, such as `prevote=on` or `inflight=2`.
   package var text: String { "\(word)=\(isSwitch ? value == 0 ? "off" : "on" : "\(value)")" }
 
   /// Whether the setting is a Boolean.
-  package var isSwitch: Bool { name == .preVote || name == .checkQuorum }
+  package var isSwitch: Bool { name == .preVote || name == .checkQuorum || name == .direct }
 
   /// Returns the valid values for a setting.
   package static func range(of name: Name) -> ClosedRange<Int> {
     switch name {
-    case .preVote, .checkQuorum: 0...1
+    case .preVote, .checkQuorum, .direct: 0...1
     case .inflightMessages: 1...1 << 16
     case .inflightBytes, .uncommittedBytes: 0...1 << 30
     }
@@ -53,6 +55,7 @@ extension NodeSetting {
     case .inflightMessages: config.inflightMessagesMax = value
     case .inflightBytes: config.inflightBytesMax = UInt64(value)
     case .uncommittedBytes: config.uncommittedEntriesSizeMax = UInt64(value)
+    case .direct: config.commitsDirectly = value == 1
     }
   }
 }

@@ -3,7 +3,7 @@ import Raft
 /// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
 public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
-  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases
+  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -61,6 +61,16 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         isOn: { $0.usesTimedLeases }, turnOn: { $0.usesTimedLeases = true },
         guards: [.campaignDespitePromise, .leaseStartsAtResponse, .restartForgetsPromise, .transferKeepsLease], needsFastTrack: false,
         needsTimeouts: true)
+    case .direct:
+      Declaration(
+        name: "direct", label: "direct commits",
+        help: "A proposer counts acknowledgements and votes itself, instead of waiting for the leader.",
+        isOn: { $0.commitsDirectly }, turnOn: { $0.commitsDirectly = true },
+        guards: [
+          .leaderAppendAcknowledges, .votesCountAsAcknowledgements, .directCommitOutOfOrder, .votesCommitWithoutEntry, .releasesWhileClosed,
+          .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
+          .compactedProposalCalledLost,
+        ], guardsNeed: .tuned)
     }
   }
 }

@@ -159,6 +159,7 @@ extension Transition {
     case .ticked(let count): inputs.prefix { $0 == .tick }.count == count
     case .unreachable(let other): inputs.contains(.reportUnreachable(other))
     case .fastProposalsSwitched(let isOn): inputs.contains(.suspendFastProposals(!isOn))
+    case .directCommitsSwitched(let isOn): inputs.contains(.suspendDirectCommits(!isOn))
     case .snapshotRead(let index): takes { if case .snapshotRead(let snapshot) = $0 { snapshot.index == index } else { nil } }
     case .worked: takes { $0.isFollowUp(at: id) }
     case .faultApplied(let text): if case .faultApplied(text, _) = step.event { true } else { false }

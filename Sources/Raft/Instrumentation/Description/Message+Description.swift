@@ -24,6 +24,9 @@ extension Message {
     if reject { text += " Rejected (Hint: \(rejectHint))" }
     if commit != 0 { text += " Commit:\(commit)" }
     if fastCommit != 0 { text += " Fast:\(fastCommit)" }
+    if wantsDirectCommit { text += " Direct" }
+    if isCopy { text += " Copy" }
+    if let release { text += " Released:\(release.index) Waiting:\(release.waiting)" }
     if let vote { text += " Vote:\(vote)" }
     if incarnation != 0 { text += " Incarnation:\(incarnation)" }
     if slotSequence != 0 { text += " SlotSequence:\(slotSequence)" }

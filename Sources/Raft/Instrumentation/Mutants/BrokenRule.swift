@@ -331,4 +331,29 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case restartForgetsPromise
   /// Breaks T4: a leader keeps its lease after it has told a successor to campaign.
   case transferKeepsLease
+
+  // MARK: Direct commits
+
+  /// Breaks E6.2: a proposer counts the leader's append as an acknowledgement, although the leader may not have written the entry.
+  case leaderAppendAcknowledges
+  /// Breaks E6.3: a proposer counts votes toward the classic quorum.
+  case votesCountAsAcknowledgements
+  /// Breaks E6.3: a proposer commits an index by votes before the earlier ones are committed.
+  case directCommitOutOfOrder
+  /// Breaks E6.3: a proposer commits an index by votes before it has the leader's entry.
+  case votesCommitWithoutEntry
+  /// Breaks E6.1: the leader releases an index while the fast track is closed.
+  case releasesWhileClosed
+  /// Breaks E6.3: a proposer counts although it has not applied an earlier configuration change.
+  case countsWithLaggingConfiguration
+  /// Breaks E6.4: a read index does not include the released entries.
+  case readsIgnoreRelease
+  /// Breaks E7.1: the leader keeps the votes for an undecided index for as long as it leads.
+  case votesNeverExpire
+  /// Breaks E7.2: a handover that cannot be appended or forwarded at once is dropped.
+  case handoversNotHeld
+  /// Breaks E7.3: a proposal's outcome is unknown as soon as any node has compacted its index.
+  case compactionEndsProposal
+  /// Breaks E7.3: the leader reports every proposal for a compacted index as lost.
+  case compactedProposalCalledLost
 }

@@ -267,6 +267,7 @@ extension EventWording {
     case .ticked(let count): line(node, "advances its clock by \(counted(count, "tick"))")
     case .unreachable(let other): line(node, "learns that a message to \(nodeName(other)) was lost", .fault)
     case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")
+    case .directCommitsSwitched(let isOn): line(node, isOn ? "asks for direct commits again" : "stops asking for direct commits")
     case .snapshotRead(let index): line(node, "reads its snapshot at index \(index) in order to send it")
     case .faultApplied(let command): line(nil, "the real nodes execute the command: \(command)")
     case .worked: line(node, "completes its pending writes, sends messages and applies entries")

@@ -1,0 +1,61 @@
+/// The copies of acknowledgements and votes that a proposer has received in its current term (rule E6.3).
+package struct DirectEvidence: Hashable, Sendable {
+  struct Acknowledgement: Hashable, Sendable {
+    var node: NodeID
+    var index: LogIndex
+  }
+
+  /// The highest index that this node may commit directly. Its log matches the leader's up to there.
+  package internal(set) var released: LogIndex = 0
+  /// The votes for this node's own proposals.
+  package internal(set) var votes = PossibleEntries()
+  /// Each node's highest acknowledgement, sorted by node.
+  private var acknowledgements: [Acknowledgement] = []
+
+  package init() {}
+
+  /// The highest index that `node` has acknowledged, or 0.
+  package func acknowledged(by node: NodeID) -> LogIndex { acknowledgements.first { $0.node == node }?.index ?? 0 }
+
+  mutating func acknowledge(_ index: LogIndex, by node: NodeID) {
+    let position: Int = acknowledgements.firstIndex { $0.node >= node } ?? acknowledgements.count
+    if position < acknowledgements.count && acknowledgements[position].node == node {
+      acknowledgements[position].index = max(acknowledgements[position].index, index)
+    } else {
+      acknowledgements.insert(Acknowledgement(node: node, index: index), at: position)
+    }
+  }
+
+  /// Drops everything that concerns only committed indexes.
+  mutating func forget(through index: LogIndex) {
+    if released <= index { released = 0 }
+    votes.forget(through: index)
+    acknowledgements.removeAll { $0.index <= index }
+  }
+}
+
+extension DirectEvidence: StateEncodable {
+  package func encode(into encoder: inout StateEncoder) {
+    encoder.encode(released)
+    encoder.encode(votes)
+    encoder.encode(byName: encoder.known(acknowledgements) { $0.node })
+  }
+}
+
+extension DirectEvidence.Acknowledgement: StateEncodable {
+  func encode(into encoder: inout StateEncoder) {
+    encoder.encode(node)
+    encoder.encode(index)
+  }
+}
+
+extension DirectEvidence: StateArchivable {
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &released)
+    archive.serialize(&votes)
+    archive.serialize(&acknowledgements, blank: Acknowledgement(node: noNode, index: 0)) {
+      $0.serialize(&$1.node)
+      $0.serialize(counter: &$1.index)
+    }
+  }
+}

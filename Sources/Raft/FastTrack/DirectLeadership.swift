@@ -1,0 +1,84 @@
+/// The leader's state for direct commits (rule E6). It is empty without ``Config/commitsDirectly``.
+package struct DirectLeadership: Hashable, Sendable {
+  /// A follower that waits for copies of the acknowledgements of its entry.
+  struct Waiter: Hashable, Sendable, AtIndex {
+    var index: LogIndex
+    var node: NodeID
+  }
+
+  /// A read whose leadership check is done, and whose index the leader does not yet know to be committed (rule E6.4).
+  package struct HeldRead: Hashable, Sendable {
+    package var request: Message
+    package var index: LogIndex
+  }
+
+  /// The highest index that a follower may commit without the leader's knowledge.
+  package internal(set) var released: LogIndex = 0
+  /// The followers whose latest fast proposal asked for a direct commit.
+  package internal(set) var askers = NodeIDSet()
+  package internal(set) var heldReads: [HeldRead] = []
+  private var waiters = FrontTrimmedArray<Waiter>()
+
+  mutating func release(_ index: LogIndex, to node: NodeID) {
+    released = index
+    waiters.append(Waiter(index: index, node: node))
+  }
+
+  /// The release for an append of the entries in `first...last`, or nil if no follower waits for them.
+  package func release(from first: LogIndex, through last: LogIndex) -> DirectRelease? {
+    var waiting = NodeIDSet()
+    var position: Int = waiters.position(of: first)
+    while position < waiters.count && waiters[position].index <= last {
+      waiting.insert(waiters[position].node)
+      position += 1
+    }
+    return waiting.isEmpty ? nil : DirectRelease(index: released, waiting: waiting)
+  }
+
+  /// Forgets who waits for committed entries. They learn of the commit from the leader.
+  mutating func forgetWaiters(through index: LogIndex) {
+    if !waiters.isEmpty { waiters.removeFirst(waiters.position(of: index + 1)) }
+  }
+}
+
+extension DirectLeadership: StateEncodable {
+  package func encode(into encoder: inout StateEncoder) {
+    encoder.encode(released)
+    encoder.encode(byName: encoder.known(askers.ids) { $0 })
+    encoder.encode(heldReads)
+    encoder.encode(encoder.known(waiters.elements) { $0.node })
+  }
+}
+
+extension DirectLeadership.Waiter: StateEncodable {
+  func encode(into encoder: inout StateEncoder) {
+    encoder.encode(index)
+    encoder.encode(node)
+  }
+}
+
+extension DirectLeadership.HeldRead: StateEncodable {
+  package func encode(into encoder: inout StateEncoder) {
+    encoder.encode(request)
+    encoder.encode(index)
+  }
+}
+
+extension DirectLeadership: StateArchivable {
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &released)
+    archive.serialize(&askers)
+    archive.serialize(&heldReads, blank: HeldRead(request: Message(kind: .readIndex), index: 0)) {
+      $0.serialize(&$1.request)
+      $0.serialize(counter: &$1.index)
+    }
+    archive.serialize(&waiters, blank: Waiter(index: 0, node: noNode))
+  }
+}
+
+extension DirectLeadership.Waiter: StateArchivable {
+  mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &index)
+    archive.serialize(&node)
+  }
+}

@@ -1,0 +1,45 @@
+/// Rule E6.2: voters copy their acknowledgements and votes to the proposer.
+///
+/// A copy waits for the same write as its original (rule R11). That includes the copy that a proposer sends to itself. Copies are never
+/// retransmitted: if one is lost, the proposer learns of the commit from the leader.
+extension Replica {
+  /// Whether this node's proposals ask for a direct commit.
+  @inline(__always)
+  var asksForDirectCommits: Bool { config.commitsDirectly && !direct.isSuspended && role != .leader }
+
+  /// Handles the release in an append that this node has accepted, and whose commit index it has taken.
+  ///
+  /// - Parameter isNew: Whether the append added entries to the log.
+  mutating func take(_ release: DirectRelease, lastNew: LogIndex, isNew: Bool) {
+    if isNew {
+      for node in release.waiting where node != leader { copyAcknowledgement(of: lastNew, to: node) }
+    }
+    guard release.waiting.contains(id) else { return }
+    direct.evidence.released = max(direct.evidence.released, min(release.index, lastNew))
+    if broken.contains(.leaderAppendAcknowledges) { direct.evidence.acknowledge(lastNew, by: leader) }
+  }
+
+  mutating func copyAcknowledgement(of index: LogIndex, to proposer: NodeID) {
+    let isNeeded: Bool = id == leader || id == proposer || !formsQuorumWithLeader(proposer)
+    if isNeeded { sendCopy(Message(kind: .appendResponse, to: proposer, index: index)) }
+  }
+
+  /// Copies the votes for proposals that this node has just stored. The leader sends none, because its acknowledgement is its vote.
+  mutating func copyVotes(at indexes: [LogIndex], to proposer: NodeID) {
+    guard role == .follower, leader != noNode, proposer != leader, !formsQuorumWithLeader(proposer) else { return }
+    let votes: [Entry] = indexes.compactMap { slots.entry(at: $0) }.map { digest.omittingPayload(of: $0) }
+    if let last: Entry = votes.last { sendCopy(Message(kind: .fastVote, to: proposer, index: last.index, entries: votes)) }
+  }
+
+  /// Whether the proposer needs to hear only from the leader, as with three voters.
+  private mutating func formsQuorumWithLeader(_ proposer: NodeID) -> Bool {
+    let voters: NodeIDSet = tracker.config.voters.incoming.voters
+    return decisionQuorum(voters: voters.count) <= 2 && voters.contains(proposer) && voters.contains(leader)
+  }
+
+  private mutating func sendCopy(_ message: consuming Message) {
+    guard tracker.config.voters.contains(id), tracker.progress.position(of: message.to) != nil else { return }
+    message.isCopy = true
+    send(message)
+  }
+}

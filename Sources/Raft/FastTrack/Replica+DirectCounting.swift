@@ -1,0 +1,102 @@
+/// Rule E6.3: a proposer counts copies of acknowledgements and votes, and commits its entry without waiting for the leader to do so.
+///
+/// Whether an entry is committed is a fact about the voters' disks, so any node that sees the evidence may conclude it.
+///
+/// ```
+///                 delay 1           delay 2                       delay 3
+/// by acks         forward           append; the leader's ack      acks to the proposer ✓
+/// by votes        propose to all    append; votes to the proposer ✓
+/// ```
+extension Replica {
+  /// Whether a message of the current term is a copy for this node to count.
+  @inline(__always)
+  func countsAsCopy(_ message: Message) -> Bool { message.isCopy && config.commitsDirectly && role == .follower && !message.reject }
+
+  mutating func countAcknowledgement(in copy: Message) {
+    guard copy.index > log.knownCommit else { return }
+    direct.evidence.acknowledge(copy.index, by: copy.from)
+    if config.recordsDecisions {
+      record(direct: .acknowledgementCounted(index: copy.index, voter: copy.from, count: directAcknowledgements(of: copy.index)))
+    }
+    commitDirectly()
+  }
+
+  mutating func countVotes(inCopy copy: Message) {
+    guard tracker.progress.position(of: copy.from) != nil else { return }
+    for vote in copy.entries where vote.content.node == id {
+      guard vote.index > log.knownCommit, vote.index <= windowEnd(behind: log.lastIndex) else { continue }
+      let result: PossibleEntries.VoteCount = direct.evidence.votes.count(
+        voter: copy.from, entry: vote, votersMax: tracker.progress.count, digest: digest, countsRepeats: false)
+      if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: copy.from) }
+      guard config.recordsDecisions, case .counted = result else { continue }
+      record(direct: .voteCounted(index: vote.index, voter: copy.from, count: directVotes(for: vote.content, at: vote.index)))
+    }
+    commitDirectly()
+  }
+
+  /// Commits as much as the evidence allows. Only the fast commit index advances, even on acknowledgements (rule R15).
+  mutating func commitDirectly() {
+    guard role == .follower else { return }
+    let before: LogIndex = log.knownCommit
+    if broken.contains(.votesCommitWithoutEntry) { commitByVotesAlone() }
+    if direct.evidence.released > before && knowsVoters(through: direct.evidence.released) {
+      commitByAcknowledgements()
+      while commitByVotes() {}
+    }
+    direct.evidence.forget(through: log.knownCommit)
+    if log.knownCommit > before { resolveProposals() }
+  }
+
+  /// Whether this node's voters are those that the leader had when it appended `index`.
+  package func knowsVoters(through index: LogIndex) -> Bool {
+    if tracker.config.voters.incoming.isEmpty { return false }
+    return broken.contains(.countsWithLaggingConfiguration) || !hasUnappliedConfChanges(through: index)
+  }
+
+  private mutating func commitByAcknowledgements() {
+    let evidence: DirectEvidence = direct.evidence
+    let index: LogIndex = min(tracker.config.voters.committedIndex { evidence.acknowledged(by: $0) }, evidence.released)
+    let from: LogIndex = log.knownCommit
+    guard index > from, log.termOrZero(at: index) == term else { return }
+    commitDirectly(through: index)
+    directCommit.acknowledged = index
+    if config.recordsDecisions {
+      record(direct: .committedByAcknowledgements(from: from, to: index, count: directAcknowledgements(of: index)))
+    }
+  }
+
+  /// Commits the next index if a fast quorum voted for the leader's entry there. As at the leader, indexes commit in order (rule R5).
+  private mutating func commitByVotes() -> Bool {
+    let index: LogIndex = broken.contains(.directCommitOutOfOrder) ? direct.evidence.released : log.knownCommit + 1
+    guard index > log.knownCommit, index <= direct.evidence.released else { return false }
+    guard let tally: PossibleEntries.Tally = direct.evidence.votes.tally(at: index) else { return false }
+    guard let entry: Entry = log.entry(at: index), entry.term == term else { return false }
+    let count: QuorumCount = directVotes(for: entry.content, at: index)
+    guard count.isReached, tally.values.contains(where: { $0.content == entry.content && digest.matches($0, entry) }) else { return false }
+    commitDirectly(through: index)
+    record(direct: .committedByVotes(index: index, count: count))
+    return true
+  }
+
+  mutating func commitDirectly(through index: LogIndex) {
+    raiseFastCommitIndex(to: index)
+    directCommit.index = index
+    trace(.fastCommit, in: .full, .index(direct.evidence.released))
+  }
+
+  /// The voters that this node knows to have acknowledged an uncommitted index, against the classic quorum.
+  package func directAcknowledgements(of index: LogIndex) -> QuorumCount {
+    count { direct.evidence.acknowledged(by: $0) >= index ? true : nil }
+  }
+
+  /// The voters that this node knows to have voted for its proposal, against the fast quorum. The leader's acknowledgement is its vote,
+  /// once its append has shown which value it acknowledges.
+  package func directVotes(for content: ContentID, at index: LogIndex) -> QuorumCount {
+    let evidence: DirectEvidence = direct.evidence
+    let isAcknowledged: Bool = index <= evidence.released && index <= evidence.acknowledged(by: leader)
+    let hasLeaderVoted: Bool = isAcknowledged && log.entry(at: index)?.content == content
+    let voters: [NodeID] = tracker.config.voters.incoming.voters.ids
+    let agreeing: [NodeID] = voters.filter { $0 == leader ? hasLeaderVoted : evidence.votes.contains(content, at: index, of: $0) }
+    return QuorumCount(incoming: QuorumCount.Half(voters: voters, agreeing: agreeing, needed: fastCommitQuorum(voters: voters.count)))
+  }
+}

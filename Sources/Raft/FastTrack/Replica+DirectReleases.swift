@@ -1,0 +1,49 @@
+/// The leader's part in direct commits: it releases indexes, and holds the reads that could miss them (rules E6.1, E6.4).
+extension Replica {
+  /// Remembers whether a fast proposer asks for direct commits. Its entry may be decided long after the proposal arrived.
+  mutating func noteAsker(of proposal: Message, _ leadership: inout Leadership) {
+    if proposal.wantsDirectCommit && tracker.progress.position(of: proposal.from) != nil {
+      leadership.direct.askers.insert(proposal.from)
+    } else {
+      leadership.direct.askers.remove(proposal.from)
+    }
+  }
+
+  /// Whether the proposer of the leader's self-approved entry at `index` counts for itself. It needs the leader's entry to do so, which
+  /// the leader therefore appends without waiting for votes (rule E1).
+  mutating func isAwaitedDirectly(at index: LogIndex, _ leadership: inout Leadership) -> Bool {
+    guard config.commitsDirectly, let entry: Entry = slots.entry(at: index) else { return false }
+    return leadership.direct.askers.contains(entry.content.node)
+  }
+
+  /// Rule E6.1: lets a follower commit the entry that the leader has just appended for it. The fast track must be open, so that every
+  /// configuration change up to this entry is committed, and the follower can count with the same voters as the leader.
+  mutating func releaseLastEntry(to proposer: NodeID, _ leadership: inout Leadership) {
+    guard proposer != id, tracker.progress.position(of: proposer) != nil else { return }
+    guard closedReason(&leadership) == nil || broken.contains(.releasesWhileClosed) else { return }
+    leadership.direct.release(log.lastIndex, to: proposer)
+    record(direct: .released(index: log.lastIndex, proposer: proposer))
+    copyAcknowledgement(of: log.lastIndex, to: proposer)
+  }
+
+  /// Rule E6.4: a client may already have been told that a released entry is committed, so a read must include it.
+  func readIndex(atLeast commit: LogIndex, _ leadership: inout Leadership) -> LogIndex {
+    broken.contains(.readsIgnoreRelease) ? commit : max(commit, leadership.direct.released)
+  }
+
+  /// Rule E6.4: answers a read once its index is known to be committed. Until then the entry may be lost, and the reader would wait forever.
+  mutating func respondOnceCommitted(to request: Message, index: LogIndex, _ leadership: inout Leadership) {
+    if index <= log.knownCommit { return respond(to: request, index: index) }
+    leadership.direct.heldReads.append(DirectLeadership.HeldRead(request: request, index: index))
+    record(direct: .readHeld(index: index, from: request.from.ifAny ?? id))
+  }
+
+  /// Answers the held reads whose indexes have committed. Call this whenever one of the leader's commit indexes advances.
+  mutating func finishReleasedEntries(_ leadership: inout Leadership) {
+    let commit: LogIndex = log.knownCommit
+    leadership.direct.forgetWaiters(through: commit)
+    if leadership.direct.heldReads.isEmpty { return }
+    for read in leadership.direct.heldReads where read.index <= commit { respond(to: read.request, index: read.index) }
+    leadership.direct.heldReads.removeAll { $0.index <= commit }
+  }
+}

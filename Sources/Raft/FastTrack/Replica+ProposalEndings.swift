@@ -1,0 +1,85 @@
+/// Rule E7: a bounded proposal neither outlives its expiry in the leader's tally, nor ends early because of a transfer or a compaction.
+extension Replica {
+  /// The rule comes with ``Config/commitsDirectly``, so that runs with ``Config/boundsProposals`` alone replay unchanged.
+  @inline(__always)
+  package var guardsProposalEndings: Bool { config.commitsDirectly && config.boundsProposals }
+
+  /// The ticks after which a proposal expires (rule E4).
+  var proposalLifetime: Int { 2 * config.electionTicks }
+
+  /// Rule E7.1: drops the votes for indexes that have been undecided for an election timeout. A live proposal is retransmitted, and so
+  /// gets its votes again.
+  mutating func ageVotes(_ leadership: inout Leadership) {
+    if broken.contains(.votesNeverExpire) { return }
+    for index in leadership.fast.possibleEntries.age(above: log.lastIndex, ticksMax: config.electionTicks) {
+      record(direct: .votesExpired(index: index))
+    }
+  }
+}
+
+/// Rule E7.2. A handover reaches the leader a round trip later than a classic proposal would have, and may then meet a transfer or a full
+/// log. Holding it is as safe as a delay in the network.
+extension Replica {
+  func mayHold(_ proposal: Message) -> Bool {
+    guard guardsProposalEndings, proposal.handoverTicks > 0, !broken.contains(.handoversNotHeld) else { return false }
+    let mayPassOn: Bool = role == .leader || !config.disableProposalForwarding
+    return mayPassOn && direct.heldHandovers.count < config.fastProposalsMax
+  }
+
+  mutating func submitOrHold(_ handover: consuming Message) {
+    guard let reason: ProposalRefusal = submit(handover: handover) else { return }
+    record(direct: .handoverHeld(proposer: handover.from, reason: reason))
+    handover.handoverTicks = min(handover.handoverTicks, UInt64(proposalLifetime))
+    direct.heldHandovers.append(handover)
+  }
+
+  mutating func submitHeldHandovers() {
+    while let first: Message = direct.heldHandovers.first, haltReason == nil, submit(handover: first) == nil {
+      direct.heldHandovers.removeFirst()
+      record(direct: .handoverResumed(proposer: first.from))
+    }
+  }
+
+  mutating func ageHeldHandovers() {
+    if direct.heldHandovers.isEmpty { return }
+    for handover in direct.heldHandovers where handover.handoverTicks <= 1 { record(direct: .handoverExpired(proposer: handover.from)) }
+    direct.heldHandovers.removeAll { $0.handoverTicks <= 1 }
+    for position in direct.heldHandovers.indices { direct.heldHandovers[position].handoverTicks -= 1 }
+    submitHeldHandovers()
+  }
+
+  /// Appends or forwards a handover, or returns why that has to wait.
+  private mutating func submit(handover: Message) -> ProposalRefusal? {
+    // These checks keep each retry from logging a dropped proposal.
+    if leader == noNode { return .noLeader }
+    if transferee != noNode { return .transferUnderWay(to: transferee) }
+    let sizeMax: UInt64 = config.uncommittedEntriesSizeMax
+    if leadership?.admits(handover.entries.payloadSizeInBytes, sizeMax: sizeMax) == false {
+      return .uncommittedTailFull(sizeInBytesMax: sizeMax)
+    }
+    do throws(RaftError) { try stepByRole(handover) } catch {
+      if case .proposalDropped(let reason) = error { return reason }
+    }
+    return nil
+  }
+}
+
+/// Rule E7.3. One compacted log does not make an outcome unknown, because another log or the leader's memory may still hold it.
+extension Replica {
+  var looksBeyondCompaction: Bool {
+    guardsProposalEndings && config.avoidsStalls && role != .leader && !broken.contains(.compactionEndsProposal)
+  }
+
+  /// Whether a rejection from a compacted log leaves the proposer with nowhere else to look.
+  func isLastResort(_ rejection: Message) -> Bool {
+    !looksBeyondCompaction || (rejection.from == leader && rejection.index < log.firstIndex)
+  }
+
+  /// Whether this node leads, has compacted the proposal's index, and can still tell that another value won it: it filled that index
+  /// itself, and has appended no proposal of that node with this or a later content ID.
+  func knowsCompactedLoss(of proposal: Entry) -> Bool {
+    guard guardsProposalEndings, proposal.index < log.firstIndex, let fast: FastLeadership = leadership?.fast else { return false }
+    if broken.contains(.compactedProposalCalledLost) { return true }
+    return proposal.index >= fast.noop && !fast.mayHaveDecided(proposal.content)
+  }
+}
