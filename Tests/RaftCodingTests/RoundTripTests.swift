@@ -38,6 +38,9 @@ import Testing
       full.slotSequence = .max
       full.hintPart = .max
       full.hintPartCount = .max
+      full.wantsDirectCommit = true
+      full.isCopy = true
+      full.release = DirectRelease(index: .max, waiting: [2, 900])
       full.responses = [Message(kind: kind)]
       #expect(try roundTrips(full))
     }

@@ -1,6 +1,6 @@
 /// The outcome of a proposal.
 public enum ProposalOutcome: Hashable, Sendable {
-  /// The proposal was committed at this index and delivered to the application.
+  /// The proposal was committed at this index. This node may not have applied it yet.
   case committed(LogIndex)
   /// A different entry was committed in its place, so the proposal will never commit.
   case lost

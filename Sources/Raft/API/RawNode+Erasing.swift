@@ -17,7 +17,9 @@ extension RawNode where Store == MemoryStorage {
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
     replica.proposer.contention = ContentionDetector()
-    replica.withLeadership { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
+    replica.withLeadership { replica, leadership in
+      leadership.eraseTimersAndStaleIndexes(replica.log, keepsNoop: replica.guardsProposalEndings && replica.log.firstIndex > 1)
+    }
     for position in replica.tracker.progress.indices {
       // Neither `recentActive` nor `inflights` matters during a search, because CheckQuorum is off and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
@@ -56,17 +58,16 @@ extension RawNode where Store == MemoryStorage {
 }
 
 extension Leadership {
-  fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog) {
+  fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog, keepsNoop: Bool) {
     // The timer values are irrelevant, because the search triggers a timeout by delivering all the required ticks at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()
     // State-space searches don't limit the size of the uncommitted entries, so the running total is irrelevant.
     reduceUncommittedSize(by: .max)
     if pendingConfIndex <= log.applied { pendingConfIndex = 0 }
-    if fast.noop <= log.committed { fast.noop = 0 }
+    // Rule E7.3 compares compacted indexes with the no-op's.
+    if fast.noop <= log.committed && !keepsNoop { fast.noop = 0 }
     if fast.barrier <= log.committed { fast.barrier = 0 }
     if direct.released <= log.knownCommit { direct.released = 0 }
-    // Only rejections depend on this, and their recipients are modeled outside the node.
-    fast.newestDecided = []
   }
 }

@@ -43,7 +43,8 @@ extension FastLeadership: StateEncodable {
     encoder.encode(possibleEntries)
     encoder.encode(wantedThrough)
     encoder.encode(undecided)
-    if !newestDecided.isEmpty { encoder.encode(newestDecided) }
+    // Symmetry reduction swaps values between proposers, so it cannot keep a record by proposer.
+    if !newestDecided.isEmpty && encoder.aliases == nil { encoder.encode(newestDecided) }
   }
 }
 

@@ -39,7 +39,7 @@ extension Replica {
     guard role == .follower else { return }
     let before: LogIndex = log.knownCommit
     if broken.contains(.votesCommitWithoutEntry) { commitByVotesAlone() }
-    if direct.evidence.released > before && knowsVoters(through: direct.evidence.released) {
+    if direct.evidence.released > before {
       commitByAcknowledgements()
       while commitByVotes() {}
     }
@@ -57,7 +57,7 @@ extension Replica {
     let evidence: DirectEvidence = direct.evidence
     let index: LogIndex = min(tracker.config.voters.committedIndex { evidence.acknowledged(by: $0) }, evidence.released)
     let from: LogIndex = log.knownCommit
-    guard index > from, log.termOrZero(at: index) == term else { return }
+    guard index > from, log.termOrZero(at: index) == term, knowsVoters(through: index) else { return }
     commitDirectly(through: index)
     directCommit.acknowledged = index
     if config.recordsDecisions {
@@ -72,7 +72,8 @@ extension Replica {
     guard let tally: PossibleEntries.Tally = direct.evidence.votes.tally(at: index) else { return false }
     guard let entry: Entry = log.entry(at: index), entry.term == term else { return false }
     let count: QuorumCount = directVotes(for: entry.content, at: index)
-    guard count.isReached, tally.values.contains(where: { $0.content == entry.content && digest.matches($0, entry) }) else { return false }
+    guard count.isReached, knowsVoters(through: index) else { return false }
+    guard tally.values.contains(where: { $0.content == entry.content && digest.matches($0, entry) }) else { return false }
     commitDirectly(through: index)
     record(direct: .committedByVotes(index: index, count: count))
     return true
@@ -81,7 +82,8 @@ extension Replica {
   mutating func commitDirectly(through index: LogIndex) {
     raiseFastCommitIndex(to: index)
     directCommit.index = index
-    trace(.fastCommit, in: .full, .index(direct.evidence.released))
+    let released: LogIndex = direct.evidence.released
+    trace(.fastCommit, in: .full, .index(released))
   }
 
   /// The voters that this node knows to have acknowledged an uncommitted index, against the classic quorum.

@@ -9,6 +9,9 @@ extension Replica {
     }
   }
 
+  /// Makes a leader treat these nodes as having asked, so that a search need not tell apart which of them have.
+  package mutating func assumeAskers(_ nodes: NodeIDSet) { withLeadership { $1.direct.askers = nodes } }
+
   /// Whether the proposer of the leader's self-approved entry at `index` counts for itself. It needs the leader's entry to do so, which
   /// the leader therefore appends without waiting for votes (rule E1).
   mutating func isAwaitedDirectly(at index: LogIndex, _ leadership: inout Leadership) -> Bool {

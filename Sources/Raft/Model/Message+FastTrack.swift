@@ -16,14 +16,21 @@ extension Message {
     set { index = newValue }
   }
 
+  /// The message as a node of 0.4 or earlier receives and records it, without the fields of rule E6.
+  package var withoutDirectCommits: Message {
+    var plain: Message = self
+    plain.wantsDirectCommit = false
+    plain.isCopy = false
+    if release != nil { plain.release = nil }
+    return plain
+  }
+
   /// Returns the message as a classic node would have sent it. This removes the fast commit index, the content IDs, and any entries
   /// attached to a vote response for recovery.
   func withoutFastTrack() -> Message {
-    var plain = self
+    var plain: Message = withoutDirectCommits
     plain.fastPath = false
     plain.acceptsVotesByID = false
-    plain.wantsDirectCommit = false
-    if release != nil { plain.release = nil }
     plain.fastCommit = 0
     if hintPartCount != 0 || hintPart != 0 {
       plain.hintPart = 0

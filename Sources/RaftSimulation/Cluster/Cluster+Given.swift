@@ -64,7 +64,7 @@ extension Cluster {
       for (offset, entry) in write.entries.prefix(settings.fastPath ? log.committedCount : commit).enumerated() {
         _ = application.apply(entry)
         let isFast: Bool = settings.fastPath && (offset >= classic.count || log.entries[offset].isFast)
-        _ = commits.note(entry, track: isFast ? .fast : .classic, node: id, event: 0, cause: .input)
+        _ = commits.note(entry, track: isFast ? .fast : .classic, node: id, isLeader: false, isDirect: false, event: 0, cause: .input)
         check(.committed(id, entry, term: given.term(of: id)))
       }
       var storage: MemoryStorage = nodes[position].disk

@@ -32,7 +32,7 @@ struct BrokenPeer {
   }
 
   private mutating func disturb(_ message: inout Message, last: LogIndex, term: Term) {
-    switch random.below(20) {
+    switch random.below(23) {
     case 0: message.kind = random.pick(MessageKind.allCases)
     case 1: message.from = sender()
     case 2: message.term = Term(number(near: term.value))
@@ -56,6 +56,9 @@ struct BrokenPeer {
     case 15: message.entries.reverse()
     case 16: if !message.entries.isEmpty { message.entries.remove(at: random.below(message.entries.count)) }
     case 17: if !message.entries.isEmpty { disturb(&message.entries[random.below(message.entries.count)], last: last, term: term) }
+    case 18: message.isCopy.toggle()
+    case 19: message.wantsDirectCommit.toggle()
+    case 20: message.release = DirectRelease(index: number(near: last), waiting: [sender(), message.to])
     default:
       let count = 1 + random.below(4)
       var next = number(near: last)

@@ -72,6 +72,7 @@ struct FuzzEpisode {
       config.votesByContentID = seed % 5 < 2
       config.mergesMessages = seed % 7 < 3
       config.boundsProposals = seed % 11 < 5
+      config.commitsDirectly = seed % 4 < 2
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }
